@@ -44,7 +44,6 @@ from compatibility.stores import (
 )
 from compatibility.versions import HERE
 from quorate import AsyncClient, Key
-from quorate.service.admin.backup import back_up
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client import async_users
@@ -55,6 +54,7 @@ from quorate.service.replication.pbft import checkpoints
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
 from quorate.service.sql.two_phase.databases import TABLES
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World
 
 DAY_S = 86_400
@@ -130,7 +130,7 @@ def record_folder(target: Path) -> None:
     async def save(contents: dict[str, Any]) -> None:
         write_json(target / "folder.json", contents)
         write_zip(target / "folder.zip", Path())
-        await back_up("./", target / "folder.backup", WAIT_S)
+        await find_target("./").backup(target / "folder.backup", WAIT_S)
 
     async def main() -> None:
         server = Server(folder_config(Path()), lambda _: None)
@@ -163,7 +163,7 @@ def record_cluster(target: Path, members: Members, directory: Path) -> None:
             write_json(target / f"{name}.json", contents)
             for node in members.replicas:
                 shutil.copytree(world.host(node).directory, directory / node, dirs_exist_ok=True)
-            await back_up(where, target / f"{name}.backup", WAIT_S)
+            await find_target(where).backup(target / f"{name}.backup", WAIT_S)
 
         writes = CHECKPOINT_INTERVAL if is_pbft else WRITES_PER_SNAPSHOT
         await record_store(where, writes, save)

@@ -42,10 +42,10 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.environment": set(),
     "service.connection_string": {"service.addresses", "service.config"},
     "service.etcd_url": {"service.addresses"},
-    "service.location": {*CONFIG, "service.api.errors", "service.api.auth_tokens"},
+    "service.location": {*CONFIG, "service.api.auth_tokens"},
     "service.api": {"service.config"},
     "service.api.pbft": {*API, *CORE},
-    "service.client": API,
+    "service.client": {*API, "service.targets"},
     "service.client.etcd": {*API, "service.client.rpc", "service.etcd"},
     "service.client.fencing": API,
     "service.client.recipes": {*API, "service.client.rpc.watch", "service.client.core"},
@@ -53,10 +53,18 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.client.rpc": API,
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
-    "service.client.core": {*API, "service.client.etcd", "service.client.rpc", "service.etcd"},
+    "service.client.core": {*API, "service.client.rpc", "service.targets"},
+    # A target loads its administrative procedures on demand. None of those imports a target.
+    "service.targets": {
+        *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.cluster",
+        "service.admin.doctor.collect", "service.admin.pbft_backup", "service.client.etcd",
+        "service.client.rpc", "service.etcd", "service.server.folder_daemon",
+    },
     "service.etcd": API,
     "service.sql": {*API, "service.client"},
-    "service.dashboard": {*API, "service.client", "service.sql.status"},
+    "service.dashboard": {
+        *API, "service.client", "service.sql.status", "service.targets",
+    },
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.etcd", "service.store", "service.replication"},

@@ -22,13 +22,13 @@ from unittest import mock
 
 from quorate.kernel import NodeId, Output
 from quorate.protocols.pbft.messages import ReadAccepted
-from quorate.service.admin.doctor.collect import examine
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.pbft.quorum_connection import QuorumConnection
 from quorate.service.config import Clocks
 from quorate.service.replication.pbft import state_chunks
+from quorate.service.targets.kinds import find_target
 from quorate.testing import FaultKind, World, run_seed
 from service.liars import adversaries, forgery, operations, reads, state, watches
 from service.liars import time as time_liars
@@ -262,7 +262,7 @@ def _workload(world: World, plan: Plan, setting: Setting, witness: Witness) -> W
 async def _examine(setting: Setting, plan: Plan, _: str) -> None:
     """Raise Violated if `quorate doctor` calls a correct replica faulty."""
     await asyncio.sleep(plan.busy_s)
-    findings, _reports = await examine(setting.admin)
+    findings, _reports = await find_target(setting.admin).examine()
     for finding in findings:
         if " is faulty" in finding.problem and not finding.problem.startswith(plan.seat):
             raise Violated("doctor", finding.problem)

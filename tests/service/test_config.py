@@ -13,11 +13,12 @@ from quorate.service.addresses import address
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
-from quorate.service.client.rpc.leader import Connector, LeaderSearch
-from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Config, Protocol, Replica, load_config, save_config
 from quorate.service.location import locate, resolve, split_endpoints
+from quorate.service.targets.base import Target
+from quorate.service.targets.paxos import PaxosCluster
+from quorate.service.targets.pbft import PbftCluster
 
 REPLICAS = {
     "n1": Replica("127.0.0.1:7101", "127.0.0.1:7001"),
@@ -180,13 +181,13 @@ def test_each_pbft_replica_has_a_key(tmp_path: Path, old: str, new: str, problem
 
 
 @pytest.mark.parametrize(
-    ("protocol", "kind"), [("multi_paxos", LeaderSearch), ("pbft", PbftConnector)]
+    ("protocol", "kind"), [("multi_paxos", PaxosCluster), ("pbft", PbftCluster)]
 )
 def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
-    tmp_path: Path, protocol: Protocol, kind: type[Connector]
+    tmp_path: Path, protocol: Protocol, kind: type[Target]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
-    assert type(store_of(AsyncClient(tmp_path / "cluster.toml")).new_connector()) is kind
+    assert type(store_of(AsyncClient(tmp_path / "cluster.toml")).target) is kind
     public = (tmp_path / "cluster.toml").read_text()
     assert all(load_config(path).secret not in public for path in paths)
 

@@ -44,7 +44,7 @@ def test_a_token_is_not_taken_for_the_name_of_a_host_or_cluster(text: str) -> No
 
 
 def test_a_string_in_bytes_is_refused_without_its_token() -> None:
-    with pytest.raises(TypeError, match="name a folder") as caught:
+    with pytest.raises(TypeError, match="endpoints") as caught:
         AsyncClient(TEXT.encode())  # type: ignore[arg-type]
     assert "s3cret" not in str(caught.value)
 

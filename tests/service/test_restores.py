@@ -9,7 +9,6 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.admin.doctor.collect import examine
 from quorate.service.api.messages import (
     MemberAction,
 )
@@ -17,6 +16,7 @@ from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import compaction
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from service.members import change, until
 from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
@@ -237,7 +237,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
         await client.put("other", "write")
     world.host(leader).restart()
     await asyncio.sleep(5)
-    findings, _ = await examine(ENDPOINTS)
+    findings, _ = await find_target(ENDPOINTS).examine()
     assert any(f"{leader} against" in finding.problem for finding in findings), findings
 
 

@@ -221,7 +221,7 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
         return {node: replica.client for node, replica in sorted(self.replicas.items())}
 
     @property
-    def liars_max(self) -> int:
+    def faults_max(self) -> int:
         """How many replicas may lie: f of 3f + 1 with PBFT, and otherwise none."""
         return (len(self.replicas) - 1) // 3 if self.protocol == "pbft" else 0
 

@@ -222,7 +222,7 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
             await asyncio.Event().wait()
         return Done()
 
-    monkeypatch.setattr(reconfigure, "survey_cluster", survey_cluster)
+    monkeypatch.setattr("quorate.service.targets.native.survey_cluster", survey_cluster)
     monkeypatch.setattr(reconfigure, "send_request", ask)
     monkeypatch.setattr(reconfigure, "LEADER_TIMEOUT_S", 0.0)
     monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)

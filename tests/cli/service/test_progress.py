@@ -12,7 +12,6 @@ import pytest
 from quorate import Client
 from quorate._util import progress
 from quorate.cli import run as quorate
-from quorate.cli.service import status
 from quorate.service.api.messages import ReplicaRole, Report, SnapshotTransfer
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.store import cursor
@@ -71,6 +70,9 @@ def test_status_says_how_far_a_replica_has_caught_up(capsys: pytest.CaptureFixtu
         "n3", "orders", ReplicaRole.FOLLOWER, "n1", "", 0, 0, 0, 0, 0, {}, catching_up=transfer
     )
     answer = ReplicaStatus("127.0.0.1:7003", report=report)
-    with mock.patch.object(status, "survey_cluster", return_value=[answer]):
+    with mock.patch("quorate.service.targets.native.survey_cluster", return_value=[answer]):
         quorate(["status", "--endpoints", answer.endpoint])
-    assert capsys.readouterr().err == "n3 is catching up: 42% of a snapshot of 47.7 MiB from n1\n"
+    assert (
+        capsys.readouterr().err
+        == "quorate: n3 is catching up: 42% of a snapshot of 47.7 MiB from n1\n"
+    )

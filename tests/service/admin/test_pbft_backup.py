@@ -12,7 +12,7 @@ from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthe
 from quorate._util.progress import no_progress
 from quorate.cli import run as quorate
 from quorate.runtime import run
-from quorate.service.admin.backup import back_up, save_store
+from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
 from quorate.service.admin.restore import restore_pbft
@@ -35,6 +35,7 @@ from quorate.service.server.folder_daemon import kill_server
 from quorate.service.server.replica import Server
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from servers.ports import free_port
 from service.liars.state import FORGED, LIARS
@@ -110,7 +111,7 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                     assert fencing_token(info.store_id, info.revision) > fencing_token(
                         store.store_id, 3
                     )
-                await back_up(connection, tmp_path / "second", PATIENT_S)
+                await find_target(connection).backup(tmp_path / "second", PATIENT_S)
                 token = connection.credentials.token
                 async with AsyncClient(
                     connection.reveal().replace(token, app), timeout=PATIENT_S
@@ -120,7 +121,7 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                         await user.get("new")
                 stranger = connection.reveal().replace(token, former_root)
                 with pytest.raises(Unauthenticated):
-                    await back_up(stranger, tmp_path / "third", PATIENT_S)
+                    await find_target(stranger).backup(tmp_path / "third", PATIENT_S)
             finally:
                 for server in servers:
                     await server.stop()

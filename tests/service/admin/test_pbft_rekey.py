@@ -24,7 +24,6 @@ from quorate.protocols.pbft.messages import Checkpoint, ViewChange, ViewChangeBo
 from quorate.service.addresses import address
 from quorate.service.admin import pbft_rekey
 from quorate.service.admin.cluster_init import replicas_on, with_keys
-from quorate.service.admin.doctor.collect import examine
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials, signed_config
@@ -36,6 +35,7 @@ from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.config import Members, load_config, load_members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.replica import Server
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, run_seed
 from servers.ports import free_port
 from service.liars import operations
@@ -93,7 +93,7 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed
                     assert event.item is not None
                     assert event.item.value == value
         await asyncio.sleep(2)
-        findings, reports = await examine(where)
+        findings, reports = await find_target(where).examine()
         assert findings == []
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
 

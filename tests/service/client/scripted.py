@@ -62,5 +62,5 @@ class ScriptedClient(AsyncClient):
     def __init__(self, timeout: float = 60) -> None:
         super().__init__(["nowhere:1"], timeout=timeout)
         connector = ScriptedConnector()
-        store_of(self).new_connector = lambda: connector
+        store_of(self).target.connector = lambda: connector  # type: ignore[attr-defined]
         self.next_replica = connector.next_replica

@@ -189,7 +189,7 @@ def test_an_invalid_timeout_is_refused() -> None:
 
 def test_an_invalid_cluster_argument_is_refused() -> None:
     for where in (7001, b"host1", ["host1", 7001]):
-        with pytest.raises(TypeError, match="name a folder, or replicas as in host1:7001"):
+        with pytest.raises(TypeError, match="endpoints"):
             Client(where)  # type: ignore[arg-type]
 
 

@@ -25,9 +25,9 @@ from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft.credentials import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient, store_of
-from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.config import Members, load_config, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
+from quorate.service.targets.pbft import PbftCluster
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
@@ -319,7 +319,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
 
 def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, port=0, protocol="pbft").client() as client:
-        assert isinstance(store_of(client._async).new_connector(), PbftConnector)
+        assert isinstance(store_of(client._async).target, PbftCluster)
 
 
 def test_a_client_that_can_never_connect_says_why_at_once(

@@ -9,8 +9,9 @@ from unittest import mock
 from quorate.service.admin.doctor.cluster import diagnose
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
-from quorate.service.client.rpc.admin import status, survey_cluster
+from quorate.service.client.rpc.admin import status
 from quorate.service.server.relay import relay
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -67,10 +68,10 @@ async def test_operators_who_reach_one_replica_can_change_members_and_see_the_le
     here, other = (name for name in NAMES if name != leader)
     world.partition(["scenario"], [leader, other])
     assert leader in await reports_by_node([f"{here}:7001"])
-    answers = await survey_cluster([here, leader])
+    answers = await find_target([here, leader]).replicas()
     assert [it.endpoint for it in answers] == [here, leader, f"{other}:7001"]
     assert [it.report and it.report.role for it in answers] == ["follower", "leader", None]
-    found = diagnose(await survey_cluster([f"{here}:7001"]))
+    found = diagnose(await find_target([f"{here}:7001"]).replicas())
     assert [it.problem.split(":")[0] for it in found] == [f"{other} is missing"]
     await reconfigure(f"{here}:7001", Reconfigure(MemberAction.LEAD, here))
     assert (await status(f"{here}:7001")).leads

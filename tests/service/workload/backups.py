@@ -7,10 +7,10 @@ import shutil
 from pathlib import Path
 
 from quorate import AsyncClient, Item
-from quorate.service.admin.backup import back_up
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.restore import restore
 from quorate.service.api.folder_layout import LOG_FILE
+from quorate.service.targets.kinds import find_target
 from service.counting import stop_server
 from service.workload.journal import Journal
 from service.workload.setting import Setting, Violated
@@ -31,7 +31,7 @@ class Backups:
 
     async def _back_up(self, _: AsyncClient) -> None:
         acknowledged = self._journal.acknowledged
-        info = await back_up(self._setting.admin, self._file, self._setting.timeout_s)
+        info = await find_target(self._setting.admin).backup(self._file, self._setting.timeout_s)
         if info.revision < acknowledged:
             raise Violated("backup", f"it ends at revision {info.revision}, not {acknowledged}")
         _, store = read_backup(self._file)

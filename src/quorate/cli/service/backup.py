@@ -17,7 +17,7 @@ from quorate.cli.service.grow import grow_command
 from quorate.cli.service.init import COPY_FILES, Insecure, print_next_steps
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
-from quorate.service.admin.backup import back_up, save_store
+from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.cluster_init import replicas_on
 from quorate.service.admin.force_new_cluster import salvage
@@ -56,9 +56,9 @@ def backup_command(
     if survivor:
         info = _salvage(survivor, file)
     else:
-        require_store(endpoints)
+        target = require_store(endpoints)
         with exit_on_service_error(endpoints), progress_on_stderr() as on_progress:
-            info = asyncio.run(back_up(endpoints, file, timeout, on_progress=on_progress))
+            info = asyncio.run(target.backup(file, timeout, on_progress=on_progress))
     _print(f"{file} has", info, json)
 
 

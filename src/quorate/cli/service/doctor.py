@@ -10,9 +10,9 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
-from quorate.cli.service.options import Endpoints, resolve_store
+from quorate.cli.service.options import Endpoints, require_store
 from quorate.service.admin.doctor.cluster import Finding
-from quorate.service.admin.doctor.collect import examine, examine_jobs
+from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
 
@@ -46,7 +46,7 @@ def doctor_command(
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    findings, answers = asyncio.run(examine(resolve_store(endpoints)))
+    findings, answers = asyncio.run(require_store(endpoints).examine())
     if any(report.leads for report in answers):
         findings += asyncio.run(examine_jobs(endpoints))
     if json:

@@ -14,8 +14,8 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.etcd import require_extra
-from quorate.service.location import find_etcd
+from quorate.service.targets.etcd import EtcdCluster
+from quorate.service.targets.kinds import find_target
 
 if TYPE_CHECKING:
     from quorate.service.admin.etcd_import import ImportReport
@@ -44,18 +44,16 @@ def import_command(
     Exit code 1: a key is too large, or exists with another value; each is named, and all others are
     copied. 3: the import has stopped, perhaps after some of the keys.
     """
-    url = None if source.startswith(("http://", "https://")) else find_etcd(source)
-    if url is None:
+    etcd = None if source.startswith(("http://", "https://")) else find_target(source)
+    if not isinstance(etcd, EtcdCluster):
         raise UsageError("the source is an etcd cluster, as in etcd://host1,host2,host3")
-    target_url = find_etcd(endpoints)
-    if target_url is not None and set(target_url.endpoints) & set(url.endpoints):
+    if set(require_store(endpoints, may_create=True).endpoints) & set(etcd.endpoints):
         raise UsageError("that etcd is also the target: name another store with --endpoints")
-    require_extra()
+    etcd.check_client()
     from quorate.service.admin.etcd_import import EtcdImport  # needs the extra
 
-    require_store(endpoints, may_create=True)
     target = AsyncClient(endpoints, timeout=timeout)
-    copy = EtcdImport(url, target, overwrite=overwrite, timeout_s=timeout)
+    copy = EtcdImport(etcd.url, target, overwrite=overwrite, timeout_s=timeout)
 
     async def run() -> None:
         async with target:

@@ -9,9 +9,8 @@ from collections.abc import Iterator
 import typer
 
 from quorate.errors import UsageError
-from quorate.service.addresses import redact
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.location import locate
+from quorate.service.targets.kinds import find_target
 
 NOT_FOUND = 1
 UNKNOWN = 2  # the write may have happened
@@ -28,6 +27,7 @@ def fail(message: str, code: int) -> int:
 @contextlib.contextmanager
 def exit_on_service_error(endpoints: str) -> Iterator[None]:
     """End the command if the service fails, and say whether the write may have happened."""
+    hint = find_target(endpoints).unavailable_hint()
     try:
         yield
     except UsageError:
@@ -36,6 +36,6 @@ def exit_on_service_error(endpoints: str) -> Iterator[None]:
         raise typer.Exit(fail(f"{error}; it may have happened", UNKNOWN)) from error
     except ServiceError as error:
         message = f"{error}; nothing was done"
-        if isinstance(error, Unavailable) and not isinstance(locate(endpoints), str):
-            message += f"; is a cluster up at {redact(endpoints)}?"
+        if isinstance(error, Unavailable) and hint:
+            message += f"; {hint}"
         raise typer.Exit(fail(message, UNAVAILABLE)) from error

@@ -14,7 +14,7 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
-from quorate.cli.service.options import Endpoints, resolve_store
+from quorate.cli.service.options import Endpoints, require_store
 from quorate.errors import UsageError
 from quorate.service.addresses import client_address, redact
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
@@ -22,7 +22,7 @@ from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
 from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.location import resolve
+from quorate.service.targets.kinds import find_target
 
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
 
@@ -128,10 +128,11 @@ def replace_command(
 
     file = find_config_file(node, directory)
     config = load_config(file)
-    more_endpoints = resolve(endpoints).endpoints if endpoints else ()
+    more_endpoints = find_target(endpoints).connection_string().endpoints if endpoints else ()
     credentials = Credentials(insecure=config.insecure)
     if config.tls is not None or config.auth is not None:
-        credentials = resolve(endpoints or os.environ.get("QUORATE") or directory).credentials
+        target = find_target(endpoints or os.environ.get("QUORATE") or directory)
+        credentials = target.connection_string().credentials
         if config.tls is not None and not credentials.uses_tls:
             raise UsageError(
                 "this cluster has TLS: set QUORATE to its connection string. Nothing was changed"
@@ -155,7 +156,7 @@ def replace_command(
 
 def _change(endpoints: str, request: Reconfigure) -> int:
     """Make a change, and return the exit code. Raises UsageError if the leader refuses."""
-    target = resolve_store(endpoints)
+    target = require_store(endpoints).connection_string()
     if not all(port for _, port in map(client_address, target.endpoints)):
         raise UsageError(
             f"{endpoints} is a folder, which has no members: `quorate grow "
@@ -173,7 +174,7 @@ def _change(endpoints: str, request: Reconfigure) -> int:
 
 
 def _reports(endpoints: str) -> dict[str, Report]:
-    target = resolve_store(endpoints)
+    target = require_store(endpoints).connection_string()
     with exit_on_service_error(endpoints):
         return asyncio.run(reports_by_node(target))
 

@@ -15,7 +15,7 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import time_option
 from quorate.service.api.users import Identity, Role
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import resolve
+from quorate.service.targets.kinds import find_target
 
 UserName = Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")]
 RoleName = Annotated[str, typer.Argument(metavar="ROLE", help="The name of the role.")]
@@ -141,7 +141,7 @@ def create_token_command(
     """
     with connect(endpoints, timeout) as client:
         token = client.users.create_token(user, ttl=ttl)
-    target = resolve(endpoints)
+    target = find_target(endpoints).connection_string()
     # The administrator's own certificate, if there is one, is not passed on.
     credentials = replace(target.credentials, token=token.secret, cert="", key="")
     connection = replace(target, credentials=credentials).reveal()

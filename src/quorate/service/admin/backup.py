@@ -1,4 +1,4 @@
-"""Saves a store in a backup file: from a running cluster, or from memory."""
+"""Saves a store in a backup file: from the leader of a running cluster, or from memory."""
 
 from __future__ import annotations
 
@@ -7,54 +7,23 @@ import time
 from pathlib import Path
 from typing import Any
 
-from quorate._util.progress import OnProgress, no_progress
-from quorate.service.addresses import client_address
+from quorate._util.progress import OnProgress
 from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unavailable
-from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import Link
-from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
-from quorate.service.location import (
-    Where,
-    find_members,
-    locate,
-    resolve,
-)
+from quorate.service.client.rpc.leader import RETRY_S, Connector
 from quorate.service.replication.backup_streams import snapshot_parts
-from quorate.service.server.folder_daemon import folder_config
 from quorate.service.store.state_machine import StateMachine
 
 SILENCE_S = 10.0
-"""How long a replica may take for one answer before the backup begins again at another."""
+"""How long to wait for one response before the backup restarts at another replica."""
 
 
-async def back_up(
-    endpoints: Where, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
+async def back_up_from_leader(
+    search: Connector, file: Path, timeout_s: float, on_progress: OnProgress
 ) -> BackupInfo:
-    """Save a running store at one revision, which includes every write acknowledged before.
-
-    Args:
-        endpoints: The cluster or folder.
-        file: The backup. It appears only when it is complete.
-        timeout_s: How long to begin new attempts. One that makes progress may take any time.
-        on_progress: Told how many keys are saved. Each attempt begins again at 0.
-
-    Raises:
-        RequestFailed: If no leader has sent a whole snapshot.
-        UsageError: If the folder has lost its data, or the file cannot be written.
-    """
-    location = locate(endpoints)
-    target = resolve(location)
-    members = find_members(location)
-    if target.credentials.operator or (members and members.protocol == "pbft"):
-        from quorate.service.admin.pbft_backup import back_up_pbft  # it loads the protocol
-
-        return await back_up_pbft(location, members, file, timeout_s, on_progress)
-    if isinstance(location, str) and members is None:
-        folder_config(Path(location))  # raises UsageError at once if it has lost its data
-    addresses = [client_address(endpoint) for endpoint in target.endpoints]
-    search = LeaderSearch(addresses, ClusterPin(location))
+    """Download a snapshot from the leader into `file`. See `Target.backup`."""
     deadline = time.monotonic() + timeout_s
     while time.monotonic() < deadline:
         inbox = _Inbox()
@@ -66,7 +35,7 @@ async def back_up(
             finally:
                 link.abort()
         await asyncio.sleep(RETRY_S)
-    raise Unavailable(": ".join(filter(None, ("no answer in time", search.problem))))
+    raise Unavailable(": ".join(filter(None, ("timed out waiting for a leader", search.problem))))
 
 
 def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:
@@ -80,41 +49,43 @@ def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:
 
 
 class _Interrupted(Exception):
-    """The replica has gone, is silent, or does not lead."""
+    """The replica has disconnected, has timed out, is overloaded, or is no longer the leader."""
 
 
 class _Inbox:
-    """The answers on a link over which one request is sent at a time."""
+    """Receives the responses on a link that carries one request at a time."""
 
     def __init__(self) -> None:
-        self._answer: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
+        self._response: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
 
     def receive(self, _: Link, message: Any) -> None:
-        if not self._answer.done():
-            self._answer.set_result(message)
+        if not self._response.done():
+            self._response.set_result(message)
 
     async def ask(self, link: Link, request: messages.Request) -> Any:
-        self._answer = asyncio.get_running_loop().create_future()
+        self._response = asyncio.get_running_loop().create_future()
         link.write(request)
         lost = asyncio.ensure_future(link.lost.wait())
         try:
             await asyncio.wait(
-                (self._answer, lost), timeout=SILENCE_S, return_when=asyncio.FIRST_COMPLETED
+                (self._response, lost), timeout=SILENCE_S, return_when=asyncio.FIRST_COMPLETED
             )
         finally:
             lost.cancel()
-        if not self._answer.done():
+        if not self._response.done():
             raise _Interrupted
-        answer = self._answer.result()
-        if not isinstance(answer, messages.ErrorResponse):
-            return answer
-        if answer.code in (Code.NOT_LEADER, Code.OVERLOADED):
+        response = self._response.result()
+        if not isinstance(response, messages.ErrorResponse):
+            return response
+        if response.code in (Code.NOT_LEADER, Code.OVERLOADED):
             raise _Interrupted
-        raise answer.error()
+        raise response.error()
 
 
 async def _download(link: Link, inbox: _Inbox, file: Path, on_progress: OnProgress) -> BackupInfo:
-    # After a linearizable read, this replica has applied every write that was acknowledged.
+    # Make a linearizable read first. Suppose that n1 is partitioned and still believes that it
+    # leads, while n2 has been elected and has acknowledged a write. A snapshot from n1 would lack
+    # that write. The read succeeds only at a replica that has applied every acknowledged write.
     await inbox.ask(link, messages.Query(1, [messages.Get(b"")]))
     part: messages.SnapshotPart = await inbox.ask(link, messages.ReadSnapshot())
     info = BackupInfo(link.hello.cluster, part.revision, part.keys, time.time())

@@ -1,7 +1,8 @@
-"""Copies the store of a Byzantine cluster without trusting any one replica.
+"""Backs up the store of a PBFT cluster without trusting any single replica.
 
-An ordered request makes each replica keep its store as it is then, and f + 1 equal answers give its
-digest. The store is then fetched as a returning replica fetches it: each piece is checked.
+An ordered request makes each replica retain its store as of that request, and f + 1 matching
+responses give the store's digest. The store is then fetched by state transfer, as a recovering
+replica would fetch it: each chunk is verified against that digest.
 """
 
 from __future__ import annotations
@@ -17,15 +18,8 @@ from quorate.kernel import NodeId
 from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S
-from quorate.service.client.rpc.pbft.quorum_connection import (
-    PbftConnector,
-    QuorumConnection,
-    check_usable,
-)
-from quorate.service.config import Members
-from quorate.service.location import Location, resolve
+from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector, QuorumConnection
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.service.replication.pbft.merkle import InnerNode
@@ -34,19 +28,13 @@ from quorate.service.store.state_machine import encode
 log = logging.getLogger(__name__)
 
 SILENCE_S = 10.0
-"""How long no true piece may arrive before the backup begins again."""
+"""How long to wait for the next valid chunk before the backup restarts."""
 
 
 async def back_up_pbft(
-    location: Location,
-    members: Members | None,
-    file: Path,
-    timeout_s: float,
-    on_progress: OnProgress,
+    connector: PbftConnector, file: Path, timeout_s: float, on_progress: OnProgress
 ) -> BackupInfo:
-    """Do what `backup.back_up` does, for a Byzantine cluster."""
-    check_usable(members)
-    connector = PbftConnector(members, resolve(location).endpoints, ClusterPin(location))
+    """Fetch and verify the store, and write it to `file`. See `Target.backup`."""
     cluster, tree = await copy_store(connector, timeout_s, on_progress)
     header = state_tree.header_of(tree)
     info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
@@ -63,7 +51,7 @@ async def copy_store(
     """Return the name of the cluster and its store, with every write acknowledged before.
 
     Raises:
-        RequestFailed: If the replicas refuse, or no attempt has begun within `timeout_s`.
+        RequestFailed: If the replicas reject the request, or no attempt starts within `timeout_s`.
     """
     deadline = time.monotonic() + timeout_s
     try:
@@ -76,21 +64,22 @@ async def copy_store(
                 await asyncio.sleep(RETRY_S)
     finally:
         await connector.close()
-    raise Unavailable(": ".join(filter(None, ("no answer in time", connector.problem))))
+    problem = ("timed out waiting for the replicas", connector.problem)
+    raise Unavailable(": ".join(filter(None, problem)))
 
 
 async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:
-    """Connect, and return the digest of the store that the replicas now keep for this client."""
-    answers: asyncio.Queue[Any] = asyncio.Queue()
-    link = await connector.connect(lambda _, answer: answers.put_nowait(answer))
+    """Connect, and return the digest of the store that the replicas now retain for this client."""
+    responses: asyncio.Queue[Any] = asyncio.Queue()
+    link = await connector.connect(lambda _, response: responses.put_nowait(response))
     if link is None:
         raise Abandoned
     assert isinstance(link, QuorumConnection)
     link.write(messages.ReadSnapshot())
-    answer = await answers.get()
-    if isinstance(answer, messages.ErrorResponse):
-        raise answer.error()
-    return link, answer.body
+    response = await responses.get()
+    if isinstance(response, messages.ErrorResponse):
+        raise response.error()
+    return link, response.body
 
 
 async def _fetch(link: QuorumConnection, digest: bytes, on_progress: OnProgress) -> InnerNode:
@@ -102,7 +91,7 @@ async def _fetch(link: QuorumConnection, digest: bytes, on_progress: OnProgress)
         on_progress("fetching the store", progress.copied_bytes, progress.total_bytes)
 
     def on_lie(replica: NodeId) -> None:
-        log.warning("%s has sent a false piece of the store; it is not in the backup", replica)
+        log.warning("%s sent an invalid chunk of the store, which was discarded", replica)
 
     group = link.group
     fetcher = Fetcher(group.nodes, group.strong.faults, link.fetch_pieces, on_piece, on_lie)

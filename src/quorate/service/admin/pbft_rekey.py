@@ -23,10 +23,10 @@ from quorate.service.api.errors import Unavailable, Unsupported
 from quorate.service.api.pbft.credentials import WINDOW
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.signed_config import new_private_key, signed_by
-from quorate.service.client.rpc.admin import reports_in, survey_cluster
+from quorate.service.client.rpc.admin import reports_in
 from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
+from quorate.service.client.rpc.pbft.config_fetch import fetch_config
 from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
 from quorate.service.config import (
@@ -41,6 +41,7 @@ from quorate.service.config import (
 )
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.location import read_connection_string, resolve
+from quorate.service.targets.kinds import find_target
 
 ANNOUNCE_S = 10.0
 """How long the other replicas get to learn a new roster."""
@@ -126,7 +127,7 @@ async def check_is_latest(roster: Members, credentials: Credentials) -> None:
     """Raise UsageError if the cluster has a later roster, as when the directory is an old copy."""
     with contextlib.suppress(Unavailable):
         endpoints = list(roster.clients().values())
-        latest = await fetch_roster(endpoints, replace(credentials, epoch=0), ask_all=True)
+        latest = await fetch_config(endpoints, replace(credentials, epoch=0), ask_all=True)
         if latest.epoch > roster.epoch:
             raise UsageError(
                 f"the cluster is at epoch {latest.epoch}, but this {CLUSTER_FILE} at "
@@ -168,14 +169,14 @@ class Rekeying:
             Unavailable: If the time is up before.
         """
         deadline = time.monotonic() + timeout_s
-        liars_max = self._roster.liars_max
+        faults_max = self._roster.faults_max
         point = None
         async with await self._probe() as probe:
             while time.monotonic() < deadline:
-                reports = reports_in(await survey_cluster(self._target))
+                reports = reports_in(await find_target(self._target).replicas())
                 others = [report for report in reports if report.node != self._node]
-                stable = reached_by_a_correct_one([it.snapshot for it in others], liars_max)
-                if point is None and len(others) > 2 * liars_max:
+                stable = reached_by_a_correct_one([it.snapshot for it in others], faults_max)
+                if point is None and len(others) > 2 * faults_max:
                     # A correct replica's checkpoint is at most one window ahead of this
                     # estimate, and it takes votes for one more.
                     point = stable + 2 * WINDOW
@@ -194,14 +195,16 @@ class Rekeying:
             return 0
         digests = {it.node: it.checkpoints.get(it.node, {}).get(mine.snapshot) for it in reports}
         digest = digests.pop(self._node)
-        is_agreed = digest is not None and digest in agreed(digests, self._roster.liars_max)
+        is_agreed = digest is not None and digest in agreed(digests, self._roster.faults_max)
         return mine.snapshot if is_agreed else 0
 
     async def _order_null_requests(self, probe: Inspector, deadline: float) -> None:
         query = messages.Query(0, [messages.Get(b"")])
         for _ in range(NULL_REQUESTS):
             timeout_s = min(REQUEST_S, deadline - time.monotonic())
-            if not await probe.ask([query], lambda it: len(it) > self._roster.liars_max, timeout_s):
+            if not await probe.ask(
+                [query], lambda it: len(it) > self._roster.faults_max, timeout_s
+            ):
                 return await asyncio.sleep(POLL_S)
 
     async def _probe(self) -> Inspector:

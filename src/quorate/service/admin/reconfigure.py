@@ -1,4 +1,4 @@
-"""Asks the leader of a cluster to change its members, also while leaders come and go."""
+"""Asks the leader to change a cluster's membership, and retries across leader changes."""
 
 from __future__ import annotations
 
@@ -15,76 +15,78 @@ from quorate.service.api.errors import (
     TlsError,
     Unauthenticated,
     Unavailable,
-    Unsupported,
 )
 from quorate.service.api.messages import Done, ErrorResponse, MemberAction, Reconfigure, Report
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, send_request, survey_cluster
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, send_request
 from quorate.service.client.rpc.cluster_pin import ClusterPin, WrongCluster
 from quorate.service.connection_string import ConnectionString
-from quorate.service.location import Where, resolve
+from quorate.service.location import Where
+from quorate.service.targets.kinds import find_target
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0
 """How long a change waits for a leader, for example while another replica takes over."""
 POLL_INTERVAL_S = 1.0
-"""The interval between checks for a new leader, while a change waits for the old one's answer."""
+"""How often to check for a new leader while waiting for the old leader's response."""
 
 
 async def reports_by_node(where: Where) -> dict[str, Report]:
-    """Return the status of each replica that answers. Of two with one name, the leader counts.
+    """Return the status of each replica that responds. If two share a name, prefer the leader.
 
     Raises UsageError as `_survey_one_cluster` does.
     """
-    reports = reports_in(await _survey_one_cluster(resolve(where)))
+    reports = reports_in(await _survey_one_cluster(find_target(where).connection_string()))
     return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
 
 
 async def _survey_one_cluster(target: ConnectionString) -> list[ReplicaStatus]:
-    """Return the answers of the cluster that `target` names, or else of the only one there.
+    """Query the cluster that `target` names, or else the only cluster at its addresses.
 
     Raises:
-        UsageError: If only other clusters answer, or it is not clear which one is meant.
-        RequestFailed: If none accepts the credentials.
+        UsageError: If only other clusters respond, or it is ambiguous which one is meant.
+        RequestFailed: If no replica accepts the credentials.
     """
-    answers = await survey_cluster(target)
-    names = sorted({report.cluster for report in reports_in(answers)})
+    statuses = await find_target(target).replicas()
+    names = sorted({report.cluster for report in reports_in(statuses)})
     if len(names) > 1:
         raise UsageError(
-            f"these addresses belong to different clusters, {' and '.join(names)}: correct them, "
-            f"or say which one you mean, as in {names[0]}@{target.endpoints[0]}"
+            f"these addresses belong to different clusters, {' and '.join(names)}; correct them, "
+            f"or name the one you mean, as in {names[0]}@{target.endpoints[0]}"
         )
-    for answer in answers:
-        if not names and isinstance(answer.error, WrongCluster | TlsError | Unauthenticated):
-            raise answer.error
-    return [answer for answer in answers if answer.report]
+    for each in statuses:
+        if not names and isinstance(each.error, WrongCluster | TlsError | Unauthenticated):
+            raise each.error
+    return [each for each in statuses if each.report]
 
 
 async def reconfigure(where: Where, request: Reconfigure) -> None:
-    """Ask the leader for a change, and the next leader if it steps down or dies meanwhile.
+    """Ask the leader for a change. If that leader steps down or fails, retry with the next one.
 
     Raises:
-        UsageError: If the change is impossible, or the cluster is the wrong one. Nothing changes.
-        Unsupported: If the cluster is a Byzantine one.
-        Unavailable: If there is no leader, or too few members answer. Nothing changes.
-        OutcomeUnknown: If the change may have been made, or may yet be.
+        UsageError: If the change is invalid, or the cluster is the wrong one. Nothing changes.
+        Unsupported: If this kind of store has no membership changes, such as a PBFT cluster.
+        Unavailable: If there is no leader, or too few members respond. Nothing changes.
+        OutcomeUnknown: If the change may have been made, or may still be made.
     """
-    target = resolve(where)
-    if target.credentials.operator:  # a faulty replica might claim to have done it
-        raise Unsupported("the members of a Byzantine cluster are fixed: see `quorate recover`")
-    change = _MemberChange(target, request)
+    target = find_target(where)
+    target.check_reconfigurable()
+    change = _MemberChange(target.connection_string(), request)
     try:
         await change.make()
     except (UsageError, RequestFailed) as error:
-        if change.is_in_doubt:  # a later refusal says nothing about an earlier attempt
+        # A later rejection says nothing about an earlier attempt. Leader n1 may have proposed the
+        # change and crashed before responding; the next leader can still commit that proposal.
+        # Reporting the rejection would tell the operator that nothing has changed.
+        if change.is_in_doubt:
             raise change.outcome_unknown(str(error)) from error
         raise
 
 
 class _MemberChange:
-    """The attempts to make one change.
+    """The attempts to make one membership change.
 
     Attributes:
-        is_in_doubt: Whether a leader has been asked, and has not ruled out that it takes effect.
+        is_in_doubt: Whether an earlier attempt may have taken effect, or may still do so.
     """
 
     def __init__(self, target: ConnectionString, request: Reconfigure) -> None:
@@ -96,16 +98,16 @@ class _MemberChange:
     def outcome_unknown(self, why: str) -> OutcomeUnknown:
         """Return the error for a change that is in doubt."""
         return OutcomeUnknown(
-            f"the outcome of `{self._name}` is unknown, and it may yet take effect ({why}): see "
-            "`quorate member list`"
+            f"the outcome of `{self._name}` is unknown, and it may still take effect ({why}); "
+            "check with `quorate member list`"
         )
 
     async def make(self) -> None:
-        """Ask one leader after another. Raises as `reconfigure` does, for the last attempt."""
+        """Try one leader after another. Raises the last attempt's error; see `reconfigure`."""
         deadline = time.monotonic() + LEADER_TIMEOUT_S
-        while answers := await _survey_one_cluster(self._target):
-            self._target = replace(self._target, cluster=reports_in(answers)[0].cluster)
-            if found := _find_leader(answers):
+        while statuses := await _survey_one_cluster(self._target):
+            self._target = replace(self._target, cluster=reports_in(statuses)[0].cluster)
+            if found := _find_leader(statuses):
                 route, leader = found
                 if self.is_in_doubt and _is_applied(self._request, leader):
                     return
@@ -115,22 +117,22 @@ class _MemberChange:
                     continue
                 if not isinstance(reply, ErrorResponse):
                     return
-                self._handle_refusal(reply, is_late=time.monotonic() > deadline)
+                self._handle_error(reply, is_late=time.monotonic() > deadline)
             if time.monotonic() > deadline:
                 break
             await asyncio.sleep(0.1)
         raise Unavailable(f"there is no leader at {','.join(self._target.endpoints)}")
 
-    def _handle_refusal(self, refusal: ErrorResponse, is_late: bool) -> None:
-        """Raise the error for a refusal, unless the next leader should be asked."""
-        if refusal.code is Code.OUTCOME_UNKNOWN:
+    def _handle_error(self, response: ErrorResponse, is_late: bool) -> None:
+        """Raise the error in a response, unless the change should be retried."""
+        if response.code is Code.OUTCOME_UNKNOWN:
             self.is_in_doubt = True
             if is_late:
-                raise self.outcome_unknown(refusal.message)
-        elif refusal.code is Code.UNAVAILABLE:
-            raise Unavailable(f"{self._name}: {refusal.message}")
-        elif refusal.code is not Code.NOT_LEADER:
-            raise UsageError(f"{self._name}: {refusal.message}")
+                raise self.outcome_unknown(response.message)
+        elif response.code is Code.UNAVAILABLE:
+            raise Unavailable(f"{self._name}: {response.message}")
+        elif response.code is not Code.NOT_LEADER:
+            raise UsageError(f"{self._name}: {response.message}")
 
     async def _ask_until_replaced(
         self, route: ReplicaStatus, leader: Report
@@ -138,7 +140,7 @@ class _MemberChange:
         """Return the leader's reply, or None if it hangs and another replica has taken over."""
         asking = asyncio.ensure_future(self._ask(route))
         while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
-            match _find_leader(await survey_cluster(self._target)):
+            match _find_leader(await find_target(self._target).replicas()):
                 case (_, current) if current.node != leader.node:
                     asking.cancel()
                     return None
@@ -158,8 +160,8 @@ class _MemberChange:
             return ErrorResponse.of(self._request, OutcomeUnknown(str(error)))
 
 
-def _find_leader(answers: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:
-    return next(((it, it.report) for it in answers if it.report and it.report.leads), None)
+def _find_leader(statuses: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:
+    return next(((it, it.report) for it in statuses if it.report and it.report.leads), None)
 
 
 def _is_applied(request: Reconfigure, leader: Report) -> bool:

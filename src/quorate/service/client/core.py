@@ -9,43 +9,25 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import math
 import sys
-import time
-from collections.abc import AsyncIterator, Callable, Container, Iterator, Mapping
-from functools import partial
+from collections.abc import AsyncIterator, Container, Iterator, Mapping
 from typing import Any, Self
 
 import msgspec
 
 from quorate._util.fork import PerProcess
 from quorate._util.tasks import require_asyncio
-from quorate.errors import UsageError
-from quorate.service.addresses import client_address
 from quorate.service.api import messages
-from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported, WrongStore
+from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.rpc.admin import collect_reports, survey_roster
-from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
-from quorate.service.client.rpc.leader import Connector, LeaderSearch
-from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.config import Members
-from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
-from quorate.service.etcd import require_extra
-from quorate.service.etcd_url import EtcdUrl
-from quorate.service.location import (
-    Location,
-    Where,
-    find_etcd,
-    find_members,
-    locate,
-    resolve,
-)
+from quorate.service.location import Where
+from quorate.service.targets.kinds import find_target
 
 
 class ClientCore:
@@ -61,10 +43,9 @@ class ClientCore:
     Attributes:
         timeout: The default time limit of a call, in seconds.
         closed: Whether calls are refused.
-        new_connector: Creates the object through which a Dispatcher reaches the replicas.
+        target: The store, which answers everything that depends on its kind.
     """
 
-    new_connector: Callable[[], Connector]
     _backend: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
 
     def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
@@ -77,56 +58,21 @@ class ClientCore:
         self._backends = PerProcess[ClientTransport | None]()  # keeps those of ancestors alive
 
     def _locate(self, endpoints: Where | Members) -> None:
-        """Find the replicas, and the way to reach them. Raises UsageError."""
-        if isinstance(endpoints, Members):
-            where: Location = list(endpoints.clients().values())
-            cluster: Members | None = endpoints
-        else:
-            where = locate(endpoints)
-            cluster = find_members(where)
-        self._location = endpoints if isinstance(endpoints, Members) else where
-        self._etcd = find_etcd(where)
-        if self._etcd is not None:
-            require_extra()
-            return
-        resolved = resolve(where)
-        self._endpoints = resolved.endpoints
-        addresses = [client_address(endpoint) for endpoint in self._endpoints]
-        if not addresses:
-            raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
-        credentials = resolved.credentials
-        self._pin = ClusterPin(where, cluster.cluster if cluster else "")
-        self._liars_max = 0 if cluster is None else cluster.liars_max
-        if credentials.operator and credentials.cert:
-            raise Unsupported(NO_CLIENT_CERTIFICATES)
-        if credentials.operator or (cluster is not None and cluster.protocol == "pbft"):
-            from quorate.service.client.rpc.pbft import quorum_connection
+        """Find the store, and check that a client can use it. Raises UsageError."""
+        target = find_target(endpoints)
+        target.check_client()
+        self.target = target
 
-            quorum_connection.check_usable(cluster)
-            self.new_connector = partial(
-                quorum_connection.PbftConnector, cluster, self._endpoints, self._pin
-            )
-        else:
-            self.new_connector = partial(LeaderSearch, addresses, self._pin)
-
-    def location(self) -> Location | Members:
+    def location(self) -> Where | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""
         if self._follows_environment:
             self._locate(None)
-        if isinstance(self._location, list) and self._pin.cluster:
-            first, *others = self._endpoints
-            return [f"{self._pin.cluster}@{first}", *others]
-        return self._location
-
-    @property
-    def etcd(self) -> EtcdUrl | None:
-        """The etcd cluster that the client uses, if it uses one."""
-        return self._etcd
+        return self.target.location()
 
     @property
     def name(self) -> str:
         """The folder or the addresses, which tell stores apart within this process."""
-        return str(self._location)
+        return self.target.name
 
     @property
     def store_id(self) -> int:
@@ -197,16 +143,9 @@ class ClientCore:
             self._locate(None)
             self._follows_environment = False
         self._open_blocks = 0  # those on an earlier event loop will never end
-        self._backend = self._new_backend()
+        self._backend = self.target.transport()
         self._backends.set(self._backend)
         return self._backend
-
-    def _new_backend(self) -> ClientTransport:
-        if self._etcd is None:
-            return Dispatcher(self.new_connector())
-        from quorate.service.client.etcd.transport import EtcdTransport  # needs the extra
-
-        return EtcdTransport(self._etcd)
 
     def _seconds(self, timeout: Duration | None) -> float:
         return self.timeout if timeout is None else seconds(timeout)
@@ -364,28 +303,3 @@ class ClientCore:
     async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
         """The longer prefixes, beginning with this one, whose keys the client's user may read."""
         return await self._bind().readable_below(prefix, self._seconds(timeout))
-
-    async def replica_clocks(self, timeout: float) -> list[float]:
-        """The time of day on each replica that answers, in seconds since 1970. Where replicas may
-        lie, each reading is within the range of the correct ones, or there is none."""
-        if self._etcd is not None:
-            return []  # its members do not tell
-        credentials = self._pin.credentials()
-        if credentials.operator:  # the endpoints may be only some of the replicas
-            try:
-                roster = await fetch_roster(self._endpoints, credentials)
-            except RequestFailed:
-                return []
-            answers = await survey_roster(roster, credentials, timeout)
-            readings = [time.time() + it.ahead_s for it in answers if it.report]
-            return _without_extremes(readings, roster.liars_max)
-        reports = await collect_reports(self._endpoints, timeout, credentials=credentials)
-        clocks = [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
-        return _without_extremes(clocks, self._liars_max)
-
-
-def _without_extremes(readings: list[float], count: int) -> list[float]:
-    """The readings, with the `count` lowest and highest moved to the nearest of the others."""
-    ordered = sorted(filter(math.isfinite, readings))
-    inner = ordered[count : len(ordered) - count]
-    return inner[:1] * count + inner + inner[-1:] * count

@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorate.service.addresses import is_path
 from quorate.service.api.messages import Latency, MemberRole, Report
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, survey_cluster
+from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
 from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
-from quorate.service.location import Where, resolve
+from quorate.service.location import Where
+from quorate.service.targets.kinds import find_target
 
 EVENTS_SHOWN = 100
 
@@ -21,25 +21,23 @@ class ClusterView:
 
     def __init__(self, where: Where, client: AsyncClient) -> None:
         self._where = where
-        self._client = client
+        self._timeout_s = store_of(client).timeout
         self._names: dict[str, str] = {}
 
     async def read(self) -> dict[str, Any]:
         """The replicas, their leader, and their warnings and events."""
-        cluster = resolve(self._where)
-        folder = next(filter(is_path, cluster.endpoints), "")
-        if folder:
-            await self._client.info()  # starts the process that serves the folder
-        answers = await survey_cluster(cluster)
+        target = find_target(self._where)  # each time, because a folder may grow into a cluster
+        await target.start(self._timeout_s)
+        answers = await target.replicas()
         reports = reports_in(answers)
         for report in reports:
             self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
-        liars_max = max((answer.liars_max for answer in answers), default=0)
-        newest = reached_by_a_correct_one([report.applied for report in reports], liars_max)
+        faults_max = max((answer.faults_max for answer in answers), default=0)
+        newest = reached_by_a_correct_one([report.applied for report in reports], faults_max)
         replicas = [_replica(answer, self._names, newest) for answer in answers]
-        refusals = (answer.refusal for answer in answers if answer.refusal)
+        refusals = (answer.rejection for answer in answers if answer.rejection)
         return {
-            "name": folder or next((report.cluster for report in reports), ""),
+            "name": target.title(next((report.cluster for report in reports), "")),
             "leader": _leader(reports),
             "replicas": sorted(replicas, key=lambda replica: replica["node"]),
             "refusal": next(refusals, ""),

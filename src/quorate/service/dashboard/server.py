@@ -15,7 +15,8 @@ from quorate._util import local_page
 from quorate.errors import UsageError
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.dashboard.app import create_app
-from quorate.service.location import Where, resolve
+from quorate.service.location import Where
+from quorate.service.targets.kinds import find_target
 
 SHUTDOWN_TIMEOUT_S = 0.1
 
@@ -31,7 +32,7 @@ class DashboardServer:
     """
 
     def __init__(self, where: Where, *, port: int = 0, timeout: float = 5.0) -> None:
-        resolve(where)  # refuses etcd, whose members send no reports
+        find_target(where).connection_string()  # only Quorate's replicas send status reports
         secret = secrets.token_urlsafe(16)
         self._client = AsyncClient(where, timeout=timeout)
         self._app = create_app(where, self._client, secret)

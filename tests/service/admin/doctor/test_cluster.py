@@ -12,7 +12,8 @@ import pytest
 from quorate.service.admin.doctor.cluster import Finding, diagnose
 from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.api.messages import Report, ScrubStatus
-from quorate.service.client.rpc.admin import ReplicaStatus, status, survey_cluster
+from quorate.service.client.rpc.admin import ReplicaStatus, status
+from quorate.service.targets.kinds import find_target
 
 ENDPOINTS = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}
 HEALTHY = Report(
@@ -93,7 +94,7 @@ def test_a_replica_that_answers_at_another_address_is_not_missing(
         return msgspec.structs.replace(HEALTHY, node=there[endpoint], role=role, clock=time.time())
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
-    assert list(diagnose(asyncio.run(survey_cluster([*there])))) == []
+    assert list(diagnose(asyncio.run(find_target([*there]).replicas()))) == []
 
 
 @pytest.mark.parametrize(("max_skew", "findings"), [(0.0, 0), (0.25, 1), (0.75, 0)])
@@ -199,7 +200,7 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
         raise IncompatibleVersion("b:1 has a newer version", "upgrade this one")
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)
-    (answer,) = asyncio.run(survey_cluster(["b:1"]))
+    (answer,) = asyncio.run(find_target(["b:1"]).replicas())
     expected = Finding("b:1 has a newer version", "upgrade this one")
     assert list(diagnose([answer])) == [expected]
     assert list(diagnose([*replicas(), answer])) == [expected]
@@ -212,5 +213,5 @@ def test_a_replica_that_takes_too_long_is_reported_as_silent(
         raise TimeoutError
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.connect", connect)
-    with pytest.raises(Unavailable, match=r"a:1 does not answer \(timeout\)"):
+    with pytest.raises(Unavailable, match=r"a:1.*timeout"):
         asyncio.run(status("a:1"))

@@ -12,11 +12,11 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient
-from quorate.service.admin.doctor.collect import examine
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
 from quorate.service.dashboard.cluster_view import ClusterView
 from quorate.service.server.metrics import ReplicaCollector
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, run_seed
 from service.liars.operations import LIARS
 from service.pbft_guards import without
@@ -42,7 +42,7 @@ def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str]
                 await client.put("key", str(number))
             fault(world)
             await asyncio.sleep(1)
-            findings, _ = await examine(where)
+            findings, _ = await find_target(where).examine()
             return [it.problem for it in findings], await ClusterView(where, client).read()
 
     run = run_seed(scenario, 0)
@@ -67,8 +67,8 @@ def test_a_healthy_cluster_has_no_problem() -> None:
             "n3 is faulty: it answers the same request differently from n1, n2, n4",
         ),
         ("announces wrong checkpoints", "n3 is faulty: its checkpoint 4 differs from the others'"),
-        ("reports as another", "n3 is missing: n3:7001 does not answer as n3"),
-        ("reports no status", "n3 is missing: n3:7001 has answered with something other"),
+        ("reports as another", "n3 is missing: n3:7001"),
+        ("reports no status", "n3 is missing: n3:7001"),
     ],
 )
 def test_the_liar_is_named_and_nobody_else(liar: str, problem: str) -> None:

@@ -11,11 +11,11 @@ import pytest
 
 from quorate import AsyncClient, LocalCluster
 from quorate.cli import run
-from quorate.service.admin.doctor.collect import examine
 from quorate.service.api.messages import ScrubStatus, Status
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.replication import compaction
 from quorate.service.replication.paxos import scrubbing
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from service.members import until
 from service.reports import wait_for_report
@@ -84,11 +84,11 @@ def test_doctor_has_damage_repaired_and_reports_it(
 ) -> None:
     async def scenario(world: World) -> None:
         await fill(world)
-        assert (await examine(ENDPOINTS))[0] == []
+        assert (await find_target(ENDPOINTS).examine())[0] == []
         for _ in range(2):  # the second repair of a snapshot is at the same slot
             for name in NAMES:
                 damage(file_of(world, name, suffix))
-            findings, reports = await examine(ENDPOINTS)
+            findings, reports = await find_target(ENDPOINTS).examine()
             assert all("has been rewritten" in finding.problem for finding in findings)
             assert all(report.scrub.repaired for report in reports)
         await assert_restart_keeps_all(world)

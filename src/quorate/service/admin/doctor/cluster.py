@@ -114,8 +114,8 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
     joining = sorted({report.node for report in reports if report.role == ReplicaRole.JOINING})
     blank = sorted({report.node for report in reports if not report.members} & {*voters})
     down = ", ".join(sorted({*voters} - {*up}))
-    liars_max = (len(voters) - 1) // 3 if any(r.role == ReplicaRole.BACKUP for r in reports) else 0
-    needed = (len(voters) + liars_max) // 2 + 1
+    faults_max = (len(voters) - 1) // 3 if any(r.role == ReplicaRole.BACKUP for r in reports) else 0
+    needed = (len(voters) + faults_max) // 2 + 1
     absent = sorted(known.keys() - {report.node for report in reports})
     # Replicas on copies of their data need all voters, and a majority of all members.
     copies_must_wait = len(up) < len(voters) or 2 * len(absent) >= len(known)
@@ -129,7 +129,7 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
         )
     elif len(up) < needed:
         advice = f"start at least {needed - len(up)} of: {down}"
-        if not liars_max:  # with PBFT, no single disk can be trusted
+        if not faults_max:  # with PBFT, no single disk can be trusted
             advice += f"; {SALVAGE_ADVICE}"
         yield Finding(
             "there is no leader, so nothing can be written or read: "

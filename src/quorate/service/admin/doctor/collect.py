@@ -1,4 +1,4 @@
-"""Examines a running cluster: has its replicas check their files, and diagnoses their reports."""
+"""Collects the status of a running cluster, and passes it to the diagnostic rules."""
 
 from __future__ import annotations
 
@@ -7,11 +7,9 @@ import contextlib
 import time
 
 from quorate.service.admin.doctor.cluster import BrokenLinks, Finding, diagnose
-from quorate.service.admin.doctor.jobs import diagnose_jobs
 from quorate.service.admin.doctor.pbft import diagnose_byzantine
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Info, Query, Range, Report, Status
-from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import (
     STATUS_TIMEOUT_S,
     ReplicaStatus,
@@ -19,76 +17,63 @@ from quorate.service.client.rpc.admin import (
     send_request,
     status,
     survey_cluster,
-    survey_roster,
+    survey_members,
 )
 from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
+from quorate.service.client.rpc.pbft.config_fetch import fetch_config
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.location import Where, resolve
 
 SCRUB_WAIT_S = 10.0
-"""How long to wait for replicas that check their files. Later findings show in the next run."""
+"""How long to wait for replicas to verify their files. Later findings appear in the next run."""
 REQUEST_S = 5.0
-"""How long the replicas of a Byzantine cluster may take to answer a request."""
+"""How long to wait for the replicas of a PBFT cluster to execute a request."""
 SAMPLE_KEYS = 100
 POLL_INTERVAL_S = 0.1
 RECONNECT_S = 1.5
-"""How long replicas that have just started may take to reach each other."""
+"""How long replicas that have just started may take to connect to each other."""
 
 
-async def examine(where: Where) -> tuple[list[Finding], list[Report]]:
-    """Return the problems of a cluster, and the status of each replica that answers."""
-    target = resolve(where)
-    if target.credentials.operator:
-        return await _examine_byzantine(target)
+async def examine_replicas(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
+    """Have each replica verify its files. Return the problems found, and the replicas' reports."""
     earlier = await survey_cluster(target)
     await asyncio.gather(
         *(_scrub(it.endpoint, target.credentials) for it in earlier if it.report and not it.via)
     )
     if any(isinstance(finding, BrokenLinks) for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
-    answers = await survey_cluster(target)
-    return list(diagnose(answers, earlier)), reports_in(answers)
+    statuses = await survey_cluster(target)
+    return list(diagnose(statuses, earlier)), reports_in(statuses)
 
 
-async def _examine_byzantine(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
-    """Also have one request ordered, and compare what the replicas answer to it."""
+async def examine_pbft(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
+    """Examine a PBFT cluster: submit one ordered request, and compare the replicas' results."""
     from quorate.service.client.rpc.pbft.client_auth import ClientAuth  # these load the protocol
     from quorate.service.client.rpc.pbft.inspector import Inspector
 
     endpoints = target.endpoints
     credentials = target.credentials
     try:
-        roster = await fetch_roster(endpoints, credentials, ask_all=True)
+        members = await fetch_config(endpoints, credentials, ask_all=True)
     except RequestFailed as error:
         return list(diagnose([ReplicaStatus(endpoints[0], error=error)])), []
-    earlier = await survey_roster(roster, credentials)
+    earlier = await survey_members(members, credentials)
     running = {report.node for report in reports_in(earlier)}
-    passport = ClientAuth(roster, endpoints, ClusterPin(target))
-    await passport.renew()
-    async with Inspector(passport) as probe:
-        await probe.wait_for_links(running, STATUS_TIMEOUT_S)
-        results = await probe.ask(
+    auth = ClientAuth(members, endpoints, ClusterPin(target))
+    await auth.renew()
+    async with Inspector(auth) as inspector:
+        await inspector.wait_for_links(running, STATUS_TIMEOUT_S)
+        results = await inspector.ask(
             [Query(1, [Info()]), Query(2, [Range(b"", b"", limit=SAMPLE_KEYS)])],
-            lambda answered: answered >= running and len(answered) > roster.liars_max,
+            lambda responded: responded >= running and len(responded) > members.faults_max,
             REQUEST_S,
         )
-    answers = await survey_roster(roster, credentials)
-    findings = list(diagnose_byzantine(roster, answers, earlier, results))
-    return findings, reports_in(answers)
-
-
-async def examine_jobs(where: Where) -> list[Finding]:
-    """Return the problems of the jobs in a store."""
-    try:
-        async with AsyncClient(where) as client:
-            return list(diagnose_jobs(await client.jobs.list()))
-    except RequestFailed as error:
-        return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]
+    statuses = await survey_members(members, credentials)
+    findings = list(diagnose_byzantine(members, statuses, earlier, results))
+    return findings, reports_in(statuses)
 
 
 async def _scrub(endpoint: str, credentials: Credentials) -> None:
-    """Let a replica check its files, and wait a while for that and for any repair."""
+    """Ask a replica to verify its files, and wait up to SCRUB_WAIT_S for that and any repair."""
     deadline = time.monotonic() + SCRUB_WAIT_S
     with contextlib.suppress(RequestFailed):  # the next survey reports it
         await send_request(endpoint, Status(scrub=True), STATUS_TIMEOUT_S, credentials=credentials)

@@ -6,10 +6,22 @@ import shlex
 from collections.abc import Iterable, Iterator
 
 from quorate.service.admin.doctor.cluster import Finding
+from quorate.service.api.errors import RequestFailed
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.jobs.status import JobStatus, RunOutcome
+from quorate.service.location import Where
 
 FAILURES_MIN = 2
 """How many runs in a row must fail. A single failure may be the crash of one worker."""
+
+
+async def examine_jobs(where: Where) -> list[Finding]:
+    """Return the problems of the jobs in a store."""
+    try:
+        async with AsyncClient(where) as client:
+            return list(diagnose_jobs(await client.jobs.list()))
+    except RequestFailed as error:
+        return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]
 
 
 def diagnose_jobs(jobs: Iterable[JobStatus]) -> Iterator[Finding]:

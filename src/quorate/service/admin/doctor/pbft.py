@@ -48,12 +48,12 @@ def diagnose_byzantine(
         results: What each replica has answered to one request, which was ordered in between.
     """
     reports = reports_in(answers)
-    liars_max = roster.liars_max
-    yield from _differing(results, liars_max, "answers the same request differently")
-    yield from _states(reports, liars_max)
-    yield from _checkpoints(reports, liars_max)
+    faults_max = roster.faults_max
+    yield from _differing(results, faults_max, "answers the same request differently")
+    yield from _states(reports, faults_max)
+    yield from _checkpoints(reports, faults_max)
     yield from _availability(roster, answers, results)
-    yield from _views(reports, reports_in(earlier), liars_max)
+    yield from _views(reports, reports_in(earlier), faults_max)
     yield from _links(reports)
     yield from _clocks(answers, roster)
     yield from diagnose_versions(reports)
@@ -67,14 +67,14 @@ def _recover(node: str) -> str:
     return f"reinstall its host, and run `quorate recover {node}`"
 
 
-def agreed(values: Mapping[str, ValueT], liars_max: int) -> list[ValueT]:
+def agreed(values: Mapping[str, ValueT], faults_max: int) -> list[ValueT]:
     """The values that more replicas give than may lie. There is at most one if all is well."""
-    return [value for value, count in Counter(values.values()).items() if count > liars_max]
+    return [value for value, count in Counter(values.values()).items() if count > faults_max]
 
 
-def _differing(values: Mapping[str, Hashable], liars_max: int, what: str) -> Iterator[Finding]:
+def _differing(values: Mapping[str, Hashable], faults_max: int, what: str) -> Iterator[Finding]:
     """The replicas whose value is not the agreed one."""
-    confirmed = agreed(values, liars_max)
+    confirmed = agreed(values, faults_max)
     if len(confirmed) > 1:
         yield Finding(f"one group of replicas {what} from another", TOO_MANY_ADVICE)
     elif confirmed:
@@ -83,25 +83,25 @@ def _differing(values: Mapping[str, Hashable], liars_max: int, what: str) -> Ite
             yield Finding(f"{node} is faulty: it {what} from {others}", _recover(node))
 
 
-def _states(reports: Sequence[Report], liars_max: int) -> Iterator[Finding]:
+def _states(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
     for seq in sorted({report.applied for report in reports}):
         states = {it.node: (it.revision, it.digest) for it in reports if it.applied == seq}
         yield from _differing(
-            states, liars_max, f"describes the store after batch {seq} differently"
+            states, faults_max, f"describes the store after batch {seq} differently"
         )
 
 
-def _checkpoints(reports: Sequence[Report], liars_max: int) -> Iterator[Finding]:
+def _checkpoints(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
     """Replicas that have another checkpoint than the others, or have told the others so."""
     own = {report.node: report.checkpoints.get(report.node, {}) for report in reports}
     named: set[str] = set()
     for seq in sorted({seq for digests in own.values() for seq in digests}):
         digests = {node: its[seq] for node, its in own.items() if seq in its}
-        for digest in agreed(digests, liars_max):
+        for digest in agreed(digests, faults_max):
             for node in sorted(reports[0].members.keys() - named):
                 heard = (it.checkpoints.get(node, {}).get(seq, digest) for it in reports)
                 witnesses = sum(other != digest for other in heard)
-                if digests.get(node, digest) != digest or witnesses > liars_max:
+                if digests.get(node, digest) != digest or witnesses > faults_max:
                     named.add(node)
                     problem = f"{node} is faulty: its checkpoint {seq} differs from the others'"
                     yield Finding(problem, _recover(node))
@@ -111,9 +111,9 @@ def _availability(
     roster: Members, answers: Sequence[ReplicaStatus], results: Mapping[str, bytes]
 ) -> Iterator[Finding]:
     names = {endpoint: node for node, endpoint in roster.clients().items()}
-    is_serving = len(results) > roster.liars_max
+    is_serving = len(results) > roster.faults_max
     if not is_serving:
-        needed = len(names) - roster.liars_max
+        needed = len(names) - roster.faults_max
         yield Finding(
             "the cluster executes no requests",
             f"{needed} replicas must be running, reach each other, and agree on the time; and "
@@ -138,12 +138,12 @@ def _availability(
 
 
 def _views(
-    reports: Sequence[Report], earlier: Sequence[Report], liars_max: int
+    reports: Sequence[Report], earlier: Sequence[Report], faults_max: int
 ) -> Iterator[Finding]:
-    view = reached_by_a_correct_one(list(map(_view_of, reports)), liars_max)
-    before = reached_by_a_correct_one(list(map(_view_of, earlier)), liars_max)
+    view = reached_by_a_correct_one(list(map(_view_of, reports)), faults_max)
+    before = reached_by_a_correct_one(list(map(_view_of, earlier)), faults_max)
     advice = "read the logs: a primary is replaced if it is down or slow, or its clock is wrong"
-    if view > before and len(earlier) > liars_max:
+    if view > before and len(earlier) > faults_max:
         yield Finding(f"the view has just changed, from {before} to {view}", advice)
     for report in reports:
         if report.role is ReplicaRole.CHANGING_VIEW:
@@ -153,7 +153,7 @@ def _views(
                 f"{report.node} is still in view {report.ballot}, and has no vote in view {view}",
                 "if this persists, restart the primary: all replicas join the next view",
             )
-        elif report.role is ReplicaRole.CANDIDATE and len(reports) > 2 * liars_max:
+        elif report.role is ReplicaRole.CANDIDATE and len(reports) > 2 * faults_max:
             problem = f"{report.node} claims to be the primary, but the others do not follow it"
             yield Finding(problem, f"if this persists, {_recover(report.node)}")
 
@@ -187,7 +187,7 @@ def _clocks(answers: Sequence[ReplicaStatus], roster: Members) -> Iterator[Findi
             if abs(answer.ahead_s - other.ahead_s) - answer.uncertainty_s - other.uncertainty_s
             > bound_s
         ]
-        if answer.report and len(apart) > roster.liars_max:
+        if answer.report and len(apart) > roster.faults_max:
             ahead_s = median_low(apart)
             yield Finding(
                 f"the clock of {answer.report.node} is {abs(ahead_s):.2f} s "

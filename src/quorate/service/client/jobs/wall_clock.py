@@ -53,7 +53,7 @@ class WallClock:
         return abs(time.time() - time.monotonic() - self._monotonic_offset_s) > TOLERANCE_S
 
     async def _compare(self) -> None:
-        readings = await self._store.replica_clocks(ANSWER_S)
+        readings = await self._store.target.clocks(ANSWER_S)
         if not readings:
             return  # keep the result of the last comparison
         here = time.time()

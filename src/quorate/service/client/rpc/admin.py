@@ -1,4 +1,4 @@
-"""Requests outside of sessions: for the status of replicas, and to change the members."""
+"""Administrative requests, which need no session: replica status and membership changes."""
 
 from __future__ import annotations
 
@@ -25,25 +25,23 @@ from quorate.service.api.errors import (
 from quorate.service.client.rpc.cluster_pin import ClusterPin, WrongCluster
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.client.rpc.pbft import untrusted_status
-from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
 from quorate.service.config import Members
-from quorate.service.connection_string import NO_CREDENTIALS, Credentials
-from quorate.service.location import Where, resolve
+from quorate.service.connection_string import NO_CREDENTIALS, ConnectionString, Credentials
 
 STATUS_TIMEOUT_S = 2.0
 
 
 class ReplicaStatus(msgspec.Struct, frozen=True):
-    """The status of one replica, or why there is none.
+    """The status of one replica, or the reason why it is unknown.
 
     Attributes:
-        endpoint: Its address.
-        report: Its status, if it has answered.
-        error: Otherwise, the reason.
+        endpoint: The replica's address.
+        report: The replica's status, if it responded.
+        error: Why the request failed, otherwise.
         via: The replica that relayed the request, if this one was not reached directly.
-        ahead_s: How far its clock is ahead of the one here.
-        uncertainty_s: The uncertainty of `ahead_s`.
-        liars_max: How many replicas of its cluster may lie.
+        ahead_s: How far the replica's clock is ahead of this host's.
+        uncertainty_s: The maximum error of `ahead_s`.
+        faults_max: How many Byzantine replicas the cluster tolerates.
     """
 
     endpoint: str
@@ -52,72 +50,67 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
     via: str = ""
     ahead_s: float = 0.0
     uncertainty_s: float = 0.0
-    liars_max: int = 0
+    faults_max: int = 0
 
     @property
-    def refusal(self) -> str:
-        """The error of a replica that does answer, but cannot be asked; otherwise ""."""
-        is_refusal = isinstance(
+    def rejection(self) -> str:
+        """The error message if the replica is up but the request was rejected; otherwise ""."""
+        is_rejection = isinstance(
             self.error, UsageError | IncompatibleVersion | TlsError | Unauthenticated
         )
-        return str(self.error) if is_refusal else ""
+        return str(self.error) if is_rejection else ""
 
 
-def reports_in(answers: Iterable[ReplicaStatus]) -> list[messages.Report]:
-    """The reports of the replicas that have answered."""
-    return [answer.report for answer in answers if answer.report]
+def reports_in(statuses: Iterable[ReplicaStatus]) -> list[messages.Report]:
+    """Return the reports of the replicas that responded."""
+    return [each.report for each in statuses if each.report]
 
 
 async def status(
     endpoint: str, timeout_s: float = STATUS_TIMEOUT_S, *, credentials: Credentials = NO_CREDENTIALS
 ) -> messages.Report:
-    """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
+    """Query the status of the replica at `endpoint`. Raises Unavailable if it does not respond."""
     report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
     if isinstance(report, messages.ErrorResponse):
         raise report.error()
     if not isinstance(report, messages.Report):
-        raise Unavailable(f"{endpoint} has answered with something other than its status")
+        raise Unavailable(f"{endpoint} sent an unexpected response to a status request")
     return report
 
 
 async def collect_reports(
     endpoints: Iterable[str], timeout_s: float, *, credentials: Credentials = NO_CREDENTIALS
 ) -> list[messages.Report]:
-    """The status of each of these replicas that answers."""
-    asked = (status(endpoint, timeout_s, credentials=credentials) for endpoint in endpoints)
-    answers = await asyncio.gather(*asked, return_exceptions=True)
-    return [answer for answer in answers if isinstance(answer, messages.Report)]
+    """Query these replicas concurrently, and return the reports of those that respond."""
+    requests = (status(endpoint, timeout_s, credentials=credentials) for endpoint in endpoints)
+    responses = await asyncio.gather(*requests, return_exceptions=True)
+    return [response for response in responses if isinstance(response, messages.Report)]
 
 
-async def survey_cluster(where: Where) -> list[ReplicaStatus]:
-    """The status of the replicas that `where` names, and of all others that they know.
+async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
+    """Query the replicas that `connection` names, and all others that those report.
 
-    If it names a cluster, replicas of other clusters count as not answering. Raises UsageError if
-    an endpoint is not an address.
+    This trusts each replica; see `survey_members` for PBFT. If `connection` names a cluster, a
+    replica of another cluster gets the error WrongCluster.
     """
-    endpoints, cluster, credentials = astuple(resolve(where))
-    if credentials.operator:
-        try:
-            roster = await fetch_roster(endpoints, credentials, ask_all=True)
-        except RequestFailed as error:
-            return [ReplicaStatus(endpoint, error=error) for endpoint in endpoints]
-        return await survey_roster(roster, credentials)
+    endpoints, cluster, credentials = astuple(connection)
     found: dict[Address, ReplicaStatus] = {}
     reports: list[messages.Report] = []
     unasked = list(endpoints)
     while unasked:
-        answers = await asyncio.gather(
+        statuses = await asyncio.gather(
             *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
         )
-        found |= {client_address(answer.endpoint): answer for answer in answers}
+        found |= {client_address(each.endpoint): each for each in statuses}
         reports = reports_in(found.values())
-        # Do not ask a replica again under another address: containers have their own.
-        answered = {(report.cluster, report.node) for report in reports}
+        # Do not query a replica again under another address: a container's address differs
+        # inside and outside of its network.
+        responded = {(report.cluster, report.node) for report in reports}
         known = {
             endpoint
             for report in reports
             for node, endpoint in report.endpoints.items()
-            if (report.cluster, node) not in answered
+            if (report.cluster, node) not in responded
         }
         unasked = sorted(endpoint for endpoint in known if client_address(endpoint) not in found)
     if not any(report.leads for report in reports):
@@ -130,42 +123,43 @@ async def survey_cluster(where: Where) -> list[ReplicaStatus]:
     return list(found.values())
 
 
-async def survey_roster(
-    roster: Members, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
+async def survey_members(
+    members: Members, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
 ) -> list[ReplicaStatus]:
-    """The status of each replica of a Byzantine cluster, in a form that is safe to show."""
-    credentials = replace(credentials, epoch=roster.epoch)  # nobody with a replaced key is heard
-    asked = (_probe_member(node, roster, credentials, timeout_s) for node in roster.clients())
-    answers = await asyncio.gather(*asked)
-    reports = reports_in(answers)
+    """Query each replica of a PBFT cluster, and sanitize the reports for display."""
+    # Require this configuration's epoch, so that a key which has been replaced is rejected.
+    credentials = replace(credentials, epoch=members.epoch)
+    requests = (_probe_member(node, members, credentials, timeout_s) for node in members.clients())
+    statuses = await asyncio.gather(*requests)
+    reports = reports_in(statuses)
     return [
         replace(
-            answer,
-            report=answer.report
-            and untrusted_status.with_confirmed_role(answer.report, reports, roster.liars_max),
-            liars_max=roster.liars_max,
+            each,
+            report=each.report
+            and untrusted_status.with_confirmed_role(each.report, reports, members.faults_max),
+            faults_max=members.faults_max,
         )
-        for answer in answers
+        for each in statuses
     ]
 
 
 async def _probe_member(
-    node: str, roster: Members, credentials: Credentials, timeout_s: float
+    node: str, members: Members, credentials: Credentials, timeout_s: float
 ) -> ReplicaStatus:
-    endpoint = roster.replicas[node].client
+    endpoint = members.replicas[node].client
     try:
-        answer = await _probe(endpoint, "", credentials, timeout_s)
-    except ServiceError as error:  # a liar may refuse with any code
-        answer = ReplicaStatus(endpoint, error=error)
-    if answer.report is None:
-        if answer.error is not None:
-            answer.error.args = (untrusted_status.printable(str(answer.error)),)
-        return answer
-    if answer.report.node != node:
-        return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} does not answer as {node}"))
-    report = untrusted_status.sanitized(answer.report, roster)
-    ahead_s = answer.ahead_s if report.clock == answer.report.clock else report.clock - time.time()
-    return replace(answer, report=report, ahead_s=ahead_s)
+        probed = await _probe(endpoint, "", credentials, timeout_s)
+    except ServiceError as error:  # a faulty replica may respond with any error code
+        probed = ReplicaStatus(endpoint, error=error)
+    if probed.report is None:
+        if probed.error is not None:
+            probed.error.args = (untrusted_status.printable(str(probed.error)),)
+        return probed
+    if probed.report.node != node:
+        return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} did not identify as {node}"))
+    report = untrusted_status.sanitized(probed.report, members)
+    ahead_s = probed.ahead_s if report.clock == probed.report.clock else report.clock - time.time()
+    return replace(probed, report=report, ahead_s=ahead_s)
 
 
 async def _probe(
@@ -186,13 +180,13 @@ async def _probe(
 
 
 async def _leader_through(others: Sequence[str], credentials: Credentials) -> ReplicaStatus | None:
-    """The answer of a leader that can be reached only through other replicas."""
-    asked = (
+    """Query the status of a leader that can be reached only through other replicas."""
+    requests = (
         send_request(via, messages.Status(), STATUS_TIMEOUT_S, relay=True, credentials=credentials)
         for via in others
     )
-    answers = await asyncio.gather(*asked, return_exceptions=True)
-    for via, report in zip(others, answers, strict=True):
+    responses = await asyncio.gather(*requests, return_exceptions=True)
+    for via, report in zip(others, responses, strict=True):
         if isinstance(report, messages.Report) and report.leads:
             # A leader that has just been removed has no address any more.
             endpoint = report.endpoints.get(report.node, report.node)
@@ -209,23 +203,26 @@ async def send_request(
     *,
     credentials: Credentials = NO_CREDENTIALS,
 ) -> messages.Report | messages.Done | messages.ErrorResponse:
-    """Send one request to one replica, and return its answer.
+    """Send one request to one replica, and return the response.
 
-    With `relay`, the replica passes the connection on to the leader, which answers. Raises
-    Unavailable or IncompatibleVersion; and WrongCluster, before anything is sent, if the replica
-    does not belong to the cluster of `pin`.
+    With `relay`, the replica relays the connection to the leader, which responds.
+
+    Raises:
+        Unavailable: If there is no response. The request may still have been received.
+        IncompatibleVersion: If the replica speaks another version of the protocol.
+        WrongCluster: If the replica is not in the cluster of `pin`. The request was not sent.
     """
     loop = asyncio.get_running_loop()
-    answer: asyncio.Future[Any] = loop.create_future()
+    response: asyncio.Future[Any] = loop.create_future()
 
     def received(_: Link, message: Any) -> None:
-        if not answer.done():
-            answer.set_result(message)
+        if not response.done():
+            response.set_result(message)
 
     try:
         link = await connect(received, client_address(endpoint), timeout_s, False, pin, credentials)
     except CONNECT_ERRORS as error:
-        raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
+        raise Unavailable(f"cannot connect to {endpoint} ({str(error) or 'timeout'})") from error
     try:
         if relay and not await link.request_relay(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
@@ -233,9 +230,9 @@ async def send_request(
             raise mismatch
         link.write(message)
         lost = loop.create_task(link.lost.wait())
-        await asyncio.wait((answer, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")
+        await asyncio.wait((response, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")
     finally:  # even if this task is cancelled
         link.close()
-    if not answer.done():
-        raise Unavailable(f"{endpoint} does not answer")
-    return answer.result()  # type: ignore[no-any-return]
+    if not response.done():
+        raise Unavailable(f"{endpoint} did not respond")
+    return response.result()  # type: ignore[no-any-return]

@@ -6,7 +6,7 @@ import contextlib
 
 from quorate.errors import UsageError
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
-from quorate.service.location import Where, resolve
+from quorate.service.location import NativeWhere, resolve
 
 
 class WrongCluster(UsageError):
@@ -30,7 +30,7 @@ class ClusterPin:
         cluster: The name of the cluster; "" until the first check.
     """
 
-    def __init__(self, location: Where = (), cluster: str = "") -> None:
+    def __init__(self, location: NativeWhere = (), cluster: str = "") -> None:
         self.cluster = cluster
         self._location = location
         self._credentials = NO_CREDENTIALS

@@ -104,7 +104,7 @@ class PbftReplicator(Replicator):
         if self.checkpoints.is_restoring:
             return "this replica is fetching a checkpoint to catch up"
         transport = self.node.transport
-        if len(transport.peers - transport.linked) > self.config.liars_max:
+        if len(transport.peers - transport.linked) > self.config.faults_max:
             return "this replica reaches too few others for a quorum"
         return super().unready_reason()
 

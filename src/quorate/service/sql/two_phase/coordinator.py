@@ -105,10 +105,10 @@ class Coordinator:
         recover: bool = True,
     ) -> None:
         store = store_of(async_client_of(client))
-        if (etcd := store.etcd) is not None:
+        if not store.target.has_sessions:
             raise Unsupported(
-                f"transactions across databases need a cluster of Quorate: on {etcd}, a decision "
-                "whose answer is lost could still take effect later. An outbox works there"
+                f"transactions across databases need a cluster of Quorate: on {store.name}, a "
+                "decision whose answer is lost could still take effect later. An outbox works there"
             )
         self._timeouts = Timeouts(
             _positive("lock_timeout", lock_timeout), _positive("idle_timeout", idle_timeout)

@@ -14,7 +14,7 @@ from quorate.service.addresses import Address, address
 from quorate.service.api.pbft.credentials import Keyring, client_name
 from quorate.service.client.rpc import tls_verification
 from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
+from quorate.service.client.rpc.pbft.config_fetch import fetch_config
 from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS
 
@@ -63,9 +63,9 @@ class ClientAuth:
         is_current = known is not None and known.epoch >= credentials.epoch
         if is_current and credentials.operator in ("", self.members.operator):
             if tls_verification.lacks_authority(credentials):
-                await fetch_roster(self._endpoints, replace(credentials, epoch=0))
+                await fetch_config(self._endpoints, replace(credentials, epoch=0))
             return
-        roster = await fetch_roster(self._endpoints, credentials)
+        roster = await fetch_config(self._endpoints, credentials)
         self._pin.check(self._endpoints[0], roster.cluster)
         self._members = roster
 

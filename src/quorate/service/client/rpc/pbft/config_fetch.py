@@ -17,7 +17,7 @@ from quorate.service.connection_string import Credentials
 TIMEOUT_S = 2.0
 
 
-async def fetch_roster(
+async def fetch_config(
     endpoints: Sequence[str], credentials: Credentials, *, ask_all: bool = False
 ) -> Members:
     """Return the first roster that a replica shows, or with `ask_all`, the latest of all.

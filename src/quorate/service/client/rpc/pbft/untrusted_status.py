@@ -80,17 +80,17 @@ def sanitized(report: Report, roster: Members) -> Report:
     )
 
 
-def with_confirmed_role(report: Report, reports: Sequence[Report], liars_max: int) -> Report:
+def with_confirmed_role(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
     """Return a report in which a claim to lead stands only if enough replicas name that leader."""
     followers = sum(other.leader == report.node for other in reports)
-    if report.leads and followers <= liars_max:
+    if report.leads and followers <= faults_max:
         return replace(report, role=ReplicaRole.CANDIDATE)
     return report
 
 
-def reached_by_a_correct_one(counts: Sequence[int], liars_max: int) -> int:
+def reached_by_a_correct_one(counts: Sequence[int], faults_max: int) -> int:
     """Return the highest of the replicas' counts that liars cannot have raised, or 0."""
-    return max(sorted(counts)[: max(len(counts) - liars_max, 0)], default=0)
+    return max(sorted(counts)[: max(len(counts) - faults_max, 0)], default=0)
 
 
 def _seconds(value: float) -> float:

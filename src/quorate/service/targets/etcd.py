@@ -1,0 +1,64 @@
+"""An etcd cluster as a store."""
+
+from __future__ import annotations
+
+from quorate._util.sizes import format_size
+from quorate.service.client.rpc.transport import ClientTransport
+from quorate.service.etcd import require_extra
+from quorate.service.etcd_url import EtcdUrl
+from quorate.service.targets.base import StatusTable, Target
+
+HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
+STATUS_TIMEOUT_S = 3.0
+
+
+class EtcdCluster(Target):
+    """A store in etcd. Using it requires the extra ``quorate[etcd]``.
+
+    Args:
+        url: The URL of the cluster.
+        file: The absolute path of the file from which the URL was read, if there is one.
+
+    Attributes:
+        url: The parsed URL.
+    """
+
+    has_sessions = False
+
+    def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
+        self.url = EtcdUrl.parse(url) if isinstance(url, str) else url
+        self.name = str(self.url)
+        self.endpoints = self.url.endpoints
+        self._file = file
+
+    def location(self) -> str | EtcdUrl:
+        return self._file or self.url
+
+    def check_client(self) -> None:
+        require_extra()
+
+    def transport(self) -> ClientTransport:
+        from quorate.service.client.etcd.transport import EtcdTransport
+
+        return EtcdTransport(self.url)
+
+    async def status(self) -> StatusTable:
+        require_extra()
+        from quorate.service.client.etcd.member_status import MemberStatus, survey
+
+        members: dict[str, MemberStatus | None] = {}
+        rows = []
+        warnings = []
+        for endpoint, status in (await survey(self.url, STATUS_TIMEOUT_S)).items():
+            if not isinstance(status, MemberStatus):
+                warnings.append(str(status))
+                members[endpoint] = None
+                rows.append((endpoint, "–", "no answer", "", "", "", ""))
+                continue
+            warnings += [f"etcd at {endpoint}: {error}" for error in status.errors]
+            members[endpoint] = status
+            role = "leader" if status.leads else "follower" if status.leader else "has no leader"
+            counts = str(status.term), str(status.revision), format_size(status.size_bytes)
+            rows.append((endpoint, status.member, role, status.version, *counts))
+        has_leader = any(member and member.leads for member in members.values())
+        return StatusTable(HEADINGS, rows, members, warnings, is_available=has_leader)
