@@ -10,6 +10,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs import wall_clock
 from quorate.service.client.jobs.wall_clock import WallClock
 
 
@@ -17,11 +18,33 @@ def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
     clock = WallClock(store_of(AsyncClient(["host1", "host2", "host3"])))
     report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
     for answer in (report, Unavailable("it is busy")):
-        with mock.patch(
-            "quorate.service.client.rpc.admin.status", mock.AsyncMock(side_effect=[answer] * 3)
+        status = mock.AsyncMock(side_effect=[answer] * 3)
+        with (
+            mock.patch("quorate.service.client.rpc.admin.status", status),
+            mock.patch.object(wall_clock, "COMPARISON_TTL_S", 0.0),
         ):
             asyncio.run(clock.synchronize())
+        assert status.call_count == 3
         assert clock.now() < time.time() - 3000
+
+
+def test_a_comparison_is_reused_for_a_minute_unless_the_clock_is_set() -> None:
+    core = mock.Mock()
+    core.target.clocks = mock.AsyncMock(return_value=[1000.0] * 3)
+    clock = WallClock(core)
+
+    def comparisons_at(monotonic_s: float, set_by_s: float = 0.0) -> int:
+        host = mock.Mock(monotonic=lambda: monotonic_s, time=lambda: 5000 + monotonic_s + set_by_s)
+        with mock.patch.object(wall_clock, "time", host):
+            asyncio.run(clock.synchronize())
+        return int(core.target.clocks.call_count)
+
+    assert [comparisons_at(at) for at in (0, 59, 61, 62)] == [1, 1, 2, 2]
+    assert comparisons_at(63, set_by_s=3600) == 3
+    assert comparisons_at(64, set_by_s=3600) == 3
+    with mock.patch.object(wall_clock, "time", mock.Mock(monotonic=lambda: 65, time=lambda: 0)):
+        clock.now()  # notices that the clock was set, and discards the correction
+    assert comparisons_at(66, set_by_s=3600) == 4
 
 
 async def idle(_: object) -> None:

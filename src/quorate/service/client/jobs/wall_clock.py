@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import math
 import time
 from statistics import median_low
 
@@ -13,6 +14,8 @@ SLEEP_MAX_S = 30.0
 TOLERANCE_S = 1.0
 """Clocks that differ by less count as equal."""
 ANSWER_S = 0.5
+COMPARISON_TTL_S = 60.0
+"""How long the result of a comparison is reused. Clocks drift by milliseconds in that time."""
 
 
 class WallClock:
@@ -22,19 +25,24 @@ class WallClock:
         self._store = store
         self._ahead_s = 0.0
         self._monotonic_offset_s = 0.0  # changes only when the host's clock is set
+        self._expires_at = -math.inf  # of the last comparison, on the monotonic clock
         self._comparison: asyncio.Task[None] | None = None
 
     def now(self) -> float:
         """Seconds since 1970."""
         if self._was_set():
             self._ahead_s = 0.0
+            self._expires_at = -math.inf  # the correction is lost, even if the clock is set back
         return time.time() - self._ahead_s
 
     async def synchronize(self) -> None:
         """Compare this host's clock with those of the replicas.
 
-        Concurrent calls share one comparison, because each takes a connection to every replica.
+        A comparison opens a connection to every replica. So concurrent calls share one, and its
+        result is reused for COMPARISON_TTL_S unless this host's clock is set in the meantime.
         """
+        if time.monotonic() < self._expires_at and not self._was_set():
+            return
         loop = asyncio.get_running_loop()
         comparison = self._comparison
         if comparison is None or comparison.done() or comparison.get_loop() is not loop:
@@ -60,3 +68,4 @@ class WallClock:
         ahead_s = here - median_low([here, *readings])
         self._ahead_s = ahead_s if abs(ahead_s) > TOLERANCE_S else 0.0
         self._monotonic_offset_s = here - time.monotonic()
+        self._expires_at = time.monotonic() + COMPARISON_TTL_S
