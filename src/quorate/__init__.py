@@ -68,7 +68,7 @@ if TYPE_CHECKING:
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import nested_txn as nested_txn
-    from quorate.service.client.recipes.lock import AsyncLock as AsyncLock
+    from quorate.service.client.recipes.async_lock import AsyncLock as AsyncLock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
@@ -98,7 +98,7 @@ _EXPORTS = {
         "RunOutcome",
         "RunRecord",
     ),
-    "quorate.service.client.recipes.lock": ("AsyncLock",),
+    "quorate.service.client.recipes.async_lock": ("AsyncLock",),
     "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
     "quorate.service.client.recipes.mirror": ("Mirror",),
     "quorate.service.client.rpc.watch": ("AsyncChangeStream",),

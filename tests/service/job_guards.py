@@ -11,7 +11,7 @@ from typing import Any
 from quorate.service.client.jobs import worker
 from quorate.service.client.jobs.state import Definition, JobState, Run
 from quorate.service.client.jobs.versions import JobVersions, Registration
-from quorate.service.client.jobs.worker import Turn, Worker
+from quorate.service.client.jobs.worker import LockHold, Worker
 from service.guard_search import Guard, main
 from service.patches import Patch, nothing, replaced_by, returns
 from service.seeded_jobs import scenario
@@ -55,8 +55,8 @@ def only_the_latest(limit_backlog: Any) -> Any:
 
 
 def keeps_the_lock(release: Any) -> Any:
-    async def mutant(self: Worker, turn: Turn) -> None:
-        await (turn.lock_lost() if self.stopping.is_set() else release(self, turn))
+    async def mutant(self: Worker, hold: LockHold) -> None:
+        await (hold.lock_lost() if self.stopping.is_set() else release(self, hold))
 
     return mutant
 
@@ -78,13 +78,13 @@ GUARDS = {
         (JobState, "_skip", nothing), "outcome", seed=5
     ),
     "a call that completes in the grace period is not repeated": by_seed(
-        (Turn, "interruption", always(lambda turn: turn.signal.reason)), "once", seed=32
+        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=32
     ),
     "all attempts have one id": by_seed(
         (Run, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
-        (Turn, "interruption", always(lambda turn: None)), "done", seed=32
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=32
     ),
     "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3

@@ -14,7 +14,7 @@ from service.workload.setting import Setting, Violated
 PREFIX = b"leased/"
 NAMES = (b"a", b"b")
 """The keys of each lease."""
-SAFE_SHARE = 0.9
+SAFE_FRACTION = 0.9
 """The share of its ttl that a lease must last, given that a replica's clock may be fast."""
 POLL_S = 0.2
 BREAK_S = 0.2
@@ -51,7 +51,7 @@ class Leases:
                 await lease.keep_alive()
                 asked_s = renewed_s
         await self._await_end(client, prefix, ttl_s)
-        if (lasted_s := now() - asked_s) < SAFE_SHARE * ttl_s:
+        if (lasted_s := now() - asked_s) < SAFE_FRACTION * ttl_s:
             raise Violated("lease", f"one of {ttl_s} s has ended after {lasted_s:.2f} s")
         self._setting.counts["leases"] += 1
 

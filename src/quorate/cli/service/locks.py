@@ -22,7 +22,7 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import AsyncLock
+from quorate.service.client.recipes.async_lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import QueueEntry
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER

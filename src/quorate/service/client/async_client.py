@@ -25,7 +25,7 @@ from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.scheduler import Scheduler
-from quorate.service.client.jobs.shutdown import GRACE_S, Lifecycle
+from quorate.service.client.jobs.shutdown import GRACE_S, GracefulShutdown
 from quorate.service.client.jobs.status import JobKind
 from quorate.service.client.operations import (
     Condition,
@@ -38,8 +38,8 @@ from quorate.service.client.operations import (
     put_command,
 )
 from quorate.service.client.paging import read_range
+from quorate.service.client.recipes.async_lock import AsyncLock
 from quorate.service.client.recipes.group import group_prefix, membership
-from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import (
     LockSpec,
     QueueEntry,
@@ -1195,7 +1195,7 @@ class AsyncClient:
             this process sends the mail
         """
         require_asyncio()
-        lifecycle = Lifecycle(self._runner, grace)
+        lifecycle = GracefulShutdown(self._runner, grace)
         lifecycle.warn_if_idle()
         await lifecycle.run_until_signal()
 
@@ -1218,7 +1218,7 @@ class AsyncClient:
             ...     print("serving requests")
             serving requests
         """
-        lifecycle = Lifecycle(self._runner, grace)
+        lifecycle = GracefulShutdown(self._runner, grace)
         async with self:
             running = asyncio.create_task(lifecycle.run())
             try:

@@ -12,13 +12,13 @@ from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.client.async_client import AsyncClient, runner_of, store_of
-from quorate.service.client.jobs.shutdown import Lifecycle
+from quorate.service.client.jobs.shutdown import GracefulShutdown
 from quorate.service.client.jobs.signals import StopSignals
 from quorate.service.client.loop_thread import LoopFuture, LoopThread
 
 
 class _Running(NamedTuple):
-    lifecycle: Lifecycle
+    lifecycle: GracefulShutdown
     call: LoopFuture[None]
 
 
@@ -32,7 +32,7 @@ class BackgroundJobs:
 
     def start(self, grace: Duration) -> _Running:
         """Start the jobs, unless this process runs them already."""
-        lifecycle = Lifecycle(runner_of(self._client), grace)
+        lifecycle = GracefulShutdown(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if (running := self._running()) is not None:

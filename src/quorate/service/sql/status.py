@@ -20,7 +20,7 @@ from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import key_prefix
-from quorate.service.client.recipes.snapshots import visible_snapshot
+from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
 
 log = logging.getLogger("quorate")
 

@@ -177,7 +177,7 @@ async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
 
 
 @simulate(seeds=1)
-async def test_the_newest_schedule_is_in_force_from_its_next_time(world: World) -> None:
+async def test_the_newest_schedule_is_active_from_its_next_time(world: World) -> None:
     office = Office(world)
     office.hire("old1", "old2", period_s=4)
     await eventually(lambda: office.started)

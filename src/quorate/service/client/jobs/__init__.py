@@ -1,1 +1,30 @@
-"""Singletons and scheduled jobs: functions that run in only one of many processes."""
+"""Singletons and scheduled jobs: functions that run in only one of many processes.
+
+There is no central scheduler. Every process that defines a job is a worker for it. Workers compete
+for the job's lock, and the holder records what it does in the job's state, one key in the store.
+
+| module | duty |
+| --- | --- |
+| `scheduler` | collects the decorated functions of a client, and starts a worker for each |
+| `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
+| `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
+| `state` | the state machine of a job, without I/O |
+| `repository` | reads and writes that state atomically |
+| `versions` | which definition of a job is active during a rolling deployment |
+| `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
+| `invocation`, `context` | calls the user's function; the argument that it receives |
+| `supervisor` | restarts background tasks after a failure |
+| `shutdown`, `signals` | the grace period, and SIGTERM and Ctrl-C |
+| `control`, `status` | what operators can do and see |
+
+Invariants:
+
+- **Each scheduled time gets exactly one outcome:** done, failed or skipped (`state`).
+- **An attempt is recorded before the function is called,** so a run that kills its worker cannot
+  be retried more often than `attempts` allows.
+- **Only the current holder of the lock starts an attempt** (`Worker.may_start`), and a former
+  holder cannot overwrite the result of a later one (`Worker.update_run`).
+- **A worker does not release the lock while its function is running.** The lock can still be lost
+  when the lease expires, so a run may execute more than once. Side effects that must happen once
+  need a fence or the run's id as an idempotency key.
+"""

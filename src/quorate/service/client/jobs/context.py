@@ -1,4 +1,4 @@
-"""The argument that a job's function is given."""
+"""The run context: the argument that is passed to a job's function."""
 
 from __future__ import annotations
 
@@ -14,27 +14,27 @@ from quorate.service.client.recipes.lock_base import LockView
 from quorate.service.client.recipes.lock_queue import Contender
 
 POLL_S = 0.05
-"""How often `sleep` looks whether to stop. An event would not do: a lease runs out without one if
+"""How often `sleep` polls `should_stop`. Waiting on an event would miss a lease that expires while
 the event loop is blocked, and gevent's events do not work between threads."""
 
 
 class StopReason(Enum):
     """Why a function should stop."""
 
-    SHUTDOWN = "its worker is stopping"
+    SHUTDOWN = "the worker is shutting down"
     PAUSED = "the job was paused"
-    LOCK_LOST = "its lock was lost"
-    TIME_LIMIT = "it has exceeded its time limit"
+    LOCK_LOST = "the lock was lost"
+    TIME_LIMIT = "the time limit was exceeded"
 
 
 class StopSignal:
-    """Tells a function to stop, and notes whether the function has learned of that.
+    """A request to stop a function, and whether the function has seen the request.
 
     Attributes:
         contender: The holder of the job's lock.
-        reason: The first reason that was given; None if there was none.
-        is_polled: Whether the function has ever asked.
-        is_delivered: Whether the function has been told to stop, or was cancelled.
+        reason: The first reason that was given; None if no stop was requested.
+        is_polled: Whether the function has ever read `should_stop`.
+        is_delivered: Whether the function has read `should_stop` as True, or was cancelled.
     """
 
     def __init__(self, contender: Contender) -> None:
@@ -48,7 +48,7 @@ class StopSignal:
         self.reason = self.reason or reason
 
     def poll(self) -> bool:
-        """Answer the function's question whether it should stop."""
+        """Return whether the function should stop, and record that the function has asked."""
         self.is_polled = True
         if not self.contender.held:
             self.set(StopReason.LOCK_LOST)
@@ -58,7 +58,7 @@ class StopSignal:
 
 
 class RunContext(LockView):
-    """A running function's view of its lock, and of the request to stop. Any thread may use it."""
+    """A running function's view of its lock and of requests to stop. It is thread-safe."""
 
     def __init__(self, signal: StopSignal) -> None:
         super().__init__(signal.contender.spec)
@@ -70,29 +70,29 @@ class RunContext(LockView):
 
     @property
     def should_stop(self) -> bool:
-        """Whether the function should end as soon as it can.
+        """Whether the function should return as soon as possible.
 
-        It is True when the worker is stopping, the lock is lost, the time limit is exceeded, or a
-        singleton is paused. A function that has seen True counts as interrupted, however it ends,
-        and is started again. So ask before a piece of work, and not after the last one.
+        True when the worker is shutting down, the lock is lost, the time limit is exceeded, or a
+        singleton is paused. A function that has read True counts as interrupted, even if it then
+        returns normally, and is run again. So check before each piece of work, not after the last.
         """
         return self._signal.poll()
 
     def sleep(self, seconds: Duration) -> bool:
-        """Block this thread for a while, or until the function should stop.
+        """Block the calling thread for a duration, or until the function should stop.
 
         Args:
             seconds: How long to sleep.
 
         Returns:
-            True after the whole time. False as soon as `should_stop` is True, with the same effect
-            as reading that.
+            True if the whole duration has passed. False as soon as `should_stop` is True, which
+            marks the function as interrupted just as reading `should_stop` does.
 
         Raises:
-            UsageError: If it is called on an event loop, which it would block.
+            UsageError: If called in a coroutine, where it would block the event loop.
         """
         if asyncio._get_running_loop() is not None:
-            raise UsageError("`sleep` would block the event loop: use `await asyncio.sleep(…)`")
+            raise UsageError("sleep() would block the event loop; use `await asyncio.sleep(...)`")
         deadline = time.monotonic() + as_seconds(seconds)
         while not self.should_stop:
             remaining_s = deadline - time.monotonic()
@@ -114,8 +114,8 @@ class JobRun(RunContext):
     Attributes:
         id: An idempotency key such as "nightly/2026-05-01T03:00Z": the same for each attempt, and
             different for each run.
-        scheduled: The time for which it runs, in the job's time zone.
-        attempt: 1 at first, and one more after each failure. An orderly stop does not raise it.
+        scheduled: The scheduled time of the run, in the job's time zone.
+        attempt: The number of this attempt, from 1. A graceful shutdown does not increase it.
     """
 
     def __init__(self, signal: StopSignal, *, id: str, scheduled: datetime, attempt: int) -> None:

@@ -22,7 +22,7 @@ from quorate.service.client.jobs.state import JobState, as_datetime
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
 from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
-from quorate.service.client.recipes.snapshots import snapshot, visible_snapshot
+from quorate.service.client.recipes.prefix_snapshot import snapshot, visible_snapshot
 
 log = logging.getLogger(__name__)
 

@@ -1,4 +1,4 @@
-"""A call of a user's function: a coroutine in a task of its own, a plain `def` in a thread."""
+"""Calls a user's function: a coroutine in its own task, a blocking function in a thread."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ Wrapper = Callable[[], AbstractContextManager[object]]
 
 
 class JobInvocation:
-    """Starts a function, and tells when it has really ended.
+    """Starts a function, and reports when it has finished executing.
 
     Attributes:
-        task: Ends with the function. Its result is the function's error, or None. It is a task of
-            its own because some libraries leave a task marked as cancelled after a timeout.
+        task: Finishes with the function. Its result is the function's exception, or None. A
+            separate task is used because some libraries leave a task cancelled after a timeout.
         is_in_thread: Whether the function is running in a thread, where it cannot be cancelled.
     """
 
@@ -39,7 +39,7 @@ class JobInvocation:
         return asyncio.CancelledError() if self.task.cancelled() else self.task.result()
 
     def cancel(self) -> bool:
-        """Cancel the function if it is a running coroutine. Returns whether it is."""
+        """Cancel the function if it is a running coroutine. Returns whether it was cancelled."""
         return not self.is_in_thread and self.task.cancel()
 
     async def _run(self) -> BaseException | None:
@@ -79,7 +79,7 @@ class JobInvocation:
 
 
 def accepts(function: Callable[..., object], count: int) -> bool:
-    """Whether `function` can be called with so many positional arguments."""
+    """Whether `function` can be called with `count` positional arguments."""
     try:
         inspect.signature(function).bind(*[None] * count)
     except TypeError:
@@ -88,5 +88,5 @@ def accepts(function: Callable[..., object], count: int) -> bool:
 
 
 def describe(error: BaseException) -> str:
-    """An error in one line, for a record."""
+    """Format an exception for a run record."""
     return f"{type(error).__name__}: {error}".removesuffix(": ")

@@ -1,4 +1,4 @@
-"""The keys of a job. All begin with `quorate/jobs/NAME/`:
+"""Stores the state and run history of a job, in keys under `quorate/jobs/NAME/`:
 
 - `runs/N`: a ring of the latest records;
 - `state`: the `JobState`;
@@ -36,9 +36,9 @@ class JobRepository:
     """Reads and writes the state and the records of one job.
 
     Attributes:
-        prefix: The beginning of all its keys.
-        state: The key of its state.
-        workers: The prefix of the keys of its workers, which sort after `state`.
+        prefix: The prefix of all keys of the job.
+        state: The key of the job's state.
+        workers: The prefix of the workers' registrations, which sort after `state`.
     """
 
     def __init__(self, store: ClientCore, job: str) -> None:
@@ -48,7 +48,7 @@ class JobRepository:
         self.workers = self.prefix + b"workers/"
 
     def record(self, number: int) -> bytes:
-        """The key of the record with this number. It replaces one that is older."""
+        """The key of the record with this number. The keys form a ring buffer."""
         return self.prefix + b"runs/%d" % (number % HISTORY_MAX)
 
     def records_in(self, values: Mapping[bytes, bytes], limit: int) -> list[RunRecord]:
@@ -58,38 +58,48 @@ class JobRepository:
         return [decode_json(value, RunRecord) for value in found if value]
 
     async def create(self, state: JobState) -> None:
-        """Store the first state of the job, unless there is one."""
+        """Store the initial state of the job, unless a state exists."""
         await self._store.compare_and_set(self.state, None, msgspec.json.encode(state))
 
     async def update(self, change: Callable[[JobState], T]) -> T:
-        """Apply `change` to the state atomically, however long that takes, and return its result.
+        """Apply `change` to the state atomically, and return its result.
 
-        It is applied again if another process was faster, or if the outcome of the write cannot be
-        found out. Raises Unavailable if the job has no state, or the client is closed.
+        This retries without a time limit: `change` is called again after a conflict with another
+        process, and after a write whose outcome is unknown.
+
+        Raises:
+            Unavailable: If the job has no state, or the client is closed.
         """
-        in_doubt: dict[bytes, T] = {}  # the states whose writes had no answer, with their results
+        # The values of writes that got no response, each with the result of its `change`.
+        unresolved_writes: dict[bytes, T] = {}
         while True:
             try:
                 item = await self._store.get(self.state, math.inf)
                 if item is None:
-                    raise Unavailable("the job has been forgotten", retryable=False)
-                if item.value in in_doubt:
-                    return in_doubt[item.value]
+                    raise Unavailable("the job's state has been deleted", retryable=False)
+                if item.value in unresolved_writes:
+                    return unresolved_writes[item.value]
                 state = decode_state(item.value)
                 result = change(state)
                 records = state.new_records
                 value, writes = self._encode(state)
-                # A write in doubt may still be on its way, and only another one keeps it out.
-                if value == item.value and not in_doubt:
+                # Normally an unchanged state needs no write. But if an earlier write timed out, it
+                # may still be in flight, and its condition (the key's mod_revision) still holds.
+                # Rewriting the same value bumps the revision, so the late write fails instead of
+                # starting an attempt that nobody executes.
+                if value == item.value and not unresolved_writes:
                     return result
                 try:
+                    # The state and its new records are one transaction, conditional on the revision
+                    # that was read. Two workers that both saw a run as due cannot both claim it,
+                    # and a crash cannot remove a run from the queue without leaving its record.
                     reads = {self.state: item.mod_revision}
                     if await self._store.commit(reads, writes, self._store.store_id):
                         _log_skipped(state.name, records)
                         return result
                 except OutcomeUnknown:
                     if value != item.value:
-                        in_doubt[value] = result
+                        unresolved_writes[value] = result
             except (Unavailable, Overloaded) as error:
                 if not error.retryable:
                     raise
@@ -106,7 +116,7 @@ class JobRepository:
         return value, writes | {self.state: value}
 
     async def delete(self, mod_revision: int, store_id: int) -> bool:
-        """Delete the state and the records, unless the state has changed. Returns whether so."""
+        """Delete the state and the records. Returns False if the state has changed."""
         keys = [self.state, *map(self.record, range(HISTORY_MAX))]
         return await self._store.commit({self.state: mod_revision}, dict.fromkeys(keys), store_id)
 

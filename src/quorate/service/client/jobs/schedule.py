@@ -1,4 +1,4 @@
-"""Schedules: the times at which a job is due, in seconds since 1970."""
+"""Cron and interval schedules: the times at which a job is due, as Unix timestamps."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _EPOCH = datetime.fromtimestamp(0, UTC).replace(tzinfo=None)
 
 
 class Schedule(Protocol):
-    """A rising sequence of times."""
+    """An increasing sequence of times."""
 
     @property
     def zone(self) -> tzinfo:
@@ -61,9 +61,9 @@ class IntervalSchedule:
 class CronSchedule:
     """The times of an expression such as "0 3 * * mon-fri".
 
-    A job for every hour is due whenever the clock shows one of its minutes. A job for certain hours
-    is due once for each time of day, even if clocks change. If the clock skips a time such as
-    02:30, the job is due at 03:30; if a time comes twice, only the first counts.
+    Across daylight saving time changes, a job for every hour is due whenever the clock shows one of
+    its minutes. A job for certain hours is due once for each time of day: if the clock skips 02:30,
+    the job is due at 03:30, and if 02:30 occurs twice, only the first occurrence counts.
 
     cronsim is given no time zone, because it would move all skipped times to the end of the gap,
     where they would become one run.

@@ -35,9 +35,9 @@ class _Running(NamedTuple):
 
 
 class Scheduler:
-    """Collects decorated functions, and runs each when it is this process's turn.
+    """Collects decorated functions, and starts a worker for each.
 
-    Mistakes are reported when a function is added, not when it is first due, perhaps at night.
+    Mistakes are reported when a function is decorated, and not when its first run is due.
     """
 
     def __init__(self, store: ClientCore) -> None:
@@ -53,7 +53,7 @@ class Scheduler:
 
     @property
     def wrappers(self) -> list[Wrapper]:
-        """The factories that `add_wrapper` was given."""
+        """The context manager factories that were passed to `add_wrapper`."""
         return self._wrappers
 
     @property
@@ -78,9 +78,12 @@ class Scheduler:
 
     def _add(self, spec: JobSpec) -> None:
         if self._is_running:
-            raise UsageError(f"{spec.name!r} would never run: decorate it before `run` begins")
+            raise UsageError(
+                f"cannot add job {spec.name!r} while jobs are running; "
+                "decorate the function before calling run() or start()"
+            )
         if spec.name in self._specs:
-            raise InvalidValue(f"there are two functions named {spec.name!r}: rename one of them")
+            raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")
         self._specs[spec.name] = spec
 
     def add_wrapper(self, factory: Wrapper) -> None:
@@ -88,10 +91,10 @@ class Scheduler:
         self._wrappers.append(factory)
 
     async def run(self) -> None:
-        """Run until `stop` has ended. Cancelling it is a stop without a grace period.
+        """Run the jobs until `stop` finishes. Cancellation stops them without a grace period.
 
         Raises Unavailable when the client is closed, and Unauthenticated or PermissionDenied when
-        its user may not run one of the jobs.
+        the client's user lacks permission to run one of the jobs.
         """
         closed = self._store.when_closed()
         if self._is_running:
@@ -115,11 +118,11 @@ class Scheduler:
             self._running.set(None)
 
     async def stop(self, grace_s: float) -> None:
-        """Start nothing new, tell running functions to stop, and let `run` return.
+        """Start no new runs, ask running functions to stop, and let `run` return.
 
         Coroutines are cancelled after `grace_s` seconds. Each lock is released as soon as its
-        function has really ended. A thread that is still running then is not waited for, and keeps
-        its lock. A second call may shorten the grace period.
+        function has finished. A thread that is still running then is not waited for, and keeps its
+        lock. A second call may shorten the grace period.
         """
         await asyncio.sleep(0)  # a task for `run` may have been created, and not have started yet
         if (running := self._running.get()) is not None:
@@ -140,5 +143,5 @@ class Scheduler:
         for worker in workers:
             is_singleton = worker.spec.definition.kind is JobKind.SINGLETON
             job = Singleton(worker) if is_singleton else ScheduledJob(worker)
-            worker.start(job.take_turn)
+            worker.start(job.run_once)
         return workers

@@ -1,4 +1,4 @@
-"""The start and the orderly stop of a client's jobs."""
+"""Graceful shutdown of a client's jobs."""
 
 from __future__ import annotations
 
@@ -18,38 +18,41 @@ GRACE_S = 8.0
 """The default grace period. It ends before Docker kills a container, 10 s after SIGTERM."""
 
 
-class Lifecycle:
-    """Runs jobs until it is asked to stop, and then gives them a grace period. It is used once."""
+class GracefulShutdown:
+    """Runs jobs until asked to stop, and then gives them a grace period. It is not reusable."""
 
-    def __init__(self, runner: Scheduler, grace: Duration) -> None:
+    def __init__(self, scheduler: Scheduler, grace: Duration) -> None:
         self._grace_s = seconds(grace)
         if self._grace_s < 0:
-            raise InvalidValue(f"a grace period is at least 0 seconds, not {grace}")
-        self._runner = runner
-        self._stop_asked = asyncio.Event()
-        self._haste_asked = asyncio.Event()
+            raise InvalidValue(f"grace must be at least 0 seconds, got {grace}")
+        self._scheduler = scheduler
+        self._stop_requested = asyncio.Event()
+        self._force_requested = asyncio.Event()
 
     def stop(self) -> None:
         """Begin the grace period."""
-        self._stop_asked.set()
+        self._stop_requested.set()
 
     def interrupt(self) -> None:
         """Begin the grace period, or end it if it has begun."""
-        if self._stop_asked.is_set():
-            self._haste_asked.set()
+        if self._stop_requested.is_set():
+            self._force_requested.set()
         self.stop()
 
     def warn_if_idle(self) -> None:
         """Log a warning if there is no job."""
-        if self._runner.is_empty:
-            log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
+        if self._scheduler.is_empty:
+            log.warning(
+                "no jobs to run; decorate a function with this client's singleton(), cron() or "
+                "every() before starting it"
+            )
 
     async def run(self) -> None:
         """Run until the jobs have stopped. A cancellation counts as `interrupt`, and is raised."""
-        running = asyncio.create_task(self._runner.run())
+        running = asyncio.create_task(self._scheduler.run())
         stoppers = TaskSet()
-        stoppers.spawn(self._stop_when(self._stop_asked, self._grace_s))
-        stoppers.spawn(self._stop_when(self._haste_asked, 0))
+        stoppers.spawn(self._stop_when(self._stop_requested, self._grace_s))
+        stoppers.spawn(self._stop_when(self._force_requested, 0))
         cancellation = None
         while not running.done():
             try:
@@ -75,5 +78,5 @@ class Lifecycle:
 
     async def _stop_when(self, asked: asyncio.Event, grace_s: float) -> None:
         await asked.wait()
-        log.info("stopping: running jobs have %g s to end", grace_s)
-        await self._runner.stop(grace_s)
+        log.info("shutting down: running jobs have %g s to finish", grace_s)
+        await self._scheduler.stop(grace_s)

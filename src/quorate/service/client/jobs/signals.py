@@ -14,7 +14,7 @@ from quorate._util.fork import this_process
 class StopSignals:
     """Calls a function for each SIGTERM and SIGINT during a `with` block.
 
-    It handles only signals that the program has left to Python, and only in the main thread.
+    Handlers are installed only in the main thread, and never replace a program's own handler.
 
     Attributes:
         received: The latest signal, or None.

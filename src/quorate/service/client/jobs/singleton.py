@@ -1,8 +1,8 @@
 """Singletons: a function runs only in the process that holds its lock.
 
-The function is told to stop when the lock is lost. But a paused process notices that only when it
-continues, and the function may take a while to end. Meanwhile, another process may run it, too.
-Effects that must not happen twice need a fence.
+The function is asked to stop when the lock is lost. But a paused process notices the loss only when
+it resumes, and the function may take a while to return. In the meantime, another process may run
+the function, too. Side effects that must not happen twice need a fence.
 """
 
 from __future__ import annotations
@@ -17,76 +17,79 @@ from quorate.service.client.jobs.invocation import describe
 from quorate.service.client.jobs.state import BACKOFF_MAX_S, WORKER_LOST, JobState, Run
 from quorate.service.client.jobs.status import RunOutcome
 from quorate.service.client.jobs.supervisor import RETRY_S
-from quorate.service.client.jobs.worker import Turn, Worker, first_of
+from quorate.service.client.jobs.worker import LockHold, Worker, first_of
 
 log = logging.getLogger("quorate")
 
 HEAD_START_S = 2 * RETRY_S
-"""How long other processes stay out of the queue after an outage, so that one whose function has
-returned gets its lock back."""
+"""How long standby workers stay out of the queue after an outage. A worker whose function has
+already returned gets its lock back in this time, so that the function is not run a second time."""
 
 
 class Singleton:
-    """The turns that a worker takes at a singleton.
+    """One worker's loop for a singleton: acquire the lock, call the function, record the outcome.
 
-    When the function has returned, its process keeps the lock, so that no other one runs it again.
+    After the function returns, its process keeps the lock, so that no other process calls it again.
     """
 
     def __init__(self, worker: Worker) -> None:
         self._worker = worker
         self._name = worker.spec.name
-        self._roster = worker.roster
+        self._versions = worker.versions
         self._has_returned = False
         self._had_outage = False
 
-    async def take_turn(self) -> None:
+    async def run_once(self) -> None:
         """Wait for the lock, and hold it until the function has to start again."""
         if not self._has_returned:
-            await self._roster.wait_until(lambda state: not state.is_paused)
+            await self._versions.wait_until(lambda state: not state.is_paused)
             if self._had_outage:
-                await self._worker.spec.lock.store.get(self._worker.keys.state)  # until it is over
+                # This read fails until the outage is over.
+                await self._worker.spec.lock.store.get(self._worker.repository.state)
                 await asyncio.sleep(HEAD_START_S)
         self._had_outage = True  # unless the lock is acquired below
-        async with self._worker.turn() as turn:
-            if turn.contender.lost_place and not self._has_returned:
-                raise Unavailable("it lost its place in the queue, probably in an outage")
+        async with self._worker.hold_lock() as hold:
+            if hold.contender.lost_place and not self._has_returned:
+                raise Unavailable("the worker's lease expired while it was waiting for the lock")
             self._had_outage = False
             if not self._has_returned:
-                await self._back_off(turn)
-                if await self._worker.keys.update(lambda state: self._claim(state, turn)):
-                    await self._call(turn)
+                await self._back_off(hold)
+                if await self._worker.repository.update(lambda state: self._claim(state, hold)):
+                    await self._call(hold)
             if self._has_returned:
-                await self._rest(turn)
+                await self._idle(hold)
 
-    async def _back_off(self, turn: Turn) -> None:
-        """Wait after a failure in any process, unless an operator steps in."""
-        state = self._roster.state
+    async def _back_off(self, hold: LockHold) -> None:
+        """Wait out the backoff after any worker's failure, unless an operator intervenes."""
+        state = self._versions.state
         if state is None or not state.retry_at:
             return
-        longest_s = state.definition.pause_s(state.failures)  # `retry_at` is by another clock
+        # Another host computed `retry_at`. If that host's clock is an hour ahead, waiting until
+        # `retry_at` would stop the singleton for an hour, so the wait is capped at the backoff.
+        longest_s = state.definition.retry_delay_s(state.failures)
         await first_of(
             asyncio.sleep(min(state.retry_at - self._worker.clock.now(), longest_s)),
-            self._roster.wait_until(lambda state: state.is_paused or not state.retry_at),
+            self._versions.wait_until(lambda state: state.is_paused or not state.retry_at),
             self._worker.stopping.wait(),
-            turn.lock_lost(),
+            hold.lock_lost(),
         )
 
-    async def _rest(self, turn: Turn) -> None:
-        """Keep the lock after the function has returned, until it is triggered."""
+    async def _idle(self, hold: LockHold) -> None:
+        """Keep the lock after the function has returned, until an operator triggers a restart."""
 
         async def await_trigger() -> None:
-            await self._roster.wait_until(lambda state: state.is_restart_due)
+            await self._versions.wait_until(lambda state: state.is_restart_due)
             self._has_returned = False
 
-        await first_of(await_trigger(), self._worker.stopping.wait(), turn.lock_lost())
+        await first_of(await_trigger(), self._worker.stopping.wait(), hold.lock_lost())
 
-    def _claim(self, state: JobState, turn: Turn) -> bool:
-        """Close the run of a former holder, and begin a new one. Returns whether it has begun."""
-        if state.run_of(turn.token) is not None:  # by a write whose answer was lost
+    def _claim(self, state: JobState, hold: LockHold) -> bool:
+        """Close the run of any former holder and start a new run. Returns whether it started."""
+        if state.run_of(hold.token) is not None:  # an earlier write succeeded, without a response
             return True
-        if not self._worker.may_start(state, turn) or state.is_paused:
+        if not self._worker.may_start(state, hold) or state.is_paused:
             return False
-        attempt = self._worker.new_attempt(turn)
+        attempt = self._worker.new_attempt(hold)
         for former in list(state.runs):
             if former.is_refunded:
                 state.finish(former, RunOutcome.DONE, StopReason.SHUTDOWN.value, attempt.started)
@@ -98,61 +101,63 @@ class Singleton:
         state.is_restart_due = False
         return True
 
-    async def _call(self, turn: Turn) -> None:
-        """Call the function, and record how it has ended."""
-        context = SingletonRun(turn.signal)
+    async def _call(self, hold: LockHold) -> None:
+        """Call the function, and record its outcome."""
+        context = SingletonRun(hold.signal)
         log.info("singleton %r: starting", self._name)
-        monitors = self._stop_if_paused(turn), self._stop_at_shutdown(turn), self._recover(turn)
-        error = await self._worker.call(turn, context, *monitors)
-        reason = turn.interruption
+        monitors = (
+            self._stop_if_paused(hold),
+            self._stop_at_shutdown(hold),
+            self._reset_failures(hold),
+        )
+        error = await self._worker.call(hold, context, *monitors)
+        reason = hold.interruption
         if reason is StopReason.LOCK_LOST or (error is not None and not context.held):
-            raise LockLost(f"lock {self._name!r} was lost while it was used") from error
+            raise LockLost(f"lock {self._name!r} was lost while in use") from error
         if reason is None and error is not None:
-            log.error("singleton %r has failed, and will start again", self._name, exc_info=error)
-            await self._record_end(turn, RunOutcome.FAILED, describe(error))
+            log.error("singleton %r failed and will be restarted", self._name, exc_info=error)
+            await self._record_end(hold, RunOutcome.FAILED, describe(error))
             await self._worker.report_failure(context, error)
             return
         self._has_returned = reason is None
-        log.info(
-            "singleton %r has ended: %s", self._name, reason.value if reason else "it returned"
-        )
-        await self._record_end(turn, RunOutcome.DONE, reason.value if reason else "")
+        log.info("singleton %r stopped: %s", self._name, reason.value if reason else "it returned")
+        await self._record_end(hold, RunOutcome.DONE, reason.value if reason else "")
 
-    async def _record_end(self, turn: Turn, outcome: RunOutcome, reason: str) -> None:
+    async def _record_end(self, hold: LockHold, outcome: RunOutcome, reason: str) -> None:
         now = self._worker.clock.now()
 
         def finish(state: JobState, run: Run) -> None:
             state.finish(run, outcome, reason, now)
             state.is_restart_due = False  # a trigger has no effect on a function that is running
             if outcome is RunOutcome.FAILED:
-                state.retry_at = now + state.definition.pause_s(state.failures)
+                state.retry_at = now + state.definition.retry_delay_s(state.failures)
 
-        await self._worker.update_run(turn, finish)
+        await self._worker.update_run(hold, finish)
 
-    async def _stop_if_paused(self, turn: Turn) -> None:
-        await self._roster.wait_until(lambda state: state.is_paused)
-        _ask_to_stop(turn, StopReason.PAUSED)
+    async def _stop_if_paused(self, hold: LockHold) -> None:
+        await self._versions.wait_until(lambda state: state.is_paused)
+        _ask_to_stop(hold, StopReason.PAUSED)
         await asyncio.sleep(self._worker.spec.lock.ttl_s)
-        turn.cancel(StopReason.PAUSED)
+        hold.cancel(StopReason.PAUSED)
 
-    async def _stop_at_shutdown(self, turn: Turn) -> None:
+    async def _stop_at_shutdown(self, hold: LockHold) -> None:
         await self._worker.stopping.wait()
-        _ask_to_stop(turn, StopReason.SHUTDOWN)
+        _ask_to_stop(hold, StopReason.SHUTDOWN)
 
-    async def _recover(self, turn: Turn) -> None:
-        """Forget earlier failures once the function has run for a while."""
+    async def _reset_failures(self, hold: LockHold) -> None:
+        """Reset the count of consecutive failures once the function has run for a while."""
 
         def forget_failures(state: JobState, _: Run) -> None:
             state.failures = 0
 
         await asyncio.sleep(BACKOFF_MAX_S)
         with contextlib.suppress(ServiceError):
-            await self._worker.update_run(turn, forget_failures)
+            await self._worker.update_run(hold, forget_failures)
 
 
-def _ask_to_stop(turn: Turn, reason: StopReason) -> None:
+def _ask_to_stop(hold: LockHold, reason: StopReason) -> None:
     """Set `should_stop`. A coroutine that never reads it is cancelled without a grace period."""
-    if turn.signal.is_polled:
-        turn.signal.set(reason)
+    if hold.signal.is_polled:
+        hold.signal.set(reason)
     else:
-        turn.cancel(reason)
+        hold.cancel(reason)

@@ -1,10 +1,10 @@
-"""The state of a job, and the rules by which it changes. Times are in seconds since 1970.
+"""The state of a job, and its transitions. This module does no I/O. Times are Unix timestamps.
 
-Nothing here does I/O. A scheduled time is first beyond the `cursor`, then in the queue `runs`, and
-at last in a record. Each step is one atomic write, so each time gets exactly one outcome.
+A scheduled time is in exactly one of three places: beyond the `cursor`, in the queue `runs`, or in
+a record. Each move is one atomic write (`JobRepository.update`), so each scheduled time gets
+exactly one outcome, however many workers compete and whenever they crash.
 
-Each change does nothing when it is applied a second time, so a write whose outcome is unknown can
-simply be tried again.
+Transitions are idempotent, so a write whose outcome is unknown can be retried.
 """
 
 from __future__ import annotations
@@ -31,17 +31,17 @@ from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
 
 CATCH_UP_MAX = 1000
 COUNT_MAX = 10_000
-"""Missed times are counted one by one, and that must not hold up the event loop for long."""
+"""The most missed times that one record counts. Counting blocks the event loop."""
 BACKOFF_MAX_S = 60.0
 FUTURE_MAX_S = DAY_S
-"""A cursor that is further ahead is set back: a clock was wrong then, or is wrong now."""
+"""A cursor further in the future than this is rewound: a clock was wrong, or is wrong now."""
 LEAP_MAX_S = 60.0
-"""The same limit if the job has missed the times before it."""
+"""The same limit if the cursor jumped there over missed times, which suggests a clock jump."""
 REASON_MAX = 500
 
-MISSED = "missed: no worker was free at its time"
+MISSED = "missed: no worker was available at the scheduled time"
 PAUSED = "the job was paused"
-WORKER_LOST = "its worker died or lost the lock"
+WORKER_LOST = "the worker died or lost the lock"
 
 
 class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -66,16 +66,16 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
 
     @property
     def schedule_text(self) -> str:
-        """The schedule for people to read; empty for a singleton."""
+        """The schedule in human-readable form; empty for a singleton."""
         return f"every {self.interval_s:.12g} s" if self.interval_s else self.cron
 
-    def pause_s(self, failures: int) -> float:
-        """The backoff after so many failures in a row."""
+    def retry_delay_s(self, failures: int) -> float:
+        """The backoff in seconds after `failures` consecutive failures."""
         longest_s = max(BACKOFF_MAX_S, self.backoff_s)
         return Backoff(self.backoff_s, longest_s, jitter=None).pause_s(failures - 1)
 
     def validate(self) -> None:
-        """Raise ValueError if the schedule or the options of a scheduled job make no sense."""
+        """Raise ValueError if the schedule or an option of a scheduled job is invalid."""
         self.schedule.times_after(0)
         if self.attempts < 1:
             raise InvalidValue(f"attempts must be at least 1, not {self.attempts}")
@@ -89,13 +89,13 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class Attempt(msgspec.Struct, omit_defaults=True):
-    """A call of the function whose end has not been recorded.
+    """A call of the function whose outcome has not been recorded yet.
 
     Attributes:
-        token: The fencing token of the lock under which it runs. It identifies the attempt.
-        worker: Its process, as "host:pid".
-        started: When it started.
-        is_overdue: Whether its worker has found that it takes too long.
+        token: The fencing token of the worker's lock, which identifies the attempt.
+        worker: The worker's process, as "host:pid".
+        started: When the attempt started.
+        is_overdue: Whether the worker has reported that the attempt is taking too long.
     """
 
     token: int
@@ -108,13 +108,14 @@ class Run(msgspec.Struct, omit_defaults=True):
     """A run that is due, and has no outcome yet.
 
     Attributes:
-        scheduled: When it became due.
-        trigger: Tells a run that an operator asked for from all others; otherwise empty.
-        streak_start: That of the job when the run was queued. Runs that share it are consecutive.
-        started: When its first attempt started.
-        attempts: How many attempts it has used. One is counted before it starts.
+        scheduled: When the run became due.
+        trigger: A unique id if an operator triggered the run; otherwise empty.
+        streak_start: The job's `streak_start` when the run was queued. Runs with the same value
+            are for consecutive scheduled times.
+        started: When the first attempt started.
+        attempts: The number of attempts used. An attempt is counted before it starts.
         attempt: The attempt that is running, or whose worker was lost.
-        is_refunded: Whether that attempt has been taken off `attempts` again.
+        is_refunded: Whether that attempt was subtracted from `attempts` at a graceful shutdown.
     """
 
     scheduled: float
@@ -127,11 +128,11 @@ class Run(msgspec.Struct, omit_defaults=True):
 
     @property
     def may_be_skipped(self) -> bool:
-        """Only a scheduled time that was never started can be skipped."""
+        """Whether the run is for a scheduled time, and has never been started."""
         return self.started is None and not self.trigger
 
     def id(self, job: str) -> str:
-        """The same for each attempt, and different for each run."""
+        """The idempotency key of the run: the same for every attempt, and unique to the run."""
         time = as_datetime(self.scheduled).replace(tzinfo=None)
         precision = "milliseconds" if time.microsecond else "seconds" if time.second else "minutes"
         suffix = f"/{self.trigger}" if self.trigger else ""
@@ -143,11 +144,11 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     Attributes:
         name: The name of the job.
-        definition: The version of the job that is in force.
-        generation: The rank of that version; see `Roster`.
+        definition: The active version of the job.
+        generation: The generation of that version; see `JobVersions`.
         cursor: All scheduled times up to this one are in `runs`, or have an outcome.
-        streak_start: No scheduled time was missed from this one to the cursor.
-        covered: The first and last time of a stretch that was dealt with while clocks were wrong.
+        streak_start: No scheduled time was missed between this time and the cursor.
+        covered: The first and last time of a period that was processed while a clock was ahead.
         runs: The runs that are due, oldest first.
         retry_at: The end of the backoff after a failure.
         is_paused: Whether an operator has paused the job.
@@ -176,7 +177,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     # Changes by operators and deployments.
 
     def redefine(self, definition: Definition, generation: int, now: float) -> None:
-        """Put another version in force. The old schedule counts until now, the new one from now."""
+        """Activate another version. The old schedule applies until `now`, the new one after."""
         self.collect(now)
         if definition.kind is not self.definition.kind:
             self.runs.clear()
@@ -185,16 +186,18 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._start_from(now)
 
     def _start_from(self, now: float) -> None:
-        """Keep the past times of a new schedule from looking as if they had been missed."""
+        """Advance the cursor, so that past times of a new schedule do not count as missed."""
         self.cursor = max(self.cursor, now)
 
     def set_paused(self, is_paused: bool, now: float) -> None:
-        """Pause or resume the job. Times up to now are treated as they were before."""
+        """Pause or resume the job. The change affects only scheduled times after `now`."""
         self.collect(now)
         self.is_paused = is_paused
 
     def trigger(self, trigger: str, now: float) -> None:
-        """Ask for a run now, unless one that was asked for is still waiting."""
+        """Request a run now, unless a triggered run is already waiting."""
+        # If the response to this write is lost, a worker may finish the triggered run before the
+        # operator's client retries. The trigger's id keeps that retry from causing a second run.
         if trigger == self.last_trigger:
             return
         self.last_trigger = trigger
@@ -211,7 +214,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         return next(self.definition.schedule.times_after(self.cursor))
 
     def collect(self, now: float) -> None:
-        """Move the cursor over the times that have come: queue each, or record it as skipped."""
+        """Advance the cursor to `now`. Each time passed is queued or recorded as skipped."""
         if self.definition.kind is JobKind.SINGLETON:
             return
         if self.is_in_the_future(now):
@@ -271,18 +274,21 @@ class JobState(msgspec.Struct, omit_defaults=True):
     # Clocks that were wrong.
 
     def is_in_the_future(self, now: float) -> bool:
-        """Whether the cursor is so far ahead that waiting for it would stop the job."""
+        """Whether the cursor is so far in the future that waiting for it would stall the job."""
         return self.cursor > now + FUTURE_MAX_S or self.streak_start > now + LEAP_MAX_S
 
     def _rewind(self, now: float) -> None:
-        """Begin again from now, and remember which future times must not run a second time."""
+        """Move the cursor back to `now`, and remember which future times have already run."""
+        # A host whose clock is a year ahead moves the cursor a year ahead, and the job would not
+        # run again until then. Rewinding alone is not safe either: the times that this host has
+        # processed would run a second time under the same id when they really arrive.
         self.covered = self.streak_start if self.streak_start > now else self.cursor, self.cursor
         self.cursor = now
         self.streak_start = now
         self.retry_at = 0.0
 
     def _pass_over_covered(self, now: float) -> None:
-        """When those times come at last, move the cursor behind them."""
+        """Skip the cursor over the `covered` period once that period really begins."""
         if self.covered is not None and self.covered[0] <= now:
             first, last = self.covered
             self._collect_until(math.nextafter(first, 0), now)
@@ -292,24 +298,27 @@ class JobState(msgspec.Struct, omit_defaults=True):
     # From the queue to a record.
 
     def next_run(self) -> Run | None:
-        """The run whose turn it is. While the job is paused, only triggered ones have a turn."""
+        """The run to execute next. While the job is paused, only triggered runs are executed."""
         return next((run for run in self.runs if run.trigger or not self.is_paused), None)
 
     def run_of(self, token: int) -> Run | None:
         """The run whose attempt has this token; None if it has ended or was taken over."""
         return next((run for run in self.runs if run.attempt and run.attempt.token == token), None)
 
-    def refuse_former_holder(self, token: int) -> None:
+    def reject_former_holder(self, token: int) -> None:
         """Raise LockLost if a later holder of the lock has started an attempt."""
         if any(run.attempt and run.attempt.token > token for run in self.runs):
-            raise LockLost("another process has taken over the job")
+            raise LockLost(f"another worker has taken over job {self.name!r}")
 
     def has_attempts_left(self, run: Run) -> bool:
         """Whether `run` may start once more."""
         return run.attempts < self.definition.attempts
 
     def begin(self, run: Run, attempt: Attempt) -> None:
-        """Count an attempt that is about to start."""
+        """Record an attempt that is about to start."""
+        # Count the attempt before the call, not after it fails. A function that kills its process,
+        # for example by exhausting memory, never reports a failure. Every worker in turn would
+        # take the run over and die.
         if run.started is None:
             run.started = attempt.started
         run.attempts += 1
@@ -318,27 +327,27 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.retry_at = 0.0
 
     def refund(self, run: Run) -> None:
-        """Give back the attempt of a run whose worker is stopping in good order."""
+        """Stop counting the current attempt, because its worker is shutting down gracefully."""
         if not run.is_refunded:
             run.is_refunded = True
             run.attempts -= 1
 
     def mark_overdue(self, run: Run) -> None:
-        """Let operators see that an attempt takes too long."""
+        """Record, for operators, that the current attempt is taking too long."""
         assert run.attempt is not None
         run.attempt.is_overdue = True
 
     def fail(self, run: Run, reason: str, now: float) -> None:
-        """End an attempt that has failed. Another follows after a backoff, if any is left."""
+        """Record a failed attempt. The run is retried after a backoff if attempts remain."""
         self._cancel_refund(run)
         if self.has_attempts_left(run):
             run.attempt = None
-            self.retry_at = now + self.definition.pause_s(run.attempts)
+            self.retry_at = now + self.definition.retry_delay_s(run.attempts)
         else:
             self.finish(run, RunOutcome.FAILED, reason, now)
 
     def finish(self, run: Run, outcome: RunOutcome, reason: str, now: float) -> None:
-        """Take a run that was started out of the queue, and record its outcome."""
+        """Remove a started run from the queue, and record its outcome."""
         assert run.started is not None
         self._cancel_refund(run)
         self.runs.remove(run)
@@ -357,12 +366,12 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.new_records.append(record)
 
     def _cancel_refund(self, run: Run) -> None:
-        """An attempt that comes to its own end counts, even if its worker is stopping."""
+        """Count a refunded attempt again, because it finished within the grace period."""
         if run.is_refunded:
             run.is_refunded = False
             run.attempts += 1
 
 
 def as_datetime(time: float) -> datetime:
-    """A time in seconds since 1970 as a datetime in UTC."""
+    """Convert a Unix timestamp to a datetime in UTC."""
     return datetime.fromtimestamp(time, UTC)

@@ -14,8 +14,8 @@ class JobKind(StrEnum):
     """How a job is started.
 
     Attributes:
-        SINGLETON: It runs all the time, in one process.
-        SCHEDULE: It runs at the times of a cron expression or of an interval.
+        SINGLETON: The job runs continuously, in one process.
+        SCHEDULE: The job runs at the times of a cron expression or at a fixed interval.
     """
 
     SINGLETON = "singleton"
@@ -23,10 +23,10 @@ class JobKind(StrEnum):
 
 
 class RunOutcome(StrEnum):
-    """How a run has ended.
+    """The outcome of a run.
 
     Attributes:
-        DONE: The function has returned, or a singleton was stopped in good order.
+        DONE: The function returned, or a singleton was shut down gracefully.
         FAILED: The last attempt raised, exceeded its time limit or lost its worker.
         SKIPPED: The function was not started.
     """
@@ -42,13 +42,13 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     Attributes:
         id: The `JobRun.id` that the function was given, or would have been given.
         scheduled: When the run was due. For a singleton, when it started.
-        started: When its first attempt started; None if it was skipped.
+        started: When the first attempt started; None if the run was skipped.
         ended: When the outcome was recorded.
-        attempts: How many attempts it has used.
-        worker: The process of the last attempt, as "host:pid"; empty if it was skipped.
-        outcome: Whether it is done, has failed or was skipped.
-        reason: The error, or why it was skipped or stopped; otherwise empty.
-        triggered: Whether `jobs.trigger` asked for it, and not the schedule.
+        attempts: The number of attempts used.
+        worker: The process of the last attempt, as "host:pid"; empty if the run was skipped.
+        outcome: Whether the run succeeded, failed or was skipped.
+        reason: The exception, or why the run was skipped or stopped; otherwise empty.
+        triggered: Whether `jobs.trigger` requested the run.
         count: How many scheduled times the record stands for. Counting stops at 10,000.
         last_scheduled: The last of these times if there are several; otherwise None.
     """
@@ -75,15 +75,15 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         schedule: The cron expression, or text such as "every 300 s"; empty for a singleton.
         tz: The time zone of the schedule.
         paused: Whether `jobs.pause` is in effect.
-        workers: How many processes have the job. One that has died counts until its ttl ends.
-        holder: The process that holds the job's lock, which has the same name, if any.
-        running_since: When the present attempt started; None if the function is not running.
-        overdue: Whether the present attempt has exceeded its time limit or, if it has none, has
-            lasted beyond the next scheduled time.
-        next_time: When a run or another attempt is due next. It lies in the past if no worker was
-            free to start it. None for a paused job, and for a singleton unless it has just failed.
+        workers: The number of registered workers. A dead worker counts until its lease expires.
+        holder: The process that holds the job's lock, if any. The lock has the job's name.
+        running_since: When the current attempt started; None if the function is not running.
+        overdue: Whether the current attempt has exceeded its time limit or, if the job has none,
+            has lasted beyond the next scheduled time.
+        next_time: When the next run or retry is due; in the past if no worker was available to
+            start it. None for a paused job, and for a singleton unless it has just failed.
         last_run: The latest record, if any.
-        failures: How many runs in a row have failed. Skipped ones do not count.
+        failures: The number of consecutive failed runs. Skipped runs are not counted.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""Restarts the tasks behind a job when they fail, as they do in an outage."""
+"""Restarts the background tasks of a job when they fail, as they do during an outage."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ RETRY_MAX_S = 60.0
 
 
 async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
-    """Call `work` until it returns, with a pause after each failure. Raises ACCESS_ERRORS."""
+    """Retry `work` until it returns, with a delay after each failure. Raises ACCESS_ERRORS."""
     loop = asyncio.get_running_loop()
     task = asyncio.current_task()
     assert task is not None
@@ -31,11 +31,11 @@ async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
         except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
             if task.cancelling():  # even if `work` has turned the cancellation into an error
                 raise asyncio.CancelledError from error
-            if isinstance(error, ServiceError):  # not the fault of the work, so no backoff
-                log.warning("%s will start again: %s: %s", name, type(error).__name__, error)
+            if isinstance(error, ServiceError):  # an outage: resume promptly when it is over
+                log.warning("%s failed, retrying: %s: %s", name, type(error).__name__, error)
                 await asyncio.sleep(random.uniform(0, RETRY_S))
                 continue
-            log.exception("%s failed, and will start again", name)
+            log.exception("%s failed unexpectedly, retrying", name)
             if loop.time() - began > RETRY_MAX_S:
                 backoff.reset()
             await backoff.wait()

@@ -1,9 +1,10 @@
-"""The workers of a job, and which of their versions of it is in force.
+"""Decides which definition of a job is active during a rolling deployment.
 
-During a deployment, workers have different definitions of one job. Each registers its own with a
-generation: that of its peers if it has any, and otherwise a higher one than all others. The highest
-generation among the live workers is in force. So an old worker that restarts beside its peers takes
-nothing back, and when the last new worker leaves, the old ones carry on.
+During a deployment, workers have different definitions of the same job. Each worker registers its
+definition with a generation: the generation of other workers with the same definition if there are
+any, and otherwise one higher than all others. The highest generation among live workers is active.
+So an old worker that restarts beside other old workers does not undo the deployment, and when the
+last new worker leaves, as in a rollback, the old workers resume.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ class JobVersions:
     """Keeps this process registered for a job, and follows the job's state and workers.
 
     Attributes:
-        changed: Set at the next change, and then replaced.
+        changed: An event that is set at the next change, and then replaced by a new event.
     """
 
     def __init__(
@@ -50,32 +51,34 @@ class JobVersions:
         self._definition = definition
         self._ttl_s = ttl_s
         self._clock = clock
-        self._keys = JobRepository(store, job)
+        self._repository = JobRepository(store, job)
         self._mine: Registration | None = None
         self._state: JobState | None = None
         self._workers: dict[bytes, Registration] = {}
 
     @property
     def state(self) -> JobState | None:
-        """The latest known state, if this worker's version is in force."""
-        return self._state if self._state and self.is_in_force(self._state) else None
+        """The latest known state, or None unless this worker's version is active."""
+        return self._state if self._state and self.is_active(self._state) else None
 
-    def is_in_force(self, state: JobState) -> bool:
-        """Whether this worker may start runs."""
+    def is_active(self, state: JobState) -> bool:
+        """Whether this worker's version is the active one, so that it may start runs."""
         return state.definition == self._definition
 
     async def wait_until(self, condition: Callable[[JobState], bool]) -> None:
-        """Wait until this worker's version is in force, and the state meets `condition`."""
+        """Wait until this worker's version is active and the state meets `condition`."""
         while self.state is None or not condition(self.state):
             await self.changed.wait()
 
     async def follow(self) -> None:
-        """Register, and put this worker's version in force when it is the newest. Never returns."""
+        """Register, and activate this worker's version whenever it is the newest. Never returns."""
         try:
-            with self._store.watching(self._keys.state, prefix_end(self._keys.prefix)) as watch:
+            with self._store.watching(
+                self._repository.state, prefix_end(self._repository.prefix)
+            ) as watch:
                 await self._read(watch)
                 self._mine = self._mine or Registration(self._definition, self._generation())
-                async with presence(self._store, self._keys.workers, self._mine, self._ttl_s):
+                async with presence(self._store, self._repository.workers, self._mine, self._ttl_s):
                     while True:
                         if self.state is None and self._is_newest(self._mine):
                             await self._install(self._mine)
@@ -84,7 +87,7 @@ class JobVersions:
             self._state = None
 
     async def _read(self, watch: WatchBuffer) -> None:
-        """Wait for a change, and take all that have arrived."""
+        """Wait for a change, and apply all changes that have arrived."""
         changes = [await watch.next()]
         while watch.changes:
             changes.append(await watch.next())
@@ -93,7 +96,7 @@ class JobVersions:
                 self._state = None
                 self._workers.clear()
             for key, item, _ in change.events:
-                if key == self._keys.state:
+                if key == self._repository.state:
                     self._state = None if item is None else decode_state(item.value)
                 elif item is None:
                     self._workers.pop(key, None)
@@ -116,7 +119,8 @@ class JobVersions:
 
     def _is_newest(self, mine: Registration) -> bool:
         """Whether this worker is registered, and none has a newer version."""
-        # Two versions that appear at once get the same generation: any common order will do.
+        # Two versions that register concurrently get the same generation. The encoding breaks the
+        # tie in the same way on every worker; otherwise each would keep reactivating its own.
         newest = max(
             self._workers.values(),
             key=lambda each: (each.generation, msgspec.json.encode(each)),
@@ -130,12 +134,16 @@ class JobVersions:
             await self._clock.synchronize()
         if seen is None:
             now = self._clock.now()
-            await self._keys.create(JobState(self._job, mine.definition, mine.generation, now, now))
+            await self._repository.create(
+                JobState(self._job, mine.definition, mine.generation, now, now)
+            )
             return
 
         def redefine(state: JobState) -> None:
-            if state.definition == seen.definition:  # otherwise the decision is out of date
+            # The decision was made from a watch, which may lag. If a third version has been
+            # activated in the meantime, a delayed write must not replace it with an older one.
+            if state.definition == seen.definition:
                 state.redefine(mine.definition, mine.generation, self._clock.now())
 
         log.info("job %r: changing its definition to %s", self._job, mine.definition)
-        await self._keys.update(redefine)
+        await self._repository.update(redefine)

@@ -1,7 +1,7 @@
-"""One process's part in one job: its registration, its turns with the lock, and its orderly stop.
+"""One process's participation in one job: registration, holding the lock, and graceful shutdown.
 
-Singletons and scheduled jobs differ in when they take a turn and in what they record. The rest is
-here.
+Singletons and scheduled jobs differ in when they acquire the lock and in what they record. This
+module has everything that they share.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 log = logging.getLogger("quorate")
 
 HOOK_MAX_S = 60.0
-"""How long a job waits for its `on_failure`."""
+"""How long a worker waits for the job's `on_failure` callback."""
 
 
 class JobSpec(NamedTuple):
@@ -52,28 +52,28 @@ class JobSpec(NamedTuple):
         ttl_s: float,
         on_failure: Callable[..., object] | None,
     ) -> JobSpec:
-        """Raise TypeError or ValueError for a job that could not run."""
+        """Build a spec. Raises TypeError or ValueError for a job that could never run."""
         name = name or getattr(function, "__name__", "")
         if not name:  # such as functools.partial
-            raise InvalidType(f"{function!r} has no name: give it one with name=…")
+            raise InvalidType(f"{function!r} has no __name__; pass name= to the decorator")
         if not (accepts(function, 1) or accepts(function, 0)):
-            raise InvalidType(f"{name!r} must take one argument, its run, or none")
+            raise InvalidType(f"job {name!r} must take no arguments, or one argument for its run")
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise InvalidType(f"{name!r} is a generator, so calling it would do nothing")
+            raise InvalidType(f"job {name!r} must not be a generator: its body would never execute")
         if on_failure is not None and not accepts(on_failure, 2):
-            raise InvalidType(f"the on_failure of {name!r} must take two arguments: run and error")
+            raise InvalidType(f"on_failure of job {name!r} must take two arguments: run and error")
         lock = LockSpec(store, name, ttl_s)
         return cls(name, definition, lock, function, on_failure)
 
 
-class Turn:
-    """One hold of a job's lock, in which its function is called at most once.
+class LockHold:
+    """One acquisition of a job's lock, during which the function is called at most once.
 
     Attributes:
         contender: The holder of the lock.
-        token: Its fencing token, which stays here after the release.
+        token: The fencing token. Unlike the contender's, it is kept after the release.
         signal: The request to stop.
-        call: The call of the function, once it has started.
+        call: The invocation of the function, once it has started.
     """
 
     def __init__(self, contender: Contender) -> None:
@@ -84,12 +84,12 @@ class Turn:
 
     @property
     def is_running(self) -> bool:
-        """Whether the function has started, and has not really ended."""
+        """Whether the function has started, and its task or thread has not finished."""
         return self.call is not None and (self.call.is_in_thread or not self.call.task.done())
 
     @property
     def interruption(self) -> StopReason | None:
-        """Why the function was cut short; None if it has ended without learning of a reason."""
+        """Why the function was interrupted; None if it never learned of a request to stop."""
         return self.signal.reason if self.signal.is_delivered else None
 
     def cancel(self, reason: StopReason) -> None:
@@ -99,141 +99,159 @@ class Turn:
             self.signal.is_delivered = True
 
     async def lock_lost(self) -> None:
-        """Wait until the lease of the lock has run out."""
+        """Wait until the lease of the lock has expired."""
         assert self.contender.lease is not None
         await self.contender.lease.expired.wait()
 
 
 class Worker:
-    """Takes part in one job from `start` to `stop`.
+    """Participates in one job from `start` to `stop`.
 
     Attributes:
         spec: The job.
         clock: The time of day.
-        keys: The job's keys.
-        roster: The job's latest state.
+        repository: The job's state in the store.
+        versions: The latest known state, and whether this worker's definition is active.
         stopping: Set when `stop` begins.
-        denial: Gets the error as its result if the client's user may not run the job.
+        denial: Resolves to the error if the client's user lacks permission to run the job.
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, wrappers: Sequence[Wrapper]) -> None:
         store = spec.lock.store
         self.spec = spec
         self.clock = clock
-        self.keys = JobRepository(store, spec.name)
-        self.roster = JobVersions(store, spec.name, spec.definition, spec.lock.ttl_s, clock)
+        self.repository = JobRepository(store, spec.name)
+        self.versions = JobVersions(store, spec.name, spec.definition, spec.lock.ttl_s, clock)
         self.stopping = asyncio.Event()
         self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
         self._wrappers = wrappers
-        self._turn: Turn | None = None
+        self._hold: LockHold | None = None
 
-    def start(self, take_turn: Callable[[], Awaitable[None]]) -> None:
-        """Register, and call `take_turn` again and again."""
+    def start(self, run_once: Callable[[], Awaitable[None]]) -> None:
+        """Register this worker, and call `run_once` repeatedly until `stop`."""
 
-        async def take_turns() -> None:
+        async def run_until_stopped() -> None:
             try:
                 while not self.stopping.is_set():
-                    await take_turn()
+                    await run_once()
             except ServiceError:
                 if not self.stopping.is_set():
                     raise
 
         label = f"job {self.spec.name!r}"
         self._following = asyncio.create_task(
-            self._supervise(f"the watch of {label}", self.roster.follow)
+            self._supervise(f"the watch of {label}", self.versions.follow)
         )
-        self._working = asyncio.create_task(self._supervise(label, take_turns))
+        self._working = asyncio.create_task(self._supervise(label, run_until_stopped))
 
     async def _supervise(self, label: str, work: Callable[[], Awaitable[None]]) -> None:
         try:
             await supervise(label, work)
         except ACCESS_ERRORS as error:
             if not self.denial.done():
-                log.error("job %r may not run, so all jobs stop: %s", self.spec.name, error)
+                log.error(
+                    "stopping all jobs: access to job %r was denied: %s", self.spec.name, error
+                )
                 self.denial.set_result(error)
 
     async def stop(self, grace_s: float) -> None:
-        """Start nothing new, and give a running function `grace_s` seconds to end.
+        """Start no new runs, and give a running function `grace_s` seconds to finish.
 
-        A thread that runs on after that keeps the lock, and its end is still recorded.
+        A thread that is still running after that keeps the lock, and its outcome is still recorded.
         """
         self.stopping.set()
         self._following.cancel()
-        chores = {self._following}
-        turn = self._turn
-        if turn is None:
+        tasks = {self._following}
+        hold = self._hold
+        if hold is None:
             self._working.cancel()
         else:
-            turn.signal.set(StopReason.SHUTDOWN)
-            chores.add(asyncio.create_task(self._refund_attempt(turn)))
+            hold.signal.set(StopReason.SHUTDOWN)
+            tasks.add(asyncio.create_task(self._refund_attempt(hold)))
             await asyncio.wait({self._working}, timeout=grace_s)
-            turn.cancel(StopReason.SHUTDOWN)
-        if turn is not None and turn.call is not None and turn.call.is_in_thread:
+            hold.cancel(StopReason.SHUTDOWN)
+        if hold is not None and hold.call is not None and hold.call.is_in_thread:
             log.warning("job %r is still running at the end of its grace period", self.spec.name)
         else:
-            chores.add(self._working)
-        _, unfinished = await asyncio.wait(chores, timeout=self.spec.lock.store.timeout)
+            tasks.add(self._working)
+        _, unfinished = await asyncio.wait(tasks, timeout=self.spec.lock.store.timeout)
         for task in unfinished:
             task.cancel()
 
-    async def _refund_attempt(self, turn: Turn) -> None:
-        """Record the orderly stop at once: the process may be gone before its function ends."""
-        if turn.is_running and turn.signal.reason is StopReason.SHUTDOWN:
+    async def _refund_attempt(self, hold: LockHold) -> None:
+        """Stop counting the running attempt, so that a deployment does not use up retries."""
+        # Record the refund at the start of the grace period, and not at its end. The process may be
+        # killed before the function finishes, and the next worker would then count the attempt as
+        # lost and, with `attempts=1`, mark the run as failed.
+        if hold.is_running and hold.signal.reason is StopReason.SHUTDOWN:
             with contextlib.suppress(ServiceError):
-                await self.update_run(turn, JobState.refund)
+                await self.update_run(hold, JobState.refund)
 
     @contextlib.asynccontextmanager
-    async def turn(self) -> AsyncIterator[Turn]:
+    async def hold_lock(self) -> AsyncIterator[LockHold]:
         """Wait for the job's lock, and hold it for an `async with` block."""
         contender = Contender(self.spec.lock)
         await contender.acquire()
-        turn = self._turn = Turn(contender)
+        hold = self._hold = LockHold(contender)
         try:
-            yield turn
+            yield hold
         finally:
-            await self._release_if_ended(turn)
-            self._turn = None
+            await self._release_if_ended(hold)
+            self._hold = None
 
-    async def _release_if_ended(self, turn: Turn) -> None:
-        """If the event loop ends while a thread runs on, the lease is left to run out."""
-        if not turn.is_running:
-            await turn.contender.release()
+    async def _release_if_ended(self, hold: LockHold) -> None:
+        """Release the lock, unless the function is still running."""
+        # A thread cannot be cancelled. If the event loop shuts down 2 s into a 60 s run, releasing
+        # the lock would let another worker start the same run immediately, beside the thread.
+        # Leaving the lease to expire instead gives the process a TTL in which to exit.
+        if not hold.is_running:
+            await hold.contender.release()
 
-    def new_attempt(self, turn: Turn) -> Attempt:
-        """An attempt that starts here and now."""
-        return Attempt(turn.token, f"{socket.gethostname()}:{os.getpid()}", self.clock.now())
+    def new_attempt(self, hold: LockHold) -> Attempt:
+        """A new attempt by this process, starting now."""
+        return Attempt(hold.token, f"{socket.gethostname()}:{os.getpid()}", self.clock.now())
 
-    def may_start(self, state: JobState, turn: Turn) -> bool:
-        """Whether this worker may start an attempt. Raises LockLost if its turn is over."""
-        turn.contender.check()
-        state.refuse_former_holder(turn.token)
-        return self.roster.is_in_force(state) and not self.stopping.is_set()
+    def may_start(self, state: JobState, hold: LockHold) -> bool:
+        """Whether this worker may start an attempt. Raises LockLost if it has lost the lock."""
+        # Reading the state can take arbitrarily long, so check the lease again. Worker A acquires
+        # the lock, and an outage delays its read beyond the TTL. Worker B acquires the lock, but
+        # has not recorded an attempt yet, so the state looks idle to A. Without this check, A
+        # would call the function without the lock, and B would take the run over while it executes.
+        hold.contender.check()
+        # The local check cannot see a revocation. An operator breaks A's lock, and B records an
+        # attempt while A's deadline is still seconds away. A must find B's higher token in the
+        # state, or A would take B's attempt for that of a dead worker and run beside it.
+        state.reject_former_holder(hold.token)
+        return self.versions.is_active(state) and not self.stopping.is_set()
 
-    async def update_run(self, turn: Turn, change: Callable[[JobState, Run], None]) -> None:
-        """Change the run of this turn, even if the lock is lost, unless it has been taken over."""
+    async def update_run(self, hold: LockHold, change: Callable[[JobState, Run], None]) -> None:
+        """Update the run of this hold, unless another worker has taken the run over."""
+        # The condition is the attempt's token, not the lock. If A loses the lock and finishes
+        # before anyone else starts, recording "done" saves a second execution. But once B has
+        # started its own attempt, a late "done" from A must not end the run that B is executing.
 
         def change_own_run(state: JobState) -> None:
-            run = state.run_of(turn.token)
+            run = state.run_of(hold.token)
             if run is not None:
                 change(state, run)
 
-        await self.keys.update(change_own_run)
+        await self.repository.update(change_own_run)
 
     async def call(
-        self, turn: Turn, run: RunContext, *monitors: Coroutine[Any, Any, None]
+        self, hold: LockHold, run: RunContext, *monitors: Coroutine[Any, Any, None]
     ) -> BaseException | None:
-        """Call the function, with `monitors` beside it. Returns its error once it has ended."""
+        """Call the function while `monitors` run concurrently. Returns its exception, if any."""
         function = self.spec.function
-        tasks = [asyncio.create_task(each) for each in (self._cancel_if_lost(turn), *monitors)]
-        call = turn.call = JobInvocation(
+        tasks = [asyncio.create_task(each) for each in (self._cancel_if_lost(hold), *monitors)]
+        call = hold.call = JobInvocation(
             function, [run] if accepts(function, 1) else [], self._wrappers
         )
-        if turn.signal.reason is not None:  # the stop came while the attempt was being recorded
-            turn.cancel(turn.signal.reason)
+        if hold.signal.reason is not None:  # shutdown began while the attempt was being recorded
+            hold.cancel(hold.signal.reason)
         try:
             await asyncio.wait({call.task})
         except asyncio.CancelledError:
-            turn.cancel(StopReason.SHUTDOWN)
+            hold.cancel(StopReason.SHUTDOWN)
             if not call.is_in_thread:
                 await asyncio.wait({call.task})
             raise
@@ -242,13 +260,13 @@ class Worker:
                 task.cancel()
         return call.error
 
-    async def _cancel_if_lost(self, turn: Turn) -> None:
-        await turn.lock_lost()
-        log.warning("job %r has lost its lock, and is told to stop", self.spec.name)
-        turn.cancel(StopReason.LOCK_LOST)
+    async def _cancel_if_lost(self, hold: LockHold) -> None:
+        await hold.lock_lost()
+        log.warning("job %r lost its lock; asking the function to stop", self.spec.name)
+        hold.cancel(StopReason.LOCK_LOST)
 
     async def report_failure(self, run: RunContext, error: BaseException) -> None:
-        """Call the job's `on_failure`, whose own failure is only logged."""
+        """Call the job's `on_failure` callback. An exception from the callback is only logged."""
         if self.spec.on_failure is None:
             return
         call = JobInvocation(self.spec.on_failure, [run, error], self._wrappers)
@@ -257,13 +275,13 @@ class Worker:
         finally:
             call.cancel()
         if not call.task.done():
-            log.error("job %r: on_failure has not ended in %g s", self.spec.name, HOOK_MAX_S)
+            log.error("job %r: on_failure timed out after %g s", self.spec.name, HOOK_MAX_S)
         elif call.error is not None:
-            log.error("job %r: on_failure has failed", self.spec.name, exc_info=call.error)
+            log.error("job %r: on_failure raised an exception", self.spec.name, exc_info=call.error)
 
 
 async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
-    """Wait until one of some coroutines has ended, and cancel the others."""
+    """Wait until the first of several coroutines finishes, and cancel the others."""
     tasks = [asyncio.create_task(each) for each in waits]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

@@ -1,4 +1,4 @@
-"""Group membership: each member has a key that exists as long as its lease."""
+"""Group membership: each member has a key that is deleted when the member's lease expires."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def group_prefix(group: str) -> bytes:
 def membership(
     store: ClientCore, group: str, info: Any, ttl_s: float
 ) -> contextlib.AbstractAsyncContextManager[None]:
-    """Be a member of a group, and join it again whenever the lease runs out."""
+    """Join a group for an `async with` block, and rejoin whenever the lease expires."""
     return presence(store, group_prefix(group), info, ttl_s)
 
 
@@ -36,7 +36,7 @@ def membership(
 async def presence(
     store: ClientCore, prefix: bytes, info: Any, ttl_s: float
 ) -> AsyncIterator[None]:
-    """Keep a key with this prefix, and create another whenever its lease runs out."""
+    """Maintain a leased key under `prefix`, and create a new one whenever its lease expires."""
     value = msgspec.json.encode(info)
     lease = await _join(store, prefix, value, ttl_s)
 
@@ -44,11 +44,13 @@ async def presence(
         nonlocal lease
         while True:
             await lease.expired.wait()
-            await lease.end()  # otherwise this member might appear twice for a while
+            # The client treats a lease as expired before the store does. Revoke the old lease
+            # first, or this process would be listed twice until the store expires it.
+            await lease.end()
             try:
                 lease = await _join(store, prefix, value, ttl_s)
             except ACCESS_ERRORS as error:
-                log.error("a group cannot be joined again: %s", error)
+                log.error("cannot rejoin the group, because access was denied: %s", error)
                 return
             except ServiceError:
                 await asyncio.sleep(RETRY_S)

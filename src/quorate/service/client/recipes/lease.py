@@ -1,4 +1,12 @@
-"""Leases that renew themselves, and the keys that are bound to them.
+"""The client's side of a lease: background renewal, and the deadline for relying on the lease.
+
+The client and the store each measure a lease on their own clock, and the client's measurement must
+always end first:
+
+    client   send --------------------- 0.9 * ttl --------------------| stops relying
+    store           receive ------------------- at least ttl -------------------| expires
+
+The store's half of this argument is in `replication/paxos/lease_clock.py`.
 
 Source: Gray and Cheriton, Leases, SOSP 1989.
 """
@@ -28,17 +36,21 @@ from quorate.service.client.core import ClientCore
 
 log = logging.getLogger("quorate")
 
-SAFE_SHARE = 0.9
-"""The share of a lease that its holder relies on: clocks differ, and event loops run late."""
-RENEW_SHARE = SAFE_SHARE - 1 / 3
-"""The share of a lease that is left when it is renewed."""
-PAUSE_SHARE = 0.01
-"""The shortest pause before a renewal, as a share of the lease: with a closed client, each attempt
-fails at once."""
+# The holder relies on only a part of the TTL, because its clock may run slower than the leader's.
+# With a TTL of 10 s and a holder whose clock is 5 % slow, the holder would count 9.5 s at the
+# moment when the leader expires the lease and grants the lock to the next waiter. The margin
+# tolerates clock rates that differ by up to 10 %.
+SAFE_FRACTION = 0.9
+"""The fraction of the TTL for which the holder relies on one renewal."""
+RENEW_FRACTION = SAFE_FRACTION - 1 / 3
+"""A renewal is sent when this fraction of the TTL remains: a third of the TTL after the last."""
+MIN_DELAY_FRACTION = 0.01
+"""The minimum delay between renewal attempts, as a fraction of the TTL. It prevents a busy loop
+when attempts fail immediately, as they do after the client has been closed."""
 WATCH_AFTER_S = 0.5
-"""The age at which a hold gets a watch on its key. Shorter ones are spared the cost."""
+"""How long a lock is held before its holder watches its own key. Most holds are shorter."""
 NAME_BYTES_MAX = KEY_BYTES_MAX - 100
-"""The longest name of a lock or group once it is quoted. Its keys have other parts, too."""
+"""The maximum length of a percent-encoded name, which leaves room for the rest of the key."""
 
 
 def key_prefix(namespace: str, name: str) -> bytes:
@@ -56,28 +68,28 @@ def key_prefix(namespace: str, name: str) -> bytes:
 
 
 async def _keep_alive(store: ClientCore, lease_id: int) -> bool:
-    """Renew a lease. Returns False if it has ended, or this client may no longer renew it."""
+    """Renew a lease. Returns False if it has expired or the user lacks permission to renew it."""
     try:
         return await store.keep_alive(lease_id)
     except ACCESS_ERRORS as error:
-        log.error("a lease cannot be renewed, and is given up: %s", error)
+        log.error("cannot renew a lease, so it will expire: %s", error)
         return False
 
 
 class Renewal:
-    """Renews a lease in the background, from now until `stop`.
+    """Renews a lease in the background until `stop` is called or the lease expires.
 
     Args:
-        store: The store that has granted the lease.
-        lease_id: The store's number for it.
-        ttl_s: Its time to live.
-        asked_at: When it was asked for or last renewed, on the boot clock.
-        on_expiry: Called when the renewal ends by itself.
-        outlasts_outages: Whether to go on until the store reports the end of the lease. Otherwise,
-            the renewal also ends as soon as the lease can no longer be relied on.
+        store: The store that granted the lease.
+        lease_id: The id of the lease.
+        ttl_s: The TTL of the lease, in seconds.
+        sent_at: When the grant or the latest renewal was sent, according to `clock.now()`.
+        on_expiry: Called when the lease expires. It is not called after `stop`.
+        outlasts_outages: If True, keep retrying until the store reports that the lease has expired.
+            If False, also treat the lease as expired once the local deadline has passed.
 
     Attributes:
-        noticed_late: Whether the lease ran out while the event loop or the process was blocked.
+        noticed_late: Whether the lease expired while the event loop or the process was blocked.
     """
 
     def __init__(
@@ -85,7 +97,7 @@ class Renewal:
         store: ClientCore,
         lease_id: int,
         ttl_s: float,
-        asked_at: float,
+        sent_at: float,
         on_expiry: Callable[[], None],
         *,
         outlasts_outages: bool = False,
@@ -96,26 +108,29 @@ class Renewal:
         self._ttl_s = ttl_s
         self._on_expiry = on_expiry
         self._outlasts_outages = outlasts_outages
-        self._deadline = asked_at + SAFE_SHARE * ttl_s
+        self._deadline = sent_at + SAFE_FRACTION * ttl_s
         # Most locks are released before their first renewal, and need no task.
         self._pending: asyncio.TimerHandle | asyncio.Task[None]
-        self._pending = asyncio.get_running_loop().call_later(self._pause_s(), self._start)
+        self._pending = asyncio.get_running_loop().call_later(self._delay_s(), self._start)
 
     @property
     def remaining_s(self) -> float:
-        """How long the lease can be relied on unless it is renewed; negative after its end."""
+        """Seconds for which the lease can be relied on without a renewal; negative once expired."""
+        # The deadline is compared with the clock on each call, and is not a flag that a timer
+        # sets. A process that resumes after a 60 s pause runs user code before any timer fires, and
+        # must already see that its lease has expired. `clock.now()` also counts system suspend.
         return self._deadline - clock.now()
 
     def stop(self) -> None:
-        """Renew the lease no more, and no longer rely on it."""
+        """Stop renewing the lease, and stop relying on it."""
         self._deadline = 0.0
         self._pending.cancel()
 
-    def _pause_s(self) -> float:
-        """The time until the next renewal."""
+    def _delay_s(self) -> float:
+        """Seconds until the next renewal attempt."""
         remaining_s = self.remaining_s
-        pause_s = max(remaining_s - RENEW_SHARE * self._ttl_s, PAUSE_SHARE * self._ttl_s)
-        return pause_s if self._outlasts_outages else min(pause_s, remaining_s)
+        delay_s = max(remaining_s - RENEW_FRACTION * self._ttl_s, MIN_DELAY_FRACTION * self._ttl_s)
+        return delay_s if self._outlasts_outages else min(delay_s, remaining_s)
 
     def _start(self) -> None:
         self._pending = asyncio.create_task(self._run())
@@ -125,29 +140,38 @@ class Renewal:
         self._on_expiry()
 
     async def _renew(self) -> None:
-        """Renew the lease until it has run out."""
+        """Renew the lease repeatedly, and return when it has expired."""
         while self._outlasts_outages or self.remaining_s > 0:
-            asked_at = clock.now()
+            # Measure the lease from when the request is SENT, not from when the response arrives.
+            # The leader restarts the TTL at some moment in between, and the client cannot know
+            # which. If the response were delayed by 4 s and the client counted from its arrival,
+            # the client would rely on the lock for up to 4 s after the leader had granted it to
+            # the next waiter.
+            sent_at = clock.now()
+            # The timeout ends the loop at the deadline even if the leader never responds. Without
+            # it, a partitioned holder would wait for the response, and `on_expiry` would not
+            # cancel the code that the lock guards until long after the next holder had started.
             with contextlib.suppress(ServiceError, TimeoutError):
                 async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
                     if not await _keep_alive(self._store, self._lease_id):
-                        self._deadline = asked_at
+                        self._deadline = sent_at
                         return
-                    self._deadline = asked_at + SAFE_SHARE * self._ttl_s
-            await asyncio.sleep(self._pause_s())
-        # A running loop gets here at the deadline, before the safety margin has passed, too.
-        self.noticed_late = self.remaining_s < (SAFE_SHARE - 1) * self._ttl_s
+                    self._deadline = sent_at + SAFE_FRACTION * self._ttl_s
+            await asyncio.sleep(self._delay_s())
+        # A responsive event loop gets here at the deadline. If the safety margin has passed as
+        # well, the loop was blocked, and the error message for the user says so.
+        self.noticed_late = self.remaining_s < (SAFE_FRACTION - 1) * self._ttl_s
 
 
 class LeasedKey:
-    """A key and its lease, which is renewed in the background from `begin` until `end`.
+    """A key attached to its own lease, which is renewed in the background from `begin` to `end`.
 
     Attributes:
-        id: The store's number for the lease; 0 until it has been granted.
-        key: The key; empty until it has been created.
+        id: The id of the lease; 0 until the lease has been granted.
+        key: The key; empty until the key has been created.
         value: The value of the key.
-        expired: Set when the lease has run out, or the store has reported its end.
-        on_end: Called when it expires or is ended.
+        expired: Set when the local deadline has passed, or the store reports the lease as gone.
+        on_end: Called when the lease expires, and when `end` is first called.
     """
 
     def __init__(self, store: ClientCore, ttl_s: float) -> None:
@@ -167,7 +191,7 @@ class LeasedKey:
 
     @property
     def remaining_s(self) -> float:
-        """How long the lease lasts unless it is renewed; not positive after its end."""
+        """Seconds for which the lease can be relied on without a renewal; <= 0 once expired."""
         return 0.0 if self._renewal is None else self._renewal.remaining_s
 
     @property
@@ -177,28 +201,36 @@ class LeasedKey:
 
     @property
     def was_starved(self) -> bool:
-        """Whether the lease ran out while this event loop or process was blocked."""
+        """Whether the lease expired while the event loop or the process was blocked."""
         if self._renewal is None:
             return False
         unnoticed = self._revocation is None and not self.expired.is_set()
         return self._renewal.noticed_late or (unnoticed and self.remaining_s < 0)
 
     async def begin(self, prefix: bytes, value: bytes) -> WriteResult:
-        """Create the key after all others with this prefix. Call `end` even if this raises."""
-        asked_at = clock.now()  # the store starts the lease no earlier than this
+        """Grant the lease and append its key to the queue at `prefix`.
+
+        The caller must call `end` afterwards, even if this method raises.
+        """
+        # As with a renewal, count from before the request is sent: see `Renewal._renew`.
+        sent_at = clock.now()
         self._creation = self._store.enqueue(prefix, value, self._ttl_s)
         try:
-            result = await asyncio.shield(self._creation)  # `end` needs the id in the result
+            # A cancellation must not discard the response, because only the response has the lease
+            # id. If a waiter timed out here and forgot the request, its key would still be created
+            # and would block every later waiter for a whole TTL.
+            result = await asyncio.shield(self._creation)
         except OutcomeUnknown as error:
-            raise Unavailable(str(error)) from None  # `end` undoes whatever has happened
+            # `end` revokes the lease if it was granted, so the caller can safely retry.
+            raise Unavailable(str(error)) from None
         self.id = result.lease
         self.key = self._store.queue_key(prefix, result)
         self.value = value
-        self._renewal = Renewal(self._store, self.id, self._ttl_s, asked_at, self._expire)
+        self._renewal = Renewal(self._store, self.id, self._ttl_s, sent_at, self._expire)
         return result
 
     def watch_key(self) -> None:
-        """Notice soon if another client ends the lease, and not only at the next renewal."""
+        """Watch the key, to detect a revocation by another client before the next renewal."""
         self._watcher = asyncio.get_running_loop().call_later(WATCH_AFTER_S, self._start_watching)
 
     def _start_watching(self) -> None:
@@ -210,14 +242,15 @@ class LeasedKey:
             with self._store.watching(self.key, self.key + b"\0") as watch:
                 while any(event.item for event in (await watch.next()).events):
                     pass
-            # Only the leader knows for certain; the snapshot of a watch may be out of date.
+            # The watch suggests that the key is gone, but a watch may start from a stale snapshot.
+            # Confirm with the leader, so that a valid lock is never abandoned by mistake.
             if not await self._store.keep_alive(self.id):
                 self._expire()
         except ACCESS_ERRORS as error:
-            log.error("a lock is given up: %s", error)
+            log.error("abandoning a lock, because access to it was denied: %s", error)
             self._expire()
         except ServiceError:
-            pass  # the next renewal finds out, too
+            pass  # the watch is an optimization: the next renewal also detects a revocation
 
     def _expire(self) -> None:
         self._stop()
@@ -232,15 +265,19 @@ class LeasedKey:
             self._watcher.cancel()
 
     async def end(self) -> None:
-        """End the lease; if no replica can be reached, it runs out.
+        """Revoke the lease. If the store is unreachable, the lease expires after its TTL instead.
 
-        The request goes on in the background if this call is cancelled, as AnyIO does repeatedly.
+        The revocation continues in the background if this call is cancelled.
         """
+        # A forked child has a copy of its parent's lease. If the child revoked the lease when it
+        # left the `with` block, the next waiter would get the lock while the parent still used it.
         if self._creation is None or self.is_inherited:
             return
         if self._revocation is None:
             if self._is_worth_waiting_for(self._creation):
                 self._wait_until = clock.now() + self._store.timeout
+            # Stop relying on the lease BEFORE the revocation is sent. The next waiter may get the
+            # lock before the response arrives, and other threads must not see `held` as True then.
             self._stop()
             self._revocation = asyncio.create_task(self._revoke(self._creation))
             if self.on_end is not None:
@@ -249,14 +286,14 @@ class LeasedKey:
             await asyncio.wait({self._revocation}, timeout=wait_s)
 
     def _is_worth_waiting_for(self, creation: asyncio.Future[WriteResult]) -> bool:
-        """Whether the key may exist, and there is no sign of an outage."""
+        """Whether `end` should wait for the revocation: the key may exist, and the store is up."""
         if self.id:
             return self.remaining_s > 0
         has_failed = creation.done() and creation.exception() is not None
         return self._store.is_connected and not has_failed
 
     async def _revoke(self, creation: asyncio.Future[WriteResult]) -> None:
-        # Keep trying for a whole ttl: the lease may outlast an outage.
+        # Retry for a whole TTL, because the lease may survive an outage and would block waiters.
         timeout_s = max(self._ttl_s, self._store.timeout)
         with contextlib.suppress(ServiceError):
             try:

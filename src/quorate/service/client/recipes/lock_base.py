@@ -1,4 +1,4 @@
-"""The parts of the asyncio and the blocking lock that do no I/O."""
+"""The base classes of the asyncio and the blocking lock. They do no I/O."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 
 
 def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
-    """The wait that the arguments of `threading.Lock.acquire` ask for; None for the default."""
+    """Convert the arguments of `threading.Lock.acquire` to seconds; None means the default."""
     if not blocking:
         if timeout not in (None, -1):
             raise InvalidValue("a call with blocking=False does not wait: leave out the timeout")
@@ -24,7 +24,7 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
 
 
 class LockView(abc.ABC):
-    """The state of a lock, as a lock object or the run of a job shows it."""
+    """Read-only access to the state of a lock, shared by lock objects and job runs."""
 
     def __init__(self, spec: LockSpec) -> None:
         self._spec = spec
@@ -32,7 +32,7 @@ class LockView(abc.ABC):
     @property
     @abc.abstractmethod
     def _contender(self) -> Contender:
-        """The party whose hold is shown."""
+        """The acquisition that this object reports on."""
 
     @property
     def name(self) -> str:
@@ -41,7 +41,7 @@ class LockView(abc.ABC):
 
     @property
     def token(self) -> int:
-        """The fencing token, which rises from holder to holder; 0 before and after a hold."""
+        """The fencing token, which increases with each holder; 0 if not acquired or released."""
         return self._contender.token
 
     @property
@@ -50,30 +50,30 @@ class LockView(abc.ABC):
         return self._contender.held
 
     def check(self) -> None:
-        """Make sure that the lock is still held. This does no I/O.
+        """Raise an exception unless the lock is still held. This does no I/O.
 
         Raises:
-            LockLost: If it is not.
+            LockLost: If the lock was lost, released or never acquired.
         """
         self._contender.check()
 
 
 class BaseLock(LockView):
-    """A lock object, which shows each thread or task its own hold."""
+    """A lock object. Each thread or task that shares the object sees its own acquisition."""
 
     def __init__(self, spec: LockSpec) -> None:
         super().__init__(spec)
         self._holds = Holds(spec)
-        self._viewed: Hold | None = None  # set in the object that `as` gives
+        self._viewed: Hold | None = None  # set only in the object that `as` binds
 
     @property
     def expires_in(self) -> float:
-        """Seconds for which the lock stays held if its lease is not renewed; 0 if it is not."""
+        """Seconds until the lock is lost unless its lease is renewed; 0 if it is not held."""
         return self._contender.remaining_s
 
     @abc.abstractmethod
     def _caller(self) -> Owner:
-        """The thread or task that owns what is acquired now."""
+        """The calling thread or task, which owns the acquisitions that it makes."""
 
     @property
     def _contender(self) -> Contender:
@@ -84,11 +84,11 @@ class BaseLock(LockView):
         self._holds.add(hold)
         claim(hold.contender)
         if self._viewed is not None and not self._viewed.contender.token:
-            self._viewed = None  # it is used again after its block, like any other lock object
+            self._viewed = None  # reused after its block, so it becomes an ordinary lock object
         return hold
 
     def _view_of(self, hold: Hold) -> Self:
-        """This lock, but with the `token` and `held` of one hold in all threads and tasks."""
+        """A copy of this lock object that reports on `hold` in every thread and task."""
         view = object.__new__(type(self))
         view.__dict__ = {**self.__dict__, "_viewed": hold}
         return view

@@ -1,8 +1,8 @@
-"""The threads and tasks that hold locks, for the asyncio and the blocking lock alike.
+"""Tracks which thread or task owns each acquisition of a lock.
 
-The service knows only contenders. This module knows their owners, so that none of them releases
-the hold of another or waits for its own. Under gevent, `threading` reports each greenlet as a
-thread.
+The store knows only leases. This module knows their owners within the process, so that no thread or
+task releases another's acquisition or deadlocks on its own. Under gevent, `threading` reports each
+greenlet as a thread.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ def current_task() -> asyncio.Task[Any] | None:
 
 @dataclass(eq=False, slots=True)
 class Hold:
-    """One acquisition of a lock. It is kept until its owner gives it up, even if it was lost.
+    """One acquisition of a lock. It is kept until its owner releases it, even if the lock is lost.
 
     Attributes:
-        in_block: Whether the end of a `with` block gives it up, and not a call of `release`.
-        watchdog: Cancels the block when the lock is lost, if that is an `async with` block.
+        in_block: Whether the end of a `with` block releases the lock, rather than `release`.
+        watchdog: For an `async with` block, cancels the block when the lock is lost.
     """
 
     contender: Contender
@@ -59,44 +59,47 @@ class Watchdog:
             self._task.cancel()
 
     def stop(self) -> None:
-        """Cancel nothing from now on."""
+        """Disarm the watchdog."""
         self.lease.on_end = None
 
     def uncancel(self) -> bool:
-        """Take the cancellation back. Returns False if there is another one from elsewhere."""
+        """Undo the watchdog's cancellation. Returns False if an external one is pending, too."""
         return self._task.uncancel() <= self._earlier_cancellations
 
 
 class Holds:
-    """The holds of one lock object, which threads or tasks may share.
+    """The acquisitions of one lock object, which threads or tasks may share.
 
-    It needs no mutex, which a fork or a signal handler could find taken: each change is one
-    operation on a list, and each search goes through a copy.
+    There is deliberately no mutex, because a forked child or a signal handler could find it locked
+    and deadlock. Each change is a single list operation, and each search iterates over a copy.
     """
 
     def __init__(self, spec: LockSpec) -> None:
         self.spec = spec
         self._holds: list[Hold] = []  # oldest first
-        self._askers: WeakSet[Any] = WeakSet()
+        self._contenders: WeakSet[Any] = WeakSet()
 
     def note_attempt(self, owner: Owner) -> None:
-        """Note that `owner` asks for the lock, and so must never be shown the hold of another."""
-        self._askers.add(owner)
+        """Record that `owner` has tried to acquire the lock."""
+        self._contenders.add(owner)
 
     def add(self, hold: Hold) -> None:
         """Record an acquisition."""
         self._holds.append(hold)
 
     def seen_by(self, caller: Owner) -> Hold | None:
-        """The caller's latest hold. A helper that never asks for the lock sees the oldest one."""
+        """The acquisition whose `token` and `held` the caller sees, if any."""
         holds = self._holds.copy()
         for hold in reversed(holds):
             if hold.owner is caller:
                 return hold
-        return holds[0] if holds and caller not in self._askers else None
+        # A helper thread that never acquires the lock works for the holder, and sees its hold. A
+        # thread that has tried must not: if A holds the lock and B's `acquire` has timed out, B
+        # would read `held` as True and would pass the fence with A's token.
+        return holds[0] if holds and caller not in self._contenders else None
 
     def take_for_release(self, caller: Owner) -> Hold:
-        """The hold that a call of `release` ends. Raises UsageError if the caller has none."""
+        """The acquisition that `release` ends. Raises UsageError if the caller has none."""
         holds = [hold for hold in self._holds.copy() if hold.contender.token]
         own = [hold for hold in holds if hold.owner is caller]
         # Up to Python 3.11, `wait_for(lock.acquire(), …)` acquires in a task of its own.
@@ -112,10 +115,10 @@ class Holds:
         return hold
 
     def take_for_exit(self, caller: Owner) -> Hold:
-        """The hold of the `with` block that ends now.
+        """The acquisition of the `with` block that is exiting.
 
-        A block ends only once, so a caller without a block of its own ends one that began
-        elsewhere. FastAPI does so with a dependency that yields.
+        A caller without a block of its own exits a block that another thread or task entered.
+        FastAPI does this with a dependency that yields.
         """
         blocks = [hold for hold in self._holds.copy() if hold.in_block]
         own = [hold for hold in reversed(blocks) if hold.owner is caller]
@@ -123,11 +126,11 @@ class Holds:
             with contextlib.suppress(ValueError):  # another thread has just taken it
                 self._holds.remove(hold)
                 return hold
-        raise UsageError(f"no `with` block of lock {self.spec.name!r} has been entered")
+        raise UsageError(f"cannot exit lock {self.spec.name!r}: no `with` block was entered")
 
 
 class _Claim(NamedTuple):
-    """A hold, as seen by other lock objects. It does not keep its client alive."""
+    """An acquisition, recorded for deadlock detection. It does not keep its client alive."""
 
     name: str
     thread: threading.Thread
@@ -144,12 +147,13 @@ class _ClaimsOfTasks(threading.local):
 
 _of_tasks = _ClaimsOfTasks()
 _in_context: ContextVar[tuple[_Claim, ...]] = ContextVar("quorate locks", default=())
-"""By context, because the thread of a pool may serve the next request while a block that it has
-entered for the previous one is still open. That request can well wait for the lock."""
+"""The acquisitions of the current context. They are not tracked by thread, because a pool thread
+may serve a second request while a block that it entered for the first is still open. The second
+request can wait for the lock without a deadlock."""
 
 
 def claim(contender: Contender) -> None:
-    """Note that the calling thread or task holds a lock, until its lease ends."""
+    """Record that the calling thread or task holds a lock, until the lease ends."""
     assert contender.lease is not None
     name = contender.spec.name
     task = current_task()
@@ -160,7 +164,7 @@ def claim(contender: Contender) -> None:
 
 
 def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
-    """The holds of locks with this name that cannot be released while the caller waits."""
+    """The leases of locks with this name that cannot be released while the caller is waiting."""
     task = current_task()
     leases = {
         each.lease(): None

@@ -1,12 +1,13 @@
-"""The queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
+"""The FIFO queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
 
-Each contender creates a key that is bound to its lease and goes to the end of the queue, and those
-with the first keys hold the lock. A waiter reads and watches only the keys just ahead of its own,
-so its cost does not depend on the length of the queue. Source: Hunt et al., ZooKeeper, USENIX ATC
-2010, section 2.4.
+Each contender appends a key, attached to its lease, to the queue. The contenders with the first
+`permits` keys hold the lock. Keys are only ever appended, so a contender that has seen fewer than
+`permits` keys ahead of its own remains a holder until its own key is deleted. A waiter reads and
+watches only the keys directly ahead of its own, so a release wakes one waiter and not all of them.
+Source: Hunt et al., ZooKeeper, USENIX ATC 2010, section 2.4.
 
-A holder that was paused may write before it notices that it has lost the lock: only a fence refuses
-such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
+A holder that was paused may write before it notices that its lease has expired. Only a fence
+rejects such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
 """
 
 from __future__ import annotations
@@ -31,7 +32,7 @@ from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, Duration, seconds
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
-from quorate.service.client.recipes.snapshots import visible_snapshot
+from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
@@ -42,10 +43,10 @@ class Holder(msgspec.Struct, frozen=True):
     """A process that holds a lock or waits for it.
 
     Attributes:
-        host: The name of its machine.
-        pid: Its process id.
-        since: When it joined the queue, in seconds since 1970 on its own clock.
-        permits: How many holders it allows at once: 1 for a lock, more for a semaphore.
+        host: The host name of the process.
+        pid: The process id.
+        since: When the process joined the queue, as a Unix timestamp from its own clock.
+        permits: The number of concurrent holders that the process allows; 1 for a lock.
     """
 
     host: str
@@ -59,9 +60,9 @@ class QueueEntry(msgspec.Struct, frozen=True):
 
     Attributes:
         lock: The name of the lock or semaphore.
-        token: The fencing token that it has, or will have when its turn comes.
+        token: The fencing token that the process has, or will have once it acquires the lock.
         holder: The process.
-        holds: True if it holds the lock, False if it waits.
+        holds: True if the process holds the lock, False if it is waiting.
     """
 
     lock: str
@@ -71,7 +72,7 @@ class QueueEntry(msgspec.Struct, frozen=True):
 
 
 class LockSpec:
-    """The checked arguments of `lock` or `semaphore`."""
+    """The validated arguments of `lock` or `semaphore`."""
 
     def __init__(
         self,
@@ -96,12 +97,12 @@ class LockSpec:
 
 
 class Contender:
-    """One party that queues for a lock, holds it and releases it. It is used once.
+    """A single attempt to acquire a lock, and the hold that follows. It is not reusable.
 
     Attributes:
-        token: The fencing token; 0 unless the lock has been acquired and not released.
-        lease: The lease of its latest place in the queue.
-        lost_place: Whether its lease has ever run out while it waited, as in an outage.
+        token: The fencing token; 0 before the lock is acquired and after it is released.
+        lease: The lease of the contender's latest key in the queue.
+        lost_place: Whether a lease expired during the wait, so that the contender queued again.
     """
 
     def __init__(self, spec: LockSpec) -> None:
@@ -110,10 +111,13 @@ class Contender:
         self.lease: LeasedKey | None = None
         self.lost_place = False
         self._saw_holder = False
+        self._wait_s = spec.wait_s
 
     @property
     def remaining_s(self) -> float:
-        """How long the lock can be relied on if its lease is not renewed."""
+        """Seconds for which the lock can be relied on if its lease is not renewed."""
+        # A forked child inherits this object but not the task that renews the lease. If the child
+        # reported the lock as held, parent and child would both act as the only holder.
         if self.token <= 0 or self.lease is None or self.lease.is_inherited:
             return 0.0
         return max(self.lease.remaining_s, 0.0)
@@ -126,21 +130,25 @@ class Contender:
     def check(self) -> None:
         """Raise LockLost unless the lock is held."""
         if not self.held:
-            raise LockLost(f"lock {self.spec.name!r} is not held any more")
+            raise LockLost(f"lock {self.spec.name!r} is no longer held")
 
     async def acquire(self, wait_s: float | None = None, own: Sequence[LeasedKey] = ()) -> None:
-        """Wait for the lock. Raises TimeoutError if others hold it for too long.
+        """Wait until the lock is acquired.
 
         Args:
-            wait_s: Seconds to wait for other holders. None uses those of the spec.
-            own: The caller's holds of locks with this name. If they take all permits, this raises
-                at once: TimeoutError if the wait has a limit, and otherwise UsageError.
+            wait_s: Seconds to wait for other holders. None uses the `wait` of the spec.
+            own: The leases with which the caller already holds locks of this name.
+
+        Raises:
+            TimeoutError: If the lock is not free in time, or a limited wait would deadlock.
+            UsageError: If an unlimited wait would deadlock, because `own` takes all permits.
+            Unavailable: If the store did not respond.
         """
         store = self.spec.store
-        wait_s = self.spec.wait_s if wait_s is None else wait_s
+        wait_s = self._wait_s = self.spec.wait_s if wait_s is None else wait_s
         is_limited = wait_s < FOREVER_S
         deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
-        # However short the wait is, finding out whether the lock is free takes a request.
+        # Even with `wait=0`, finding out whether the lock is free takes one request.
         limit = asyncio.timeout(max(wait_s, store.timeout) if is_limited else None)
         try:
             async with limit:
@@ -148,21 +156,23 @@ class Contender:
                     self.lost_place = True
                     await self.release()
         except BaseException as error:
+            # Leave the queue on any failure, including cancellation. An abandoned key would be
+            # renewed forever, would reach the head of the queue, and would block all others.
             await self.release()
             if not limit.expired() or isinstance(error, asyncio.CancelledError):
                 raise
             if self._saw_holder:
-                raise self._not_free() from None
+                raise self._timed_out() from None
             raise Unavailable(store.timeout_message) from None
 
     async def release(self) -> None:
-        """Leave the queue, which passes the lock on."""
+        """Leave the queue, which passes the lock to the next waiter."""
         self.token = 0
         if self.lease is not None:
             await self.lease.end()
 
     async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
-        """Join the end of the queue and wait for the lock. Returns False if the lease ran out."""
+        """Join the queue and wait for the lock. Returns False if the lease expired first."""
         spec = self.spec
         lease = LeasedKey(spec.store, spec.ttl_s)
         self.lease = lease
@@ -172,28 +182,35 @@ class Contender:
         if queued.position >= spec.permits:
             self._saw_holder = True
             if deadline is not None and deadline <= asyncio.get_running_loop().time():
-                raise self._not_free()
-            if await self._leave_no_permit(own):
+                raise self._timed_out()
+            if await self._would_deadlock(own):
                 error = UsageError if deadline is None else TimeoutError
                 raise error(
-                    f"lock {spec.name!r} is not free: this thread or task holds it already, and "
-                    "cannot release it while it waits"
+                    f"lock {spec.name!r} is already held by this thread or task, so waiting for it "
+                    "would deadlock; locks are not reentrant"
                 )
             try:
                 async with asyncio.timeout_at(deadline):
-                    store_id = await self._wait_for_turn(lease, queued.revision)
+                    store_id = await self._wait_until_first(lease, queued.revision)
             except LockLost:
                 return False
             except TimeoutError:
-                raise self._not_free() from None
+                raise self._timed_out() from None
+        # The queue is ordered by revision, so each holder of a lock has a higher token than the
+        # holders before it. The store id is part of the token, and rises when a backup is restored:
+        # revisions alone would then repeat, and a fence would accept a former holder again.
         self.token = fencing_token(store_id, queued.revision)
         lease.watch_key()
+        # Having seen an empty queue ahead is not enough: the lease must still be valid now. Suppose
+        # that the response "nobody is ahead" arrives, and the process is then paused for longer
+        # than the TTL. The store deletes its key and the next waiter acquires the lock. Returning
+        # True here would start the guarded code in two processes.
         return self.held
 
-    async def _leave_no_permit(self, leases: Sequence[LeasedKey]) -> bool:
-        """Whether the holds with these leases take all permits of this lock.
+    async def _would_deadlock(self, leases: Sequence[LeasedKey]) -> bool:
+        """Whether the caller's own leases take all permits of this lock, so that it would deadlock.
 
-        The store is asked, because a lock of the same name may belong to another cluster, and two
+        This asks the store, because a lock of the same name may belong to another cluster, and two
         clients may spell the addresses of one cluster differently.
         """
         if len(leases) < self.spec.permits:
@@ -204,9 +221,13 @@ class Contender:
             taken += item is not None and item.value == lease.value
         return taken >= self.spec.permits
 
-    async def _wait_for_turn(self, lease: LeasedKey, revision: int) -> int:
-        """Wait until fewer keys than permits are ahead, and return the id of the store in which
-        that is so. Raises LockLost if the lease ends."""
+    async def _wait_until_first(self, lease: LeasedKey, revision: int) -> int:
+        """Wait until fewer than `permits` keys are ahead, and return the id of the store.
+
+        Raises LockLost if the lease expires.
+        """
+        # A deleted predecessor does not mean that the lock is free, so read the queue again. With
+        # the queue A (holder), B, C, waiter C watches only B. If B times out, C must wait for A.
         while True:
             ahead, store_id = await self._nearest_ahead(lease, revision)
             if len(ahead) < self.spec.permits:
@@ -214,19 +235,22 @@ class Contender:
             await self._wait_for_vacancy(lease, ahead)
 
     async def _nearest_ahead(self, lease: LeasedKey, revision: int) -> tuple[set[bytes], int]:
-        """The keys just ahead of the one that `revision` has created, and the id of the store.
+        """The keys directly ahead of the key created at `revision`, and the id of the store.
 
-        That is one key for a lock, and 2n - 1 for a semaphore with n permits. It would be enough to
-        watch n keys, but then each release would make n waiters read the queue again.
+        That is one key for a lock, and 2n - 1 for a semaphore with n permits. Watching n keys would
+        be correct too, but each release would then make n waiters read the queue again.
         """
         page = await self._read_while_live(lease, 2 * self.spec.permits, revision)
-        items = page.items  # including its own
+        items = page.items  # newest first, beginning with the contender's own key
+        # The contender's own key must be in the same read. If an operator has revoked its lease,
+        # the local deadline has not passed yet, but the waiters behind it no longer wait for it.
+        # Without this check, both this contender and the next would find nobody ahead.
         if not items or items[0].lease != lease.id:
-            raise LockLost("its key is gone")
+            raise LockLost("the waiter's key was deleted")
         return {item.key for item in items[1:]}, page.store_id
 
     async def _read_while_live(self, lease: LeasedKey, count: int, revision: int) -> RangeResult:
-        """Read the queue. An outage costs a waiter its place only if its lease runs out."""
+        """Read the queue, retrying during an outage for as long as the lease is valid."""
         spec = self.spec
         while (remaining_s := lease.remaining_s) > 0:
             try:
@@ -234,14 +258,14 @@ class Contender:
             except Unavailable as error:
                 if not error.retryable:
                     raise
-        raise LockLost("the lease ended")
+        raise LockLost("the waiter's lease expired")
 
     async def _wait_for_vacancy(self, lease: LeasedKey, keys: set[bytes]) -> None:
         """Wait until fewer of `keys` exist than there are permits."""
         if lease.remaining_s <= 0:
             return
         with self.spec.store.watching(min(keys), max(keys) + b"\0") as watch:
-            lease.on_end = lambda: watch.fail(LockLost("the lease ended"))
+            lease.on_end = lambda: watch.fail(LockLost("the waiter's lease expired"))
             try:
                 while len(keys) >= self.spec.permits:
                     change = await watch.next()
@@ -252,12 +276,14 @@ class Contender:
             finally:
                 lease.on_end = None
 
-    def _not_free(self) -> TimeoutError:
-        return TimeoutError(f"lock {self.spec.name!r} is not free, and the time to wait is over")
+    def _timed_out(self) -> TimeoutError:
+        return TimeoutError(
+            f"timed out after {self._wait_s:g} s waiting for lock {self.spec.name!r}"
+        )
 
 
 def holder_in(value: bytes) -> Holder:
-    """The process in a key of a queue. An invalid one must still be listed, and can be evicted."""
+    """Decode the value of a queue key. A malformed entry must remain listable and evictable."""
     try:
         holder: Holder = decode_json(value, Holder)
     except BadMessage:
@@ -266,7 +292,7 @@ def holder_in(value: bytes) -> Holder:
 
 
 async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEntry]:
-    """The holders and waiters that the user may see, by lock and in the order of its queue."""
+    """The holders and waiters that the user may read, sorted by lock name and queue position."""
     snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
@@ -287,7 +313,7 @@ async def is_locked(spec: LockSpec) -> bool:
 
 
 async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> bool:
-    """End the leases of all holders of a lock. Returns False if there was none."""
+    """Revoke the leases of all holders of a lock. Returns False if there was no holder."""
     prefix = key_prefix(NAMESPACE, name)
     holders = (await store.read_queue(prefix, 1, None, timeout)).items
     if not holders:
@@ -295,6 +321,8 @@ async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> 
     permits = holder_in(holders[0].value).permits
     if permits > 1:
         holders = (await store.read_queue(prefix, permits, None, timeout)).items
-    for holder in holders:  # by lease, so that a request that comes late cannot hit a successor
+    # Revoke by lease id, and not "whoever is first". The request may be delayed or retried, and if
+    # the holder released the lock in the meantime, it would otherwise evict the next holder.
+    for holder in holders:
         await store.revoke(holder.lease, store.timeout if timeout is None else timeout)
     return bool(holders)

@@ -1,4 +1,4 @@
-"""A live view of the keys with a common prefix, which knows how old its value may be."""
+"""Mirrors: typed local caches of a key prefix, which a watch keeps current."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ T = TypeVar("T")
 BlockingRunner = Callable[[Coroutine[Any, Any, None]], None]
 
 CONFIRM_S = 1.0
-"""The interval at which a mirror makes sure that it is current."""
+"""The interval at which a mirror confirms with the store that its value is current."""
 STALE_S = 5.0
 """How long a mirror may be read without a warning after its event loop has ended."""
 
 
 class Mirror(Generic[T]):
-    """A local, typed copy of some keys that follows the store until it or its client is closed.
+    """A typed local copy of the keys with a prefix, updated until it or its client is closed.
 
     Created by `AsyncClient.mirror` and `Client.mirror`.
 
-    Reading it does no I/O, and works during an outage; `age` tells how stale it may be. Its value
-    is always that of one revision, so it never shows a part of a transaction.
+    Reading a mirror does no I/O and works during an outage; `age` tells how stale the value may be.
+    The value always reflects one revision, so it never shows part of a transaction.
 
     Example:
         >>> revision = client.put("limits/uploads", "20")
@@ -51,19 +51,19 @@ class Mirror(Generic[T]):
 
     @property
     def value(self) -> T:
-        """The latest known value that fits the type. Values that do not fit are logged."""
+        """The latest value that could be decoded as the type. Decoding errors are logged."""
         self._resume_after_fork()
         self._follower.warn_if_abandoned()
         return self._follower.value
 
     @property
     def age(self) -> float:
-        """Seconds since the value was certainly current; about 1 at most, except in an outage."""
+        """Seconds since the value was last confirmed as current; about 1, except in an outage."""
         self._resume_after_fork()
         return clock.now() - self._follower.confirmed_at
 
     def close(self) -> None:
-        """Stop following the store, and keep the last value. Any thread may call this."""
+        """Stop updating the mirror, which keeps its last value. This method is thread-safe."""
         self._follower.stop_soon()
 
     def _resume_after_fork(self) -> None:
@@ -84,7 +84,7 @@ async def open_mirror(
     timeout: float | None,
     run_blocking: BlockingRunner | None = None,
 ) -> Mirror[T]:
-    """Read the first value of a mirror, and follow the store from then on.
+    """Read the initial value of a mirror, and start watching for changes.
 
     A blocking client passes the function that runs a coroutine on its event loop. With that, the
     mirror resumes in a forked child.
@@ -113,7 +113,7 @@ class Decoder(Generic[T]):
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
 
     def apply(self, change: Change) -> None:
-        """Take a revision or a snapshot."""
+        """Apply the events of one revision, or replace all values with a snapshot."""
         if change.is_snapshot:
             old = self._raw
             new = {self._name(key): item.value for key, item, _ in change.events if item}
@@ -129,11 +129,11 @@ class Decoder(Generic[T]):
                 self._raw[name] = item.value
 
     def build(self) -> T:
-        """A new value. Raises whatever the type raises if the keys do not fit it."""
+        """Build a new value. Raises whatever the type raises for invalid fields."""
         return self._build_dict() if self._is_dict else self._build_record()
 
     def _build_record(self) -> T:
-        """Decode every field anew, because the type may change its arguments."""
+        """Decode every field from scratch, because the type may mutate its arguments."""
         self._dirty.clear()
         fields = {
             name: decode(self._raw[name], field_type)
@@ -187,7 +187,7 @@ class _Follower(Generic[T]):
         self._start_tasks()
 
     async def restart(self) -> None:
-        """Follow the store anew in a forked child, which has no tasks or connections."""
+        """Start a new watch in a forked child, which inherits no tasks or connections."""
         self._begin_watch()
         self._start_tasks()
         await self._confirm()
@@ -201,8 +201,8 @@ class _Follower(Generic[T]):
         if loop_has_ended and clock.now() > self.confirmed_at + STALE_S:
             self._tasks.clear()  # warn only once
             log.warning(
-                "the mirror of %r is no longer updated, because its event loop has ended: "
-                "mirrors of quorate.Client need no event loop",
+                "the mirror of %r is no longer updated, because its event loop has stopped; "
+                "use quorate.Client for a mirror that needs no event loop",
                 self._label,
             )
 
@@ -238,13 +238,15 @@ class _Follower(Generic[T]):
                 await self._confirm()
 
     async def _confirm(self) -> None:
-        """Make sure that the value is current."""
-        asked_at = clock.now()
+        """Confirm with the store that the value is current, and reset its age."""
+        # The age counts from when the request is sent. A response that was delayed by 30 s proves
+        # only that the value was current 30 s ago, and `age` must never understate staleness.
+        sent_at = clock.now()
         await self._store.catch_up(self._watch)
         if self._watch.changes:
             await self._catch_up()
         if not self._watch.is_catching_up:
-            self.confirmed_at = asked_at
+            self.confirmed_at = sent_at
 
     async def _catch_up(self) -> None:
         """Apply all changes that have arrived, and only then build one new value."""
@@ -253,4 +255,4 @@ class _Follower(Generic[T]):
         try:
             self.value = self._decoder.build()
         except Exception as error:  # the type may raise anything
-            log.error("%s does not fit its type: %s", self._label, error)
+            log.error("cannot decode the mirror of %r as its type: %s", self._label, error)

@@ -1,4 +1,4 @@
-"""The asyncio lock, which cancels the code that it guards when its lease runs out."""
+"""The asyncio lock, which cancels the code that it guards when its lease expires."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ class AsyncLock(BaseLock):
 
     Created by `AsyncClient.lock` and `AsyncClient.semaphore`.
 
-    Entering the block waits for the lock, and leaving it releases the lock. If the lock is lost in
+    Entering the block acquires the lock, and leaving the block releases it. If the lock is lost in
     between, the block is cancelled and raises `LockLost`. A process that was paused may still
-    write before it notices the loss; pass the lock to `fence` to have such writes refused.
+    write before it notices the loss; pass the lock to `fence` to have such writes rejected.
 
-    Tasks may share one object. Each queues on its own, and sees its own `token` and `held`. The
-    object that `as` gives you stands for that one hold, in any task or thread. The lock is not
-    reentrant: a task that would wait for itself gets an error at once.
+    Tasks may share one lock object. Each task queues separately, and sees its own `token` and
+    `held`. The object bound by `as` refers to that one acquisition, from any task or thread. The
+    lock is not reentrant: a task that would deadlock on itself gets an error immediately.
 
     Example:
         >>> async with client.lock("invoices") as lock:
@@ -50,22 +50,22 @@ class AsyncLock(BaseLock):
     """
 
     async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
-        """Wait for the lock without an `async with` block.
+        """Acquire the lock without an `async with` block.
 
-        Nothing is cancelled if the lock is lost afterwards: use `held` or `check` to find out.
+        The task is not cancelled if the lock is lost later: use `held` or `check` to find out.
 
         Args:
-            blocking: With False, take the lock only if it is free.
-            timeout: Seconds to wait for other holders; -1 for no limit. None uses the `wait` with
-                which the lock was created.
+            blocking: If False, acquire the lock only if it is free.
+            timeout: Seconds to wait for other holders, or -1 for no limit. None uses the `wait`
+                with which the lock was created.
 
         Returns:
-            True if the lock was acquired, False if it was not free in time.
+            True if the lock was acquired, False if the wait timed out.
 
         Raises:
             Unavailable: If no leader can be reached.
-            UsageError: If the task would wait forever for a lock that it holds itself.
-            InvalidValue: If there is a `timeout` although `blocking` is False.
+            UsageError: If the task would wait forever for a lock that it already holds.
+            InvalidValue: If `timeout` is given and `blocking` is False.
 
         Example:
             >>> lock = client.lock("invoices")
@@ -82,24 +82,24 @@ class AsyncLock(BaseLock):
         return True
 
     async def release(self) -> None:
-        """Pass the lock on to the next waiter.
+        """Release the lock, which passes it to the next waiter.
 
-        If the service cannot be reached, the lock passes on when its lease runs out. This does not
-        raise `LockLost` if the lock was lost earlier: call `check` for that.
+        If the service cannot be reached, the lock is released when its lease expires. This method
+        does not raise `LockLost` if the lock was lost earlier: call `check` for that.
 
         Raises:
-            UsageError: If the lock was not acquired by this task, or by one that has ended.
+            UsageError: If neither this task nor a task that has finished acquired the lock.
         """
         await self._holds.take_for_release(self._caller()).contender.release()
 
     async def locked(self) -> bool:
-        """Ask the service whether the lock is taken, by any process. See `held` for this one.
+        """Ask the service whether any process holds the lock. For this process, see `held`.
 
         Returns:
             True if `acquire` would have to wait. For a semaphore, all permits are then taken.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
         """
         return await is_locked(self._spec)
 
@@ -109,8 +109,8 @@ class AsyncLock(BaseLock):
         """Decorate a coroutine function so that each call runs in an `async with` block."""
         if not inspect.iscoroutinefunction(function):
             raise UsageError(
-                "a lock of AsyncClient decorates an `async def` that does not yield; for a plain "
-                "`def`, use a lock of Client"
+                f"an AsyncClient lock can only decorate a coroutine function, got {function!r}; "
+                "for a blocking function, use a lock of Client"
             )
 
         @functools.wraps(function)
@@ -139,20 +139,23 @@ class AsyncLock(BaseLock):
         assert watchdog is not None
         watchdog.stop()
 
-        # Look at the lease before the release ends it.
+        # Check the lease before the release revokes it. The watchdog alone is not enough: a block
+        # that computes for longer than the TTL without an `await` finishes before the watchdog can
+        # run, and would return normally although another process has held the lock in between.
         was_held = hold.contender.held
-        message = f"lock {self.name!r} was lost while it was used"
+        message = f"lock {self.name!r} was lost while in use"
         if watchdog.lease.was_starved:
-            message += ": its event loop was blocked, or its process paused"
+            message += ": its lease expired while the event loop was blocked or the process paused"
 
         if not watchdog.has_fired:
             await hold.contender.release()
             if not was_held and kind is None:
                 raise LockLost(message)
             return
-        with contextlib.suppress(asyncio.CancelledError):  # ours may not have been delivered yet
+        # The watchdog's cancellation may still be pending, and would be raised by this `await`.
+        with contextlib.suppress(asyncio.CancelledError):
             await hold.contender.release()
-        # As in asyncio.timeout, a cancellation from elsewhere wins over our own.
+        # As in asyncio.timeout, an external cancellation takes precedence over the watchdog's.
         only_ours = watchdog.uncancel()
         if kind is None or (only_ours and issubclass(kind, asyncio.CancelledError)):
             raise LockLost(message) from error

@@ -1,4 +1,4 @@
-"""Reads all keys with a prefix at once, as the first change of a watch."""
+"""Reads all keys with a prefix at one revision, as the initial snapshot of a watch."""
 
 from __future__ import annotations
 
@@ -16,8 +16,10 @@ async def snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> C
 
 
 async def visible_snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> Change:
-    """The keys with a prefix that the client's user may read. If these are not all, they may be of
-    several revisions."""
+    """The keys with a prefix that the client's user has permission to read.
+
+    If the user may read only parts of the prefix, the parts can be from different revisions.
+    """
     try:
         return await snapshot(store, prefix, timeout)
     except PermissionDenied:
