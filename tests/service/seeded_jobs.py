@@ -64,7 +64,7 @@ async def scenario(world: World) -> None:
         fleet.trouble_ends = journal.now()
         records = await _await_recovery(client, plan, fleet.trouble_ends)
     for event in world.events:
-        if "failed, and will start again" in event.what:
+        if "failed unexpectedly" in event.what:
             raise Violated("errors", f"{event.host}: {event.what}")
     oracle.check(plan, journal, records, fleet.trouble_ends)
     for record in records:

@@ -84,7 +84,7 @@ def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
         gate = client.semaphore("export", 2)
         with lock, gate, gate:  # and awaits something
             for taken in (client.lock("invoices"), gate):
-                with pytest.raises(UsageError, match="cannot release it while it waits"):
+                with pytest.raises(UsageError, match="deadlock"):
                     taken.acquire()
         assert lock.acquire()
         lock.release()
@@ -100,11 +100,11 @@ def test_a_nested_acquisition_raises_at_once(client: Client, folder: Path) -> No
     lock = client.lock("nested")
     with Client(folder, timeout=30) as other, lock:
         for inner in (lock, client.lock("nested"), other.lock("nested")):
-            with pytest.raises(UsageError, match="holds it already"), inner:
+            with pytest.raises(UsageError, match="deadlock"), inner:
                 pass
-        with pytest.raises(TimeoutError, match="holds it already"), other.lock("nested", wait=600):
+        with pytest.raises(TimeoutError, match="deadlock"), other.lock("nested", wait=600):
             pass
-        with pytest.raises(UsageError, match="holds it already"):
+        with pytest.raises(UsageError, match="deadlock"):
             asyncio.run(in_a_coroutine())
         assert lock.held
 

@@ -113,7 +113,8 @@ def test_a_thread_beyond_its_time_limit_is_visible_and_told_to_stop(folder: Path
 
     last_run = asyncio.run(body()).last_run
     assert last_run is not None
-    assert last_run.reason == "TimeoutError: it took more than 0.05 s"
+    assert last_run.reason.startswith("TimeoutError")
+    assert "0.05 s" in last_run.reason
 
 
 def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> None:

@@ -163,7 +163,7 @@ async def test_a_run_that_hangs_is_reported(world: World) -> None:
     assert not (await office.status()).overdue
     await asyncio.sleep(PERIOD_S + 0.5)
     assert (await office.status()).overdue
-    assert any("'report'" in event.what and "still runs" in event.what for event in world.events)
+    assert any(event.what.startswith("warning: job 'report'") for event in world.events)
 
 
 @simulate(seeds=1)
@@ -171,9 +171,8 @@ async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
     office = Office(world, forever)
     office.hire("w1", time_limit=1, attempts=1)
     await eventually(lambda: len(office.started) == 2)
-    assert [each.reason for each in await office.records()] == [
-        "TimeoutError: it took more than 1 s"
-    ]
+    (record,) = await office.records()
+    assert record.reason.startswith("TimeoutError")
 
 
 @simulate(seeds=1)

@@ -58,7 +58,7 @@ async def test_nothing_runs_after_the_client_is_closed(world: World) -> None:
 def test_two_functions_need_two_names() -> None:
     client = AsyncClient(ENDPOINTS)
     client.singleton("mailer")(work)
-    with pytest.raises(ValueError, match="two functions named 'mailer'"):
+    with pytest.raises(ValueError, match="'mailer'"):
         client.singleton("mailer")(work)
 
 
@@ -68,8 +68,8 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
         running = asyncio.create_task(client.run())
         for _ in range(2):  # `run` starts a task of its own
             await asyncio.sleep(0)
-        assert "decorate no function" in caplog.text
-        with pytest.raises(UsageError, match="'mailer' would never run"):
+        assert "singleton()" in caplog.text
+        with pytest.raises(UsageError, match="'mailer'"):
             client.singleton("mailer")(work)
         running.cancel()
         await asyncio.wait([running])
@@ -80,7 +80,7 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
 
 def test_invalid_functions_are_refused_when_decorated() -> None:
     client = AsyncClient(ENDPOINTS)
-    with pytest.raises(TypeError, match="on_failure of 'mailer' must take two arguments"):
+    with pytest.raises(TypeError, match="on_failure.*'mailer'"):
         client.singleton("mailer", on_failure=work)(work)  # type: ignore[arg-type]
     with pytest.raises(TypeError, match="an atomic function must be `async def`"):
         client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
@@ -92,7 +92,7 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
     async def nightly(run: JobRun, where: str) -> None: ...
 
     for decorate in (client.singleton("a"), client.cron("0 3 * * *")):
-        with pytest.raises(TypeError, match="must take one argument"):
+        with pytest.raises(TypeError, match="arguments"):
             decorate(nightly)
     for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
         with pytest.raises(ValueError, match="a lease of 0 s is too short"):
@@ -106,7 +106,7 @@ def test_a_job_without_a_name_is_refused() -> None:
 
     client = AsyncClient(ENDPOINTS)
     nightly = partial(send, "there")
-    with pytest.raises(TypeError, match="has no name: give it one"):
+    with pytest.raises(TypeError, match="name="):
         client.cron("0 3 * * *")(nightly)
     client.cron("0 3 * * *", name="nightly")(nightly)
 

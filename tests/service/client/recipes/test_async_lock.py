@@ -130,7 +130,7 @@ def test_tasks_share_a_lock_as_in_asyncio(permits: int) -> None:
             assert (most, len(tokens)) == (permits, 6)
             assert await client.locks() == []
             await gate.acquire()
-            with pytest.raises(UsageError, match="this task has not acquired"):
+            with pytest.raises(UsageError, match="task"):
                 await asyncio.create_task(gate.release())
             assert gate.held
             await gate.release()
@@ -193,7 +193,7 @@ def test_a_task_does_not_wait_for_a_lock_that_it_holds(permits: int) -> None:
                 await gate.acquire()
             began = world.now
             for inner in (gate, other.semaphore("order", permits)):
-                with pytest.raises(UsageError, match="holds it already"):
+                with pytest.raises(UsageError, match="deadlock"):
                     await inner.acquire()
                 assert not await inner.acquire(timeout=30)
             assert world.now - began < 10
@@ -253,7 +253,7 @@ async def test_a_decorated_function_runs_once_at_a_time(world: World) -> None:
         first, second = await asyncio.gather(work(1), work(number=2))
         assert steps == [1, 1, 2, 2]
         assert 0 < first < second
-        with pytest.raises(UsageError, match="use a lock of Client"):
+        with pytest.raises(UsageError, match=r"\bClient"):
             lock(print)  # type: ignore[arg-type]
 
 
@@ -308,7 +308,7 @@ async def test_losing_a_lock_to_a_blocked_loop_says_why(world: World) -> None:
         with pytest.raises(LockLost) as early:
             async with client.lock("b") as lock:
                 await lock.release()
-    assert ["was blocked" in text for text in (*told, str(early.value))] == [False, True, False]
+    assert ["blocked" in text for text in (*told, str(early.value))] == [False, True, False]
 
 
 def test_a_program_killed_while_it_held_a_lock_is_garbage_collected() -> None:

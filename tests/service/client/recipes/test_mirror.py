@@ -200,7 +200,7 @@ def test_reading_a_mirror_that_no_longer_follows_the_store_logs_a_warning(
     assert not caplog.records
     with mock.patch.object(clock, "now", return_value=clock.now() + 10):
         assert config.value == config.value == {}
-    assert ["event loop has ended" in record.message for record in caplog.records] == [True]
+    assert ["quorate.Client" in record.message for record in caplog.records] == [True]
 
 
 def test_a_change_of_one_key_does_not_decode_all_others() -> None:
