@@ -101,7 +101,7 @@ def test_an_operator_sees_and_steers_jobs(
     jobs("resume", "mailer")
     wait_for("mailer", lambda job: job["running_since"])
 
-    for words, message in (("forget mailer", "still has workers"), ("show x", "no job named 'x'")):
+    for words, message in (("forget mailer", "workers"), ("show x", "'x'")):
         code, _, err = quorate("jobs", *words.split(), "--timeout", HANG_S)
         assert (code, message in err) == (BAD_ARGUMENTS, True), err
     worker.communicate(timeout=HANG_S)

@@ -74,7 +74,7 @@ def test_a_form_or_a_link_cannot_steer_a_job(url: str) -> None:
     assert send(action)[0].status == HTTPStatus.METHOD_NOT_ALLOWED
 
 
-@pytest.mark.parametrize(("body", "why"), [(JOB, "no job named 'report'"), (b"[]", "`object`")])
+@pytest.mark.parametrize(("body", "why"), [(JOB, "'report'"), (b"[]", "`object`")])
 def test_a_bad_request_is_explained(url: str, body: bytes, why: str) -> None:
     assert why in json.loads(send(f"{url}api/trigger-job", body, JSON)[1])["error"]["message"]
 

@@ -43,7 +43,7 @@ async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None
         office = Office(world)
         office.hire("w1", period_s=1)
         await eventually(lambda: len(office.started) == 5)
-        with pytest.raises(UsageError, match="still has workers"):
+        with pytest.raises(UsageError, match="workers"):
             await office.operator.jobs.forget("report")
         office.stop("w1")
         await asyncio.sleep(1)
@@ -51,7 +51,7 @@ async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None
         assert [each.scheduled.timestamp() for each in await office.records()] == office.times[-3:]
         await office.operator.jobs.forget("report")
     assert not await office.operator.range(prefix="quorate/")
-    with pytest.raises(UsageError, match="no job named 'report'"):
+    with pytest.raises(UsageError, match=r"'report'.*quorate jobs"):
         await office.operator.jobs.trigger("report")
 
 

@@ -60,16 +60,16 @@ def test_an_expression_names_times(text: str, expected: list[str]) -> None:
     ("text", "part"),
     [
         ("0 3 * *", "5 fields"),
-        ("@reboot", "or is one of @hourly"),
-        ("* * * * * *", "for seconds, use `every`"),
-        ("60 3 * * *", "bad minute"),
-        ("0 9-7 * * *", "bad hour"),
-        ("0 0 * * mon-", "bad day-of-week"),
-        ("0 0 31 2,4,6 *", "bad day-of-month"),
-        ("0 0 */20 * mon#2", "no such day"),
+        ("@reboot", "@hourly"),
+        ("* * * * * *", "every"),
+        ("60 3 * * *", "minute"),
+        ("0 9-7 * * *", "hour"),
+        ("0 0 * * mon-", "day-of-week"),
+        ("0 0 31 2,4,6 *", "day-of-month"),
+        ("0 0 */20 * mon#2", "never"),
     ],
 )
-def test_an_invalid_expression_is_refused(text: str, part: str) -> None:
+def test_an_invalid_expression_is_rejected(text: str, part: str) -> None:
     with pytest.raises(ValueError, match=part):
         CronSchedule(text)
 

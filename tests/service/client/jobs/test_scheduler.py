@@ -80,7 +80,7 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
 
 def test_invalid_functions_are_refused_when_decorated() -> None:
     client = AsyncClient(ENDPOINTS)
-    with pytest.raises(TypeError, match="on_failure.*'mailer'"):
+    with pytest.raises(TypeError, match=r"on_failure.*'mailer'"):
         client.singleton("mailer", on_failure=work)(work)  # type: ignore[arg-type]
     with pytest.raises(TypeError, match="an atomic function must be `async def`"):
         client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
@@ -95,9 +95,9 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
         with pytest.raises(TypeError, match="arguments"):
             decorate(nightly)
     for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
-        with pytest.raises(ValueError, match="a lease of 0 s is too short"):
+        with pytest.raises(ValueError, match="ttl"):
             decorate(work)
-    with pytest.raises(UsageError, match="a ttl is at most 86400 s"):
+    with pytest.raises(UsageError, match=r"ttl.*86400"):
         client.singleton("a", ttl=math.inf)(work)
 
 
@@ -112,5 +112,5 @@ def test_a_job_without_a_name_is_refused() -> None:
 
 
 def test_invalid_numbers_are_refused() -> None:
-    with pytest.raises(ValueError, match="at least 1"):
+    with pytest.raises(ValueError, match="attempts"):
         AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))

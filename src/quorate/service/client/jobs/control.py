@@ -1,4 +1,4 @@
-"""The operator's side of jobs: list, trigger, pause, resume and forget them."""
+"""Operator actions on jobs: list, trigger, pause, resume and forget."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class JobControl:
         return [status for status, _ in await self.histories(1)]
 
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
-        """The same, each with up to `limit` of its latest records, newest first."""
+        """Like `statuses`, each with up to `limit` of its latest records, newest first."""
         values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
@@ -52,7 +52,7 @@ class JobControl:
                     keys = JobRepository(self._store, state.name)
                     latest = keys.records_in(values, limit)
                 except BadMessage as error:  # one user must not hide the jobs of all others
-                    log.warning("ignoring the job at %r: %s", key, error)
+                    log.warning("ignoring the malformed job at %r: %s", key, error)
                     continue
                 histories.append((_status(state, folders[keys.workers], holders, latest), latest))
         return sorted(histories, key=lambda history: history[0].name)
@@ -66,12 +66,12 @@ class JobControl:
         return keys.records_in(values, HISTORY_MAX)
 
     async def trigger(self, job: str) -> None:
-        """Ask for a run now."""
+        """Request a run now."""
         trigger = f"manual-{secrets.token_hex(4)}"
 
         def change(state: JobState, now: float) -> None:
             if state.is_paused and state.definition.kind is JobKind.SINGLETON:
-                raise UsageError(f"singleton {job!r} is paused: resume it instead")
+                raise UsageError(f"cannot trigger singleton {job!r} while paused; resume it")
             state.trigger(trigger, now)
 
         await self._update(job, change)
@@ -89,7 +89,7 @@ class JobControl:
             if keys.state not in items:
                 raise _unknown(job)
             if any(key.startswith(keys.workers) for key in items):
-                raise UsageError(f"job {job!r} still has workers: stop them first, or pause it")
+                raise UsageError(f"cannot forget job {job!r} while it has workers; stop them first")
             if await keys.delete(items[keys.state].mod_revision, found.store_id):
                 return
 
@@ -111,7 +111,7 @@ def _values(found: Change) -> dict[bytes, bytes]:
 
 
 def _unknown(job: str) -> UsageError:
-    return UsageError(f"there is no job named {job!r}: `quorate jobs` lists them")
+    return UsageError(f"no such job: {job!r}; run `quorate jobs` to list the jobs")
 
 
 def _status(

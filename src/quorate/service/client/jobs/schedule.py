@@ -48,7 +48,7 @@ class IntervalSchedule:
     def __init__(self, interval_s: float) -> None:
         self._interval_ms = round(interval_s * 1000)
         if self._interval_ms < 1:
-            raise InvalidValue(f"an interval is at least 0.001 s, not {interval_s}")
+            raise InvalidValue(f"interval must be at least 0.001 seconds, got {interval_s}")
 
     def times_after(self, moment: float) -> Iterator[float]:
         """All times after `moment`, in order."""
@@ -74,16 +74,16 @@ class CronSchedule:
         fields = NICKNAMES.get(text.strip().lower(), text)
         if len(fields.split()) != 5:
             raise InvalidValue(
-                f"{text!r}: a cron expression has 5 fields, as in '0 3 * * mon-fri', or is one of "
-                f"{', '.join(NICKNAMES)}; for seconds, use `every`"
+                f"cron expression must have 5 fields, as in '0 3 * * mon-fri', or be one of "
+                f"{', '.join(NICKNAMES)}, got {text!r}; for intervals in seconds, use every()"
             )
         self._fields = re.sub("(?i)-sun", "-7", fields)  # to cronsim, "sat-sun" is 6-0
         try:
             local_times = CronSim(self._fields, _EPOCH)
         except CronSimError as error:
-            raise InvalidValue(f"{text!r}: {str(error).lower()}") from None
+            raise InvalidValue(f"invalid cron expression {text!r}: {str(error).lower()}") from None
         if next(local_times, None) is None:
-            raise InvalidValue(f"{text!r}: there is no such day")
+            raise InvalidValue(f"cron expression {text!r} never matches: no such day exists")
         self._is_hourly = len(local_times.hours) == 24
 
     def times_after(self, moment: float) -> Iterator[float]:

@@ -78,14 +78,14 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
         """Raise ValueError if the schedule or an option of a scheduled job is invalid."""
         self.schedule.times_after(0)
         if self.attempts < 1:
-            raise InvalidValue(f"attempts must be at least 1, not {self.attempts}")
+            raise InvalidValue(f"attempts must be at least 1, got {self.attempts}")
         if not 0 <= self.catch_up <= CATCH_UP_MAX:
-            raise InvalidValue(f"catch_up must be from 0 to {CATCH_UP_MAX}, not {self.catch_up}")
+            raise InvalidValue(f"catch_up must be in 0..{CATCH_UP_MAX}, got {self.catch_up}")
         if self.backoff_s < 0:
-            raise InvalidValue(f"backoff must not be negative, but is {self.backoff_s}")
+            raise InvalidValue(f"backoff must be at least 0 seconds, got {self.backoff_s}")
         for option, limit_s in ("time_limit", self.time_limit_s), ("max_delay", self.max_delay_s):
             if limit_s is not None and limit_s <= 0:
-                raise InvalidValue(f"{option} must be positive or None, not {limit_s}")
+                raise InvalidValue(f"{option} must be positive or None, got {limit_s}")
 
 
 class Attempt(msgspec.Struct, omit_defaults=True):

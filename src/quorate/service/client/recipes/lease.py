@@ -58,11 +58,11 @@ def key_prefix(namespace: str, name: str) -> bytes:
     try:
         quoted = quote(name, safe="")
     except (TypeError, UnicodeEncodeError):
-        raise InvalidType(f"a name is text, not {name!r}") from None
+        raise InvalidType(f"name must be a str that is valid Unicode, got {name!r:.60}") from None
     if len(quoted) > NAME_BYTES_MAX:
         raise InvalidValue(
-            f"the name {name[:20]!r}… takes {len(quoted)} bytes, and the limit is "
-            f"{NAME_BYTES_MAX}; each byte that is no ASCII letter or digit counts as three"
+            f"name {name[:20]!r}... is too long: {len(quoted):,} bytes when percent-encoded "
+            f"(limit {NAME_BYTES_MAX:,})"
         )
     return f"{namespace}{quoted}/".encode()
 

@@ -16,7 +16,7 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
     """Convert the arguments of `threading.Lock.acquire` to seconds; None means the default."""
     if not blocking:
         if timeout not in (None, -1):
-            raise InvalidValue("a call with blocking=False does not wait: leave out the timeout")
+            raise InvalidValue("cannot specify a timeout with blocking=False")
         return 0.0
     if timeout is None:
         return None

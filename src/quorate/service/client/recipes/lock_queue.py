@@ -85,11 +85,14 @@ class LockSpec:
         self.ttl_s = seconds(ttl)
         self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
         if self.ttl_s < TTL_MIN_S:
-            raise InvalidValue(f"a lease of {self.ttl_s} s is too short: give it some seconds")
+            raise InvalidValue(f"ttl must be at least {TTL_MIN_S} seconds, got {self.ttl_s:g}")
         if self.ttl_s > TTL_MAX_S:  # otherwise a singleton would never run
-            raise InvalidValue(f"a ttl is at most {TTL_MAX_S} s; the client renews it as needed")
+            raise InvalidValue(
+                f"ttl must be at most {TTL_MAX_S} seconds, got {self.ttl_s:g}; the lease is "
+                "renewed automatically, so a lock can be held for longer than its ttl"
+            )
         if index(permits) < 1:
-            raise InvalidValue(f"a semaphore has at least 1 permit, not {permits}")
+            raise InvalidValue(f"permits must be at least 1, got {permits}")
         self.store = store
         self.name = name
         self.permits = permits

@@ -107,7 +107,7 @@ class Decoder(Generic[T]):
             # Keep constraints such as Annotated[int, Meta(ge=1)], but not a TypedDict's Required.
             self._field_types = get_type_hints(kind, include_extras=not is_typeddict(kind))
         if not (self._is_dict or self._field_types):
-            raise InvalidType(f"a mirror needs a type with fields, or dict[str, …], not {kind}")
+            raise InvalidType(f"expected a class with fields or dict[str, ...], got {kind}")
         self._raw: dict[str, bytes] = {}
         self._decoded: dict[str, Any] = {}  # for a dict
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
