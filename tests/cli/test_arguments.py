@@ -43,7 +43,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("put", "", "1", "--endpoints", "127.0.0.1:1"), "a key has 1 to 4096 bytes, not 0"),
         (
             ("lock", "a", "--ttl", "2d", "--endpoints", "127.0.0.1:1", "--", "true"),
-            "a ttl is at most",
+            "86400",
         ),
         (("get", "a", "--timeout", "nan"), "a time is a number of seconds, or like 30m"),
         (("get", "a", "--timeout", "1ms"), "at least 0.1 seconds"),

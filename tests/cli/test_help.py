@@ -8,6 +8,7 @@ import shlex
 import typer
 
 from cli.runner import Quorate
+from meta.source import ROOT
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
 
 PAGES = ["", *GROUPS, *all_commands()]
@@ -47,3 +48,13 @@ def test_every_command_has_a_summary_and_a_description() -> None:
     assert [
         name for name, it in commands if not (it.summary.endswith(".") and load(name).help)
     ] == []
+
+
+def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate: Quorate) -> None:
+    _, out, _ = quorate("--help")
+    assert len(out.splitlines()) <= 42
+    _, summary, common, more, *_ = out.split("\n\n")
+    assert f"**{' '.join(summary.split())}**" in (ROOT / "README.md").read_text()
+    described = re.findall(r"^  (\S+)", common, re.MULTILINE)
+    named = re.findall(r"(?:(?<=\s\s)|(?<=, ))[a-z][a-z-]*", more)
+    assert sorted(described + named) == sorted({name.split()[0] for name in all_commands()})

@@ -28,86 +28,7 @@ WORKBENCH = "quorate.cli.workbench"
 STUDIES = "quorate.workbench.studies"
 
 SECTIONS: dict[str, dict[str, Command]] = {
-    "Service": {
-        "up": Command(
-            f"{SERVICE}.serve:up_command",
-            "Run a cluster on this machine, until Ctrl-C.",
-            ["quorate up", "quorate up --nodes 5 --dir ./five --port 8001"],
-        ),
-        "serve": Command(
-            f"{SERVICE}.serve:serve_command",
-            "Run one replica until SIGTERM or Ctrl-C.",
-            ["quorate serve --config /etc/quorate/n1.toml"],
-        ),
-        "status": Command(
-            f"{SERVICE}.status:status_command",
-            "Show the status of each replica.",
-            ["quorate status --endpoints host1,host2,host3"],
-        ),
-        "ui": Command(
-            f"{SERVICE}.ui:ui_command",
-            "Open a live dashboard in the browser.",
-            ["quorate ui", "quorate ui --endpoints ./quorate-data --port 7400 --no-browser"],
-        ),
-        "put": Command(
-            f"{SERVICE}.keys:put_command",
-            "Set a key to a value.",
-            [
-                "quorate put colour green",
-                "quorate put cache/rate 1.08 --ttl 60 --previous",
-                "quorate put config/app - < app.json",
-            ],
-        ),
-        "get": Command(
-            f"{SERVICE}.keys:get_command",
-            "Print the value of a key.",
-            [
-                "quorate get colour",
-                "quorate get colour --revision 17",
-                "quorate get jobs/ --prefix --count",
-                "quorate get config/app --raw > app.json",
-            ],
-        ),
-        "del": Command(
-            f"{SERVICE}.keys:del_command",
-            "Remove a key.",
-            ["quorate del colour", "quorate del jobs/ --prefix"],
-        ),
-        "range": Command(
-            f"{SERVICE}.keys:range_command",
-            "Print keys and values in key order.",
-            [
-                "quorate range",
-                "quorate range jobs/ --prefix",
-                "quorate range a n --limit 10 --json",
-            ],
-        ),
-        "watch": Command(
-            f"{SERVICE}.keys:watch_command",
-            "Print each change to keys.",
-            ["quorate watch config/", "quorate watch jobs/ --since 1200 --json"],
-        ),
-        "limits": Command(
-            f"{SERVICE}.limits:limits_command",
-            "Show or set the quota and the history.",
-            ["quorate limits", "quorate limits --quota 2GiB --history-changes 50000"],
-        ),
-        "compact": Command(
-            f"{SERVICE}.limits:compact_command", "Forget old revisions.", ["quorate compact 1200"]
-        ),
-        "lock": Command(
-            f"{SERVICE}.locks:lock_command",
-            "Run a command while holding a lock.",
-            [
-                "quorate lock migrate -- python manage.py migrate",
-                "quorate lock backup --wait 0 -- pg_dump -f shop.sql shop",
-            ],
-        ),
-        "locks": Command(
-            f"{SERVICE}.locks:locks_command",
-            "List the holders and waiters of locks, or break one.",
-            ["quorate locks", "quorate locks --json", "quorate locks --break migrate"],
-        ),
+    "Jobs and locks": {
         "worker": Command(
             f"{SERVICE}.worker:worker_command",
             "Run the jobs of a Python module.",
@@ -115,7 +36,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "jobs": Command(
             f"{SERVICE}.jobs:jobs_command",
-            "List singletons and scheduled jobs.",
+            "List, trigger and pause singletons and scheduled jobs.",
             ["quorate jobs", "quorate jobs --json", "quorate jobs show nightly"],
         ),
         "jobs show": Command(
@@ -130,18 +51,31 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "jobs pause": Command(
             f"{SERVICE}.jobs:pause_command",
-            "Keep a job from running.",
+            "Pause a job.",
             ["quorate jobs pause nightly"],
         ),
         "jobs resume": Command(
             f"{SERVICE}.jobs:resume_command",
-            "Let a paused job run again.",
+            "Resume a paused job.",
             ["quorate jobs resume nightly"],
         ),
         "jobs forget": Command(
             f"{SERVICE}.jobs:forget_command",
-            "Remove the records of a retired job.",
+            "Delete the records of a removed job.",
             ["quorate jobs forget nightly"],
+        ),
+        "lock": Command(
+            f"{SERVICE}.locks:lock_command",
+            "Run a command while holding a lock.",
+            [
+                "quorate lock migrate -- python manage.py migrate",
+                "quorate lock backup --wait 0 -- pg_dump -f shop.sql shop",
+            ],
+        ),
+        "locks": Command(
+            f"{SERVICE}.locks:locks_command",
+            "List the holders and waiters of locks, or break one.",
+            ["quorate locks", "quorate locks --json", "quorate locks --break migrate"],
         ),
         "tx list": Command(
             f"{SERVICE}.transactions:list_command",
@@ -158,81 +92,97 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "tx resolve": Command(
             f"{SERVICE}.transactions:resolve_command",
-            "Finish a transaction that is in doubt.",
+            "Resolve a transaction that is in doubt.",
             ["quorate tx resolve q1.5f3a.9c41.7 --database orders=env:ORDERS"],
+        ),
+    },
+    "Keys": {
+        "get": Command(
+            f"{SERVICE}.keys:get_command",
+            "Print the value of a key.",
+            [
+                "quorate get colour",
+                "quorate get colour --revision 17",
+                "quorate get jobs/ --prefix --count",
+                "quorate get config/app --raw > app.json",
+            ],
+        ),
+        "put": Command(
+            f"{SERVICE}.keys:put_command",
+            "Set a key to a value.",
+            [
+                "quorate put colour green",
+                "quorate put cache/rate 1.08 --ttl 60 --previous",
+                "quorate put config/app - < app.json",
+            ],
+        ),
+        "del": Command(
+            f"{SERVICE}.keys:del_command",
+            "Delete a key.",
+            ["quorate del colour", "quorate del jobs/ --prefix"],
+        ),
+        "range": Command(
+            f"{SERVICE}.keys:range_command",
+            "Print keys and values in key order.",
+            [
+                "quorate range",
+                "quorate range jobs/ --prefix",
+                "quorate range a n --limit 10 --json",
+            ],
+        ),
+        "watch": Command(
+            f"{SERVICE}.keys:watch_command",
+            "Print changes to keys as they happen.",
+            ["quorate watch config/", "quorate watch jobs/ --since 1200 --json"],
+        ),
+        "limits": Command(
+            f"{SERVICE}.limits:limits_command",
+            "Show or set the quota and the history.",
+            ["quorate limits", "quorate limits --quota 2GiB --history-changes 50000"],
+        ),
+        "compact": Command(
+            f"{SERVICE}.limits:compact_command",
+            "Discard the history before a revision.",
+            ["quorate compact 1200"],
+        ),
+    },
+    "Cluster": {
+        "status": Command(
+            f"{SERVICE}.status:status_command",
+            "Show the status of each replica.",
+            ["quorate status --endpoints host1,host2,host3"],
         ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",
-            "Find out what is wrong with a cluster, job or database.",
+            "Diagnose problems of a cluster, its jobs or a database.",
             [
                 "quorate doctor --endpoints host1,host2,host3",
                 "quorate doctor postgresql://app@db1/orders",
                 "quorate doctor env:DATABASE_URL",
             ],
         ),
+        "ui": Command(
+            f"{SERVICE}.ui:ui_command",
+            "Open a live dashboard in the browser.",
+            ["quorate ui", "quorate ui --endpoints ./quorate-data --port 7400 --no-browser"],
+        ),
         "init": Command(
             f"{SERVICE}.init:init_command",
-            "Write the files of a new, secure cluster.",
+            "Create the configuration and certificates of a cluster.",
             [
                 "quorate init host1 host2 host3",
                 "quorate init host1 host2 host3 host4 --protocol pbft",
             ],
         ),
-        "cert renew": Command(
-            f"{SERVICE}.certs:renew_command",
-            "Issue new certificates for replicas.",
-            ["quorate cert renew", "quorate cert renew n2 --days 90"],
+        "up": Command(
+            f"{SERVICE}.serve:up_command",
+            "Run a cluster on this machine, until Ctrl-C.",
+            ["quorate up", "quorate up --nodes 5 --dir ./five --port 8001"],
         ),
-        "cert issue": Command(
-            f"{SERVICE}.certs:issue_command",
-            "Issue a client certificate for a user.",
-            ["quorate cert issue billing billing.pem"],
-        ),
-        "cert sign": Command(
-            f"{SERVICE}.recover:sign_command",
-            "Sign the edited settings of a Byzantine cluster.",
-            ["quorate cert sign"],
-        ),
-        "recover": Command(
-            f"{SERVICE}.recover:recover_command",
-            "Give a replica of a Byzantine cluster new keys.",
-            ["quorate recover n2", "quorate recover n2 --dir quorate-data"],
-        ),
-        "grow": Command(
-            f"{SERVICE}.grow:grow_command",
-            "Turn a folder into a cluster.",
-            ["quorate grow ./.quorate host1 host2 host3"],
-        ),
-        "backup": Command(
-            f"{SERVICE}.backup:backup_command",
-            "Save a store in one file.",
-            [
-                "quorate backup monday.backup --endpoints host1,host2,host3",
-                "quorate backup rescued.backup --survivor quorate-data/n2",
-            ],
-        ),
-        "verify-backup": Command(
-            f"{SERVICE}.backup:verify_command",
-            "Check that a backup is intact.",
-            ["quorate verify-backup monday.backup"],
-        ),
-        "restore": Command(
-            f"{SERVICE}.backup:restore_command",
-            "Make a folder or a cluster from a backup.",
-            [
-                "quorate restore monday.backup ./restored",
-                "quorate restore monday.backup ./cluster host1 host2 host3",
-            ],
-        ),
-        "import": Command(
-            f"{SERVICE}.etcd_import:import_command",
-            "Copy keys from a running etcd.",
-            ["quorate import etcd://host1,host2,host3 app/"],
-        ),
-        "raise-tokens": Command(
-            f"{SERVICE}.backup:raise_tokens_command",
-            "Raise fencing tokens after a restore.",
-            ["quorate raise-tokens 902345678901234"],
+        "serve": Command(
+            f"{SERVICE}.serve:serve_command",
+            "Run one replica until SIGTERM or Ctrl-C.",
+            ["quorate serve --config /etc/quorate/n1.toml"],
         ),
         "member list": Command(
             f"{SERVICE}.members:list_command",
@@ -249,7 +199,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "member lead": Command(
             f"{SERVICE}.members:lead_command",
-            "Let a member take over as leader.",
+            "Transfer leadership to a member.",
             ["quorate member lead n2"],
         ),
         "member replace": Command(
@@ -257,9 +207,51 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Rebuild a damaged member's data.",
             ["quorate member replace n3 --dir /etc/quorate"],
         ),
-        "whoami": Command(
-            f"{SERVICE}.users:whoami_command", "Show your user and its rights.", ["quorate whoami"]
+        "grow": Command(
+            f"{SERVICE}.grow:grow_command",
+            "Migrate a folder to a cluster.",
+            ["quorate grow ./.quorate host1 host2 host3"],
         ),
+        "recover": Command(
+            f"{SERVICE}.recover:recover_command",
+            "Give a replica of a Byzantine cluster new keys.",
+            ["quorate recover n2", "quorate recover n2 --dir quorate-data"],
+        ),
+    },
+    "Backups": {
+        "backup": Command(
+            f"{SERVICE}.backup:backup_command",
+            "Back up a store to a file.",
+            [
+                "quorate backup monday.backup --endpoints host1,host2,host3",
+                "quorate backup rescued.backup --survivor quorate-data/n2",
+            ],
+        ),
+        "restore": Command(
+            f"{SERVICE}.backup:restore_command",
+            "Restore a backup as a new folder or cluster.",
+            [
+                "quorate restore monday.backup ./restored",
+                "quorate restore monday.backup ./cluster host1 host2 host3",
+            ],
+        ),
+        "verify-backup": Command(
+            f"{SERVICE}.backup:verify_command",
+            "Check that a backup is intact.",
+            ["quorate verify-backup monday.backup"],
+        ),
+        "import": Command(
+            f"{SERVICE}.etcd_import:import_command",
+            "Copy keys from a running etcd.",
+            ["quorate import etcd://host1,host2,host3 app/"],
+        ),
+        "raise-tokens": Command(
+            f"{SERVICE}.backup:raise_tokens_command",
+            "Raise fencing tokens after a restore.",
+            ["quorate raise-tokens 902345678901234"],
+        ),
+    },
+    "Security": {
         "user list": Command(
             f"{SERVICE}.users:list_users_command", "List the users.", ["quorate user list"]
         ),
@@ -278,7 +270,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "role set": Command(
             f"{SERVICE}.users:set_role_command",
-            "Create a role, or replace its rights.",
+            "Create a role, or replace its permissions.",
             [
                 "quorate role set shop --read shop/ --write shop/ --lock shop/",
                 "quorate role set viewer --read ''",
@@ -300,6 +292,24 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Revoke a token.",
             ["quorate token revoke 3fa85f64b7c1"],
         ),
+        "cert renew": Command(
+            f"{SERVICE}.certs:renew_command",
+            "Issue new certificates for replicas.",
+            ["quorate cert renew", "quorate cert renew n2 --days 90"],
+        ),
+        "cert issue": Command(
+            f"{SERVICE}.certs:issue_command",
+            "Issue a client certificate for a user.",
+            ["quorate cert issue billing billing.pem"],
+        ),
+        "cert sign": Command(
+            f"{SERVICE}.recover:sign_command",
+            "Sign the edited settings of a Byzantine cluster.",
+            ["quorate cert sign"],
+        ),
+        "whoami": Command(
+            f"{SERVICE}.users:whoami_command", "Show your user and its rights.", ["quorate whoami"]
+        ),
     },
     "Workbench": {
         "protocols": Command(
@@ -312,7 +322,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "check": Command(
             f"{WORKBENCH}.check:check_command",
-            "Explore every schedule of a protocol.",
+            "Model-check a protocol: explore every schedule.",
             [
                 "quorate check paxos --set proposers=1",
                 "quorate check paxos --mutant quorum_too_small --trace bug.html",
@@ -322,7 +332,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "simulate": Command(
             f"{WORKBENCH}.simulate:simulate_command",
-            "Run a protocol under seeded faults.",
+            "Simulate a protocol under random faults.",
             [
                 "quorate simulate paxos --seeds 100",
                 "quorate simulate paxos --seed 7 --set drop=0.2 --trace run.json",
@@ -331,7 +341,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "play": Command(
             "quorate.workbench.playground.command:play_command",
-            "Steer a run by hand, in the browser.",
+            "Step through a protocol in the browser.",
             [
                 "quorate play paxos",
                 "quorate play my_protocol.py --set nodes=3",
@@ -340,7 +350,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "replay": Command(
             f"{WORKBENCH}.replay:replay_command",
-            "Run a recorded trace again.",
+            "Replay a recorded trace.",
             ["quorate replay run.json", "quorate replay server.ndjson --model server.py"],
         ),
         "check-history": Command(
@@ -365,7 +375,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "impossible": Command(
             f"{STUDIES}.three_generals.command:impossible_command",
-            "Show that no three can agree if one may lie.",
+            "Show that three nodes cannot tolerate one traitor.",
             ["quorate impossible"],
         ),
         "bench cost": Command(
@@ -404,15 +414,22 @@ SECTIONS: dict[str, dict[str, Command]] = {
 """The commands by name, in the sections of `quorate --help`."""
 
 GROUPS = {
-    "tx": "See and finish transactions across databases.",
-    "member": "Show and change the members of a cluster.",
+    "tx": "Inspect and resolve transactions across databases.",
+    "member": "Manage the members of a cluster.",
     "cert": "Issue and renew certificates.",
-    "user": "Show and change the users of a cluster.",
-    "role": "Show and change rights, by role.",
+    "user": "Manage the users of a cluster.",
+    "role": "Manage roles and their permissions.",
     "token": "Create and revoke the tokens of users.",
     "bench": "Measure protocols in virtual time.",
 }
 """The summary of each word that has subcommands, and is not a command itself."""
+
+COMMON = (
+    *("worker", "jobs", "lock", "locks", "get", "put", "watch"),
+    *("status", "doctor", "ui", "init", "up", "serve", "backup"),
+    *("check", "simulate", "play"),
+)
+"""The commands that `quorate --help` describes, most used first. It only names the others."""
 
 METAVARS = {"int": "N", "int range": "N", "path": "PATH", "str": "TEXT"}
 HELP_FLAGS = ("-h", "--help")

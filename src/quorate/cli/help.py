@@ -3,33 +3,43 @@
 from __future__ import annotations
 
 from quorate._util import terminal
-from quorate.cli.commands import GROUPS, SECTIONS, all_commands, format_examples
+from quorate.cli.commands import COMMON, GROUPS, SECTIONS, all_commands, format_examples
 
+SUMMARY = "Locks, leader election and shared configuration for Python, with no server to set up."
 OPTIONS = {
     "--version": "Print the version and exit.",
     "--debug": "Show the traceback of an unexpected error.",
     "-h, --help": "Show this message and exit.",
 }
+"""The options of `quorate` itself, for completion. The help has them in its usage line."""
 EXAMPLES = [
-    "quorate put colour green",
+    "quorate worker app:client",
     "quorate lock migrate -- python manage.py migrate",
     "quorate check paxos --mutant quorum_too_small",
 ]
 
 
 def print_main_help() -> None:
-    """List all commands."""
-    print("Usage: quorate COMMAND [ARGUMENTS]\n")
-    terminal.say("Agreement you can run, watch and prove.")
+    """Describe the common commands, and name each other command or group once."""
+    print("Usage: quorate [--version] [--debug] COMMAND [ARGUMENTS]\n")
+    terminal.say(SUMMARY)
     print()
-    _print_list("Options", OPTIONS)
-    for heading, commands in SECTIONS.items():
-        _print_list(heading, {name: command.summary for name, command in commands.items()})
+    _print_list("Common commands", {name: all_commands()[name].summary for name in COMMON})
+    others = {
+        heading: dict.fromkeys(name.split()[0] for name in commands)
+        for heading, commands in SECTIONS.items()
+    }
+    _print_list(
+        "More commands",
+        {
+            heading: ", ".join(name for name in names if name not in COMMON)
+            for heading, names in others.items()
+        },
+    )
     print(format_examples(EXAMPLES), end="\n\n")
-    terminal.say("For more, see: quorate COMMAND --help")
     terminal.say(
-        "Exit codes: 0 holds or done, 1 violated or not found, 2 unknown, 3 no leader, "
-        "254 bad arguments, 255 crash. TIME is in seconds, or like 500ms, 30m, 12h or 90d."
+        "See quorate COMMAND --help. Exit codes: 0 done or holds, 1 not found or violated, "
+        "2 unknown, 3 no leader, 254 bad arguments, 255 crash (--debug shows the traceback)."
     )
 
 
