@@ -382,11 +382,11 @@ def test_a_checkpoint_needs_a_quorum_with_the_same_digest() -> None:
     assert set(table.actors["r2"].checkpoints) == {2}
 
 
-def test_the_claims_of_a_replica_take_bounded_memory() -> None:
+def test_the_checkpoint_ids_a_replica_take_bounded_memory() -> None:
     table = cast()
     for seq in range(2, 1_000, 2):
         table.say("r4", "r2", Checkpoint(seq, b"x"))
-    assert len(table.actors["r2"].claims.latest["r4"]) == 3
+    assert len(table.actors["r2"].checkpoint_votes.latest["r4"]) == 3
     assert table.say("c1", "r2", Checkpoint(2, b"x")) == (Ignore("not a replica"),)
 
 
@@ -512,12 +512,12 @@ def test_the_cost_formula_holds_for_every_number_of_replicas() -> None:
 @pytest.mark.parametrize(
     ("settings", "text"),
     [
-        ({"nodes": 3}, "3 replicas tolerate no traitor: take 4 or more"),
-        ({"interval": 5, "window": 4}, "a window of 4 has no room for a checkpoint every 5"),
-        ({"interval": 0}, "a window of 4 has no room for a checkpoint every 0"),
+        ({"nodes": 3}, r"\b4\b.*\b3$"),
+        ({"interval": 5, "window": 4}, "interval.*4.*5$"),
+        ({"interval": 0}, "interval.*4.*0$"),
     ],
 )
-def test_impossible_settings_are_refused(settings: dict[str, int], text: str) -> None:
+def test_impossible_settings_are_rejected(settings: dict[str, int], text: str) -> None:
     with pytest.raises(UsageError, match=text):
         build_world("pbft", settings=settings)
 

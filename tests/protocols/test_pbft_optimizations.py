@@ -11,12 +11,13 @@ from collections.abc import Callable
 import msgspec
 import pytest
 
+from protocols.manual_network import Cast
 from protocols.test_pbft import NODES, PA, A, B, cast, client, prepared, sealed, sends
 from protocols.test_pbft_view_change import changed
 from quorate.kernel import Context, Emit, Event, Ignore, NodeId, Send, Timeout, World
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find
-from quorate.protocols.pbft import Replica
+from quorate.protocols.pbft import Replica, world
 from quorate.protocols.pbft.forwarding import FORWARDED_MAX
 from quorate.protocols.pbft.messages import (
     Answered,
@@ -30,6 +31,7 @@ from quorate.protocols.pbft.messages import (
     Request,
 )
 from quorate.protocols.pbft.state import batch_digest
+from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.pbft_read_worlds import isolation, stale_reads, versions
@@ -108,7 +110,7 @@ def test_a_read_waits_until_what_is_prepared_is_executed() -> None:
 
 def test_only_its_host_makes_a_replica_answer_a_read() -> None:
     forged = Answered("c1", ReadReply(1, b"7"))
-    no = (Ignore("not the answer that the host owes"),)
+    no = (Ignore("not the response to the pending host request"),)
     assert cast(reads=True).say("r1", "r2", forged) == no
     assert cast().say("c2", "r2", Read(1)) == (Send("c2", ReadReply(1, None)),)
 
@@ -188,16 +190,20 @@ class LeavesOut(Replica):
 # Slow primaries.
 
 
-def throughput(**settings: bool) -> float:
+class Paced(Replica):
+    """Requires a minimum throughput as a replica with a clock does, but follows no other rule of
+    the clock."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        Replica.on_start(self, ctx, recovered)
+        self.start_period(ctx)
+
+
+def throughput(*new: type[Replica]) -> float:
     """Operations per virtual second, while r1, the first primary, delays all its messages."""
-    task = Task(
-        protocol="pbft",
-        settings={"operations": 100, "interval": 16, "window": 32, **settings},
-        adversaries=(("r1", "delayer"),),
-        swarm=False,
-        fault_settings={"unsafe_ms": 100},
-    )
-    simulation = Simulation(task.build(), 0, task.faults(0))
+    correct = swapped(world(operations=100, interval=16, window=32), *new)
+    attacked = with_adversaries(correct, [("r1", "delayer")])
+    simulation = Simulation(attacked, 0, Faults(unsafe_ms=100))
     simulation.start()
     while simulation.monitor.unmet_eventually() is not None:
         simulation.run(simulation.now_us + 100_000, 1_000_000)
@@ -208,15 +214,15 @@ def throughput(**settings: bool) -> float:
 def owed(*done: int, waiting: bool = False) -> tuple[int, bool]:
     """The required rate after periods with these numbers of operations, and whether the primary is
     being replaced. `waiting`: requests were pending at the end of the last two periods."""
-    table = cast(paced=True)
+    table = Cast(swapped(world(clients=0), Paced))
     replica = table.actors["r2"]
     for period, number in enumerate(done, 1):
         count = replica.state.count + number
         replica.state = msgspec.structs.replace(replica.state, count=count)
         if waiting and period > len(done) - 2:
             replica.pending = replica.pending.put(A)
-        replica, _ = replica.step(Timeout("pace"))
-    return replica.pace.required, replica.leaving is not None
+        replica, _ = replica.step(Timeout("throughput"))
+    return replica.throughput.required, replica.leaving is not None
 
 
 def test_a_primary_must_reach_half_of_the_best_rate_and_gradually_more() -> None:
@@ -233,20 +239,20 @@ def test_a_primary_need_not_execute_more_than_was_requested() -> None:
 
 
 def test_a_request_that_has_just_come_is_no_reason_to_replace_the_primary() -> None:
-    table = cast(paced=True)
+    table = Cast(swapped(world(clients=0), Paced))
     table.say("c1", "r1", Request(A))
-    table.ring("r1", "pace")
+    table.ring("r1", "throughput")
     assert table.actors["r1"].leads
 
 
 def test_the_required_rate_leaves_a_primary_time_for_long_delays() -> None:
-    assert is_answered(longest_ms=700, paced=True)
+    assert is_answered(700, Paced)
 
 
 @pytest.mark.slow
 def test_p4_a_slow_primary_is_replaced_if_a_rate_is_required() -> None:
     assert throughput() < 10
-    assert throughput(paced=True) > 30
+    assert throughput(Paced) > 30
 
 
 # Weak synchrony.
@@ -262,13 +268,10 @@ class Growing(Links):
         self._simulation.queue.deliver(target, event, 1_000 + min(now_us // 2, self.longest_us))
 
 
-def is_answered(longest_ms: int, *new: type[Replica], paced: bool = False) -> bool:
+def is_answered(longest_ms: int, *new: type[Replica]) -> bool:
     """Whether a client gets a result within ten virtual minutes, with a silent first primary."""
-    silent = (("r1", "silent"),)
-    settings = {"clients": 1, "operations": 1, "paced": paced}
-    world = Task(protocol="pbft", settings=settings, adversaries=silent).build()
-    world = swapped(world, *new)
-    simulation = Simulation(world, 0, Faults())
+    correct = swapped(world(clients=1, operations=1), *new)
+    simulation = Simulation(with_adversaries(correct, [("r1", "silent")]), 0, Faults())
     simulation.links = Growing(simulation, simulation.draw)
     simulation.links.longest_us, simulation.links.open = longest_ms * 1_000, False
     simulation.start()

@@ -25,7 +25,6 @@ from quorate.kernel import (
 )
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world
-from quorate.protocols.pbft.allowance import PERIOD_BYTES
 from quorate.protocols.pbft.host import LAG_PERIODS
 from quorate.protocols.pbft.messages import (
     Checkpoint,
@@ -45,6 +44,7 @@ from quorate.protocols.pbft.messages import (
     ViewStarted,
 )
 from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.resend_limit import PERIOD_BYTES
 from quorate.protocols.pbft.state import (
     BATCH_BYTES_SOFT,
     EACH_BYTES_MIN,
@@ -57,7 +57,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants.pbft_state_worlds import greed, misled, overtaken
 
 NODES = ("r1", "r2", "r3", "r4")
-NO = (Ignore("not the answer that the host owes"),)
+NO = (Ignore("not the response to the pending host request"),)
 
 
 def served(clients: int = 0, **settings: Any) -> Any:
@@ -83,7 +83,7 @@ class Hosts(Cast):
             output = effect.output if type(effect) is Emit else None
             if type(output) is StateNeeded and name not in self.asleep:
                 self.logs[name] = list(self.saved[output.digest])
-                self.say(name, name, Restored(output.turn))
+                self.say(name, name, Restored(output.request_id))
             elif type(output) is Ordered:
                 self.asked.append((name, output))
                 if name not in self.asleep:
@@ -97,7 +97,7 @@ class Hosts(Cast):
             log.append(it.op.decode())
             results.append(f"{len(log)} {it.op.decode()}".encode())
         self.saved[digest(log)] = list(log)
-        return Executed(output.turn, tuple(results), digest(log) if output.due else b"")
+        return Executed(output.request_id, tuple(results), digest(log) if output.due else b"")
 
     def restart(self, name: NodeId) -> None:
         self.logs[name] = []
@@ -143,7 +143,7 @@ def test_hosts_execute_in_order_and_clients_get_their_results() -> None:
 
 def test_a_replica_cannot_have_a_result_sent_to_a_client_again() -> None:
     effects = after("a").say("r4", "r2", request("a", 1))
-    assert effects == (Ignore("only the client can have its result sent again"),)
+    assert effects == (Ignore("a result is resent only at its client's request"),)
 
 
 def test_claims_do_not_make_a_replica_hash_its_checkpoints_again() -> None:
@@ -176,7 +176,7 @@ def test_only_the_host_reports_an_execution_and_only_once() -> None:
     [(_, output)] = [each for each in table.asked if each[0] == "r2"]
     done = table.execute("r2", output)
     assert table.say("r3", "r2", done) == NO
-    assert table.say("r2", "r2", Executed(output.turn + 1, done.results, b"")) == NO
+    assert table.say("r2", "r2", Executed(output.request_id + 1, done.results, b"")) == NO
     assert replies(table.say("r2", "r2", done))
     assert table.say("r2", "r2", done) == NO
 
@@ -193,7 +193,7 @@ def test_a_checkpoint_has_the_digest_of_the_host() -> None:
         for name, output in [each for each in table.asked if each[1].seq == number]:
             table.execute(name, output)
             service = (b"one" if name == "r3" else b"other") if output.due else b""
-            table.say(name, name, Executed(output.turn, (b"",), service))
+            table.say(name, name, Executed(output.request_id, (b"",), service))
     table.run()
     assert table.actors["r1"].stable_seq == 4
     assert table.actors["r3"].stable_seq == 2  # its own state is wrong
@@ -237,8 +237,8 @@ def test_a_replica_votes_but_keeps_its_view_while_its_host_restores() -> None:
     assert "r4" not in table.logs
     table.asleep.clear()
     table.logs["r4"] = ["a", "b"]
-    assert table.say("r1", "r4", Restored(needed.turn)) == NO
-    table.say("r4", "r4", Restored(needed.turn))
+    assert table.say("r1", "r4", Restored(needed.request_id)) == NO
+    table.say("r4", "r4", Restored(needed.request_id))
     assert table.logs["r4"] == ["a", "b", "c"]
 
 
@@ -246,16 +246,16 @@ def test_a_replica_votes_but_keeps_its_view_while_its_host_restores() -> None:
 def test_a_replica_that_asks_again_and_again_gets_only_its_allowance(greed: Message) -> None:
     table = after("a", "b", "c" * 500_000)
 
-    def answered_bytes() -> int:
+    def completed_bytes() -> int:
         effects = [effect for _ in range(100) for effect in table.say("r4", "r1", greed)]
-        assert effects[-1] == Ignore("has spent its allowance")
+        assert effects[-1] == Ignore("resend limit exceeded")
         return sum(len(msgspec.msgpack.encode(it.msg)) for it in effects if type(it) is Send)
 
-    assert 0 < answered_bytes() < PERIOD_BYTES + 500_000
-    assert answered_bytes() == 0
+    assert 0 < completed_bytes() < PERIOD_BYTES + 500_000
+    assert completed_bytes() == 0
     assert type(table.say("r3", "r1", greed)[0]) is Send
     table.ring("r1", "status")
-    assert answered_bytes() > 0
+    assert completed_bytes() > 0
 
 
 def test_a_client_cannot_fetch_the_state() -> None:
@@ -297,7 +297,7 @@ def test_results_from_before_an_installed_state_are_ignored() -> None:
         table.say("c9", "r1", request(text, number))
         table.run()
     assert table.actors["r4"].state.seq == 6
-    assert table.say("r4", "r4", Executed(output.turn, (b"1 a",), b"")) == NO
+    assert table.say("r4", "r4", Executed(output.request_id, (b"1 a",), b"")) == NO
 
 
 def test_a_client_sends_the_requests_of_its_host() -> None:
@@ -383,7 +383,7 @@ def test_a_request_with_a_long_result_is_executed_once_too() -> None:
     table.say("c9", "r1", request("a", 1))
     table.run()
     for node, output in list(table.asked):
-        table.say(node, node, Executed(output.turn, (bytes(LATEST_BYTES_MAX + 1),), b""))
+        table.say(node, node, Executed(output.request_id, (bytes(LATEST_BYTES_MAX + 1),), b""))
     table.run()
     assert [output.seq for _, output in table.asked] == [1] * 4
     assert not any(replica.pending for replica in table.actors.values())
@@ -417,6 +417,6 @@ def test_only_its_host_makes_a_replica_forget_what_another_has_said() -> None:
     table = Hosts()
     table.say("r4", "r1", Checkpoint(1 << 40, b"false"))
     assert table.say("r2", "r1", Rekeyed("r4")) == (Ignore("not from its host"),)
-    assert "r4" in table.actors["r1"].claims.latest
+    assert "r4" in table.actors["r1"].checkpoint_votes.latest
     table.say("r1", "r1", Rekeyed("r4"))
-    assert "r4" not in table.actors["r1"].claims.latest
+    assert "r4" not in table.actors["r1"].checkpoint_votes.latest

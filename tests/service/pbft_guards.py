@@ -59,7 +59,7 @@ def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.ErrorR
 
 
 def believes_the_claim_of_n1(self: Replica, claim: tuple[int, bytes]) -> bool:
-    return self.state.seq < claim[0] and self.claimants(claim) == {"n1"}
+    return self.state.seq < claim[0] and self.holders(claim) == {"n1"}
 
 
 async def writes_nothing(self: Checkpoints, tree: object) -> tuple[int, int]:

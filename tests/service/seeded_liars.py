@@ -22,6 +22,7 @@ from unittest import mock
 
 from quorate.kernel import NodeId, Output
 from quorate.protocols.pbft.messages import ReadAccepted
+from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
@@ -51,7 +52,7 @@ LIED = "lied: "
 
 CLOCKS = Clocks(max_skew=0.1, max_delay=0.2)
 """Tighter than by default, so that leases end soon."""
-LATE_S = 9 * CLOCKS.max_skew + (15 + credentials.TIMEOUT_DELAYS) * CLOCKS.max_delay
+LATE_S = 9 * CLOCKS.max_skew + (15 + TIMEOUT_DELAYS) * CLOCKS.max_delay
 """The promised bound for the end of a lease, with the time that it takes to replace the primary."""
 INTERVAL = 4  # of checkpoints
 CONNECT_S = 0.1

@@ -162,7 +162,7 @@ def test_a_traitor_is_refused_without_consent(
 ) -> None:
     up = ["up", "--protocol", "pbft", "--dir", str(tmp_path), "--port", str(free_port(4))]
     wrong = [
-        (["--nodes", "3"], "3 replicas tolerate no traitor: take 4 or more"),
+        (["--nodes", "3"], "got 3"),
         (["--adversary", "n4=silent"], f"if you mean it, add {ALLOW_BYZANTINE}"),
         (
             ["--adversary", "n4=liar", ALLOW_BYZANTINE],

@@ -125,7 +125,7 @@ def claims_a_false_state(server: Server) -> None:
         tree = _forged_tree(tree)
         forged[tree.digest] = tree
         state = State(replace(snapshot, service=tree.digest))
-        send(Checkpoint(*state.claim))
+        send(Checkpoint(*state.checkpoint_id))
         send(state)
 
     archive.find = lambda digest: forged.get(digest) or find(digest)  # type: ignore[method-assign]

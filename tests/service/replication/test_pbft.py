@@ -328,7 +328,7 @@ def test_a_client_that_can_never_connect_says_why_at_once(
     prepare(tmp_path, 4, 7001, "pbft", signed=False)
     members = load_members(tmp_path / "cluster.toml")
     three = {name: members.replicas[name] for name in ("n1", "n2", "n3")}
-    with pytest.raises(UsageError, match="take 4 or more"):
+    with pytest.raises(UsageError, match=r"\b3$"):
         AsyncClient(msgspec.structs.replace(members, replicas=three))
     monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.asymmetric.ed25519", None)
     with pytest.raises(ImportError, match="cryptography"):
@@ -343,6 +343,6 @@ def test_a_program_that_runs_without_assertions_is_refused_at_once(tmp_path: Pat
 
 
 def test_three_replicas_tolerate_no_traitor(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match="3 replicas tolerate no traitor: take 4 or more"):
+    with pytest.raises(UsageError, match=r"\b4\b.*\b3$"):
         prepare(tmp_path, 3, 7001, "pbft", signed=False)
     assert not list(tmp_path.iterdir())

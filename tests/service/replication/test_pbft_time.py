@@ -14,10 +14,10 @@ import pytest
 from quorate import AsyncClient, ServiceError
 from quorate.kernel import Context
 from quorate.protocols.pbft.messages import Group, Ordered
+from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
 from quorate.protocols.pbft.state import Operation, Sealed, Stamp
 from quorate.runtime import run
 from quorate.service.api.messages import Command, OpenSession, Put, Write, encode_body
-from quorate.service.api.pbft.credentials import TIMEOUT_DELAYS
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
@@ -118,7 +118,7 @@ def test_a_client_cannot_make_one_backup_suspect_the_primary() -> None:
 
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> list[int]:
         world.link("scenario", "n1").delay(10, 10)  # its first attempt has the right MACs
-        with mock.patch.object(Group, "seal_appeal", for_n2_only), pytest.raises(ServiceError):
+        with mock.patch.object(Group, "seal_retry", for_n2_only), pytest.raises(ServiceError):
             await client.put("key", "value", timeout=1.5)
         return views(cluster)
 

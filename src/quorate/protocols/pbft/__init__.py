@@ -11,13 +11,27 @@ by the MAC meant for them; replicas ask for messages that they miss; state trans
 states of the built-in service, and leaves the state of a host's service to the host; tentative
 execution works for the built-in service only. It is off by default, as are read-only operations and
 the agreed clock, which differ as `reading`, `forwarding` and `clock` say.
+
+Parts: `replica` and `client` are the roles, and `messages` and `state` hold what they exchange.
+`checkpoint_votes`, `view_changes` and `new_view` have the rules for checkpoints and view changes,
+`pending` those for waiting requests, and `host` tracks the service that executes them. `clock`,
+`reading`, `forwarding`, `min_throughput`, `resend_limit` and `tentative` are extensions. `shipped`
+is the configuration that the Quorate service runs, and `stub_host` stands in for that service in
+the worlds `shipped` and `shipped_small`. The worlds `main` and `small` run the paper's protocol.
+
+Invariants: a correct replica votes for one batch per view and sequence number, and its votes are on
+disk before they are sent. It executes a batch only after all earlier ones, and only if a quorum has
+committed it or f + 1 replicas report that. A new view starts with every batch that may have been
+committed. A replica discards its log only up to a checkpoint that a quorum has, and trusts a state,
+a decision or a view that it cannot verify only if f + 1 replicas report the same one.
 """
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
-from quorate.kernel import Message, NodeId, Signed, World
+from quorate.errors import UsageError
+from quorate.kernel import Clocks, Message, NodeId, Property, Signed, World
 from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import History, linearizable_counter
 from quorate.properties.replication import (
@@ -33,9 +47,26 @@ from quorate.properties.replication import (
 )
 from quorate.protocols import Protocol
 from quorate.protocols.pbft.client import Client
-from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, group_of
+from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.messages import (
+    Commit,
+    Group,
+    Prepare,
+    PrePrepare,
+    group_of,
+    replica_names,
+)
 from quorate.protocols.pbft.replica import Replica, TimedReplica
-from quorate.protocols.pbft.state import Operation, batch_digest
+from quorate.protocols.pbft.shipped import shipped_group, shipped_replica
+from quorate.protocols.pbft.state import Operation, Stamp, batch_digest
+from quorate.protocols.pbft.stub_host import (
+    BoundedReplica,
+    StubClient,
+    StubReplica,
+    applied_as_requested,
+    applied_in_one_order,
+)
+from quorate.protocols.pbft.tentative import TentativeReplica
 
 __all__ = ["Client", "Replica", "group_of"]
 
@@ -48,6 +79,12 @@ PROPERTIES = (
     prepared_first,
     result_accepted,
     replica_progress,
+)
+SHIPPED_SAFETY: tuple[Property, ...] = (
+    replica_agreement,
+    exactly_once,
+    applied_in_one_order,
+    prepared_first,
 )
 
 
@@ -62,23 +99,16 @@ def world(
     resends: bool = True,
     tentative: bool = False,
     reads: bool = False,
-    paced: bool = False,
 ) -> World:
     """Replicas r1… and clients c1…, each of which requests `operations`, one after the other.
 
     `signed`: signatures in place of MACs; `interval`: requests between checkpoints; `window`: the
     length of the log; `views`: the maximum; 0: unlimited. `tentative`: replicas reply before a
-    request is committed; `reads`: every second operation is read-only; `paced`: a slow primary is
-    replaced.
+    request is committed; `reads`: every second operation is read-only.
     """
-    group = msgspec.structs.replace(
-        group_of(nodes, signed, interval, window, views, resends),
-        tentative=tentative,
-        reads=reads,
-        forwards=reads,
-        paced=paced,
-    )
-    replicas = [Replica(name, group) for name in group.nodes]
+    group = replace(group_of(nodes, signed, interval, window, views, resends), reads=reads)
+    role = TentativeReplica if tentative else Replica
+    replicas = [role(name, group) for name in group.nodes]
     requesters = [Client(f"c{i}", group, operations) for i in range(1, clients + 1)]
     bounds = (f"views 0 to {views}",) if views else ()
     return World(
@@ -86,7 +116,7 @@ def world(
         properties=(*PROPERTIES, linearizable_counter) if reads else PROPERTIES,
         observers=(History("history"),) if reads else (),
         crashable=frozenset(group.nodes),
-        bounds=bounds if resends else (*bounds, "nothing is said again"),
+        bounds=bounds if resends else (*bounds, "nothing is resent"),
     )
 
 
@@ -96,22 +126,94 @@ def small(traitors: int = 1) -> World:
     that the checker can explore all states."""
     group = group_of(4, True, 2, 2, 1, False)
     replicas = [Replica(name, group, timer_running=True) for name in group.nodes]
+    return World(
+        processes=(*replicas, Client("c1", group, 1)),
+        properties=(replica_agreement, exactly_once, one_order, prepared_first, request_committed),
+        byzantine=_conflicting_votes(group, traitors),
+        bounds=("view 0 alone", "one sequence number"),
+    )
+
+
+def shipped(
+    nodes: int = 4,
+    clients: int = 2,
+    operations: int = 4,
+    signed: bool = False,
+    reads: bool = True,
+    interval: int = 2,
+    max_skew_ms: int = 10_000,
+    max_delay_ms: int = 500,
+) -> World:
+    """The configuration that the Quorate service runs, with a counter in place of its store.
+
+    `signed` and `reads` are the cluster's settings `signed` and `fast_reads`. `interval`: requests
+    between checkpoints. The default of `max_skew_ms` covers the clock errors that the simulator
+    draws; a replica whose clock is further off counts as faulty.
+    """
+    if interval < 1:
+        raise UsageError(f"interval must be at least 1, got {interval}")
+    group = shipped_group(
+        replica_names(nodes),
+        Clock(max_skew_ms, max_delay_ms),
+        signed=signed,
+        reads=reads,
+        interval=interval,
+        window=2 * interval,
+    )
+    replicas = [shipped_replica(name, group, role=StubReplica) for name in group.nodes]
+    requesters = [StubClient(f"c{i}", group, operations) for i in range(1, clients + 1)]
+    properties = (*SHIPPED_SAFETY, applied_as_requested, true_results)
+    properties += (result_accepted, replica_progress)
+    return World(
+        processes=(*replicas, *requesters),
+        properties=(*properties, linearizable_counter) if reads else properties,
+        observers=(History("history"),) if reads else (),
+        crashable=frozenset(group.nodes),
+        clocks=Clocks(tick_ms=group.timeout_ms, ticks=2, drift_ppm=0),
+    )
+
+
+def shipped_small(traitors: int = 1, views: int = 0, crashes: int = 0) -> World:
+    """The attack of `small` on the configuration that the Quorate service runs, with a checkpoint
+    after the one batch. Clocks stand still and nothing is resent, so that the states are finite.
+
+    `views`: the number of view changes.
+    """
+    clock = Clock(skew_ms=250, delay_ms=500)
+    group = shipped_group(replica_names(4), clock, signed=False, reads=True, interval=1, window=1)
+    group = replace(group, resends=False, views_max=views or -1)
+    replicas = [shipped_replica(name, group, role=BoundedReplica) for name in group.nodes]
+    return World(
+        processes=(*replicas, StubClient("c1", group, 1)),
+        properties=(*SHIPPED_SAFETY, request_committed),
+        byzantine=_conflicting_votes(group, traitors, clock.stamp(0)),
+        crashes=crashes,
+        crashable=frozenset(group.nodes[traitors:]),
+        clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
+        bounds=(
+            f"views 0 to {views}" if views else "view 0 alone",
+            "one sequence number",
+            "nothing is resent",
+            "no ticks, and no minimum throughput",
+        ),
+    )
+
+
+def _conflicting_votes(
+    group: Group, traitors: int, stamp: Stamp | None = None
+) -> dict[NodeId, tuple[tuple[NodeId, Message], ...]]:
+    """What the first `traitors` replicas may send: every vote for two requests of the Byzantine
+    client c1, both at sequence number 1."""
     lies: dict[NodeId, list[tuple[NodeId, Message]]] = {n: [] for n in group.nodes[:traitors]}
     for to in group.nodes[1:]:
         for op in (b"a", b"b"):
             batch = (Signed("c1", Operation("c1", 1, op)),)
+            digest = batch_digest(batch, stamp)
             for name, messages in lies.items():
-                vote = Prepare(0, 1, batch_digest(batch))
-                first = (
-                    PrePrepare(0, 1, batch_digest(batch), batch) if name == group.nodes[0] else vote
-                )
-                messages += [(to, first), (to, Commit(0, 1, batch_digest(batch)))]
-    return World(
-        processes=(*replicas, Client("c1", group, 1)),
-        properties=(replica_agreement, exactly_once, one_order, prepared_first, request_committed),
-        byzantine={**{name: tuple(messages) for name, messages in lies.items()}, "c1": ()},
-        bounds=("view 0 alone", "one sequence number"),
-    )
+                proposal = PrePrepare(0, 1, digest, batch, stamp)
+                first = proposal if name == group.primary(0) else Prepare(0, 1, digest)
+                messages += [(to, first), (to, Commit(0, 1, digest))]
+    return {**{name: tuple(messages) for name, messages in lies.items()}, "c1": ()}
 
 
 def cost(nodes: int) -> Cost:
@@ -128,9 +230,17 @@ PROTOCOL = Protocol(
         "crash and recover; fair-loss authenticated links; n ≥ 3f + 1 replicas"
     ),
     quorum="⌈(n + f + 1)/2⌉ replicas, which is 2f + 1 of 3f + 1; f + 1 equal replies for a client",
-    roles=(Replica, TimedReplica, Client),
+    roles=(
+        Replica,
+        TimedReplica,
+        TentativeReplica,
+        StubReplica,
+        BoundedReplica,
+        Client,
+        StubClient,
+    ),
     properties=PROPERTIES,
-    worlds={"main": world, "small": small},
+    worlds={"main": world, "small": small, "shipped": shipped, "shipped_small": shipped_small},
     cost=cost,
     failure_free={"clients": 1, "operations": 1},
 )

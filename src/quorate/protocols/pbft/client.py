@@ -24,12 +24,12 @@ from quorate.protocols.pbft.state import READ_ONLY, Operation
 
 RETRY_MS = (300, 400)
 READ_MS = 100
-"""How long a read waits for a quorum of equal replies before it is ordered. In a group with a
-clock, that is a fifth of the longest delay."""
+"""How long a read waits for a quorum of matching replies before it is retried as an ordered
+request. A group with a clock uses a fifth of the maximum delay instead."""
 
 
 class Client(Actor):
-    """Requests operations, one at a time, and accepts a result that f + 1 replicas report."""
+    """Requests operations, one at a time, and accepts a result that enough replicas report."""
 
     group: Group
     count: int
@@ -44,7 +44,7 @@ class Client(Actor):
         self.request_next(ctx)
 
     def request_next(self, ctx: Context) -> None:
-        """Request the next of its own operations, if there is one."""
+        """Request the next of the `count` built-in operations, if any is left."""
         if self.done < self.count:
             number = self.done + 1
             is_read = self.group.reads and number % 2 == 0
@@ -75,7 +75,7 @@ class Client(Actor):
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
         self.is_reading = False
         ctx.output(Requested(operation.client, operation.timestamp, operation.op))
-        seal = self.group.seal_appeal if to == self.group.nodes else self.group.seal
+        seal = self.group.seal_retry if to == self.group.nodes else self.group.seal
         ctx.broadcast(to, Request(seal(ctx, operation)))
         if self.group.resends:
             ctx.set_timer("retry", RETRY_MS)
@@ -88,7 +88,9 @@ class Client(Actor):
         same = {n: reply for n, reply in self.replies.items() if reply.result == m.result}
         if self.is_enough(same):
             ctx.output(Accepted(self.me, m.timestamp, m.result))
-            # A liar must not choose the replica that gets the next request.
+            # Take the highest view that f + 1 replies reach. If the highest of all counted, a
+            # faulty replica could name a view that it leads, receive every next request, and delay
+            # each until the client's retry timer expired.
             views = sorted(reply.view for reply in same.values())
             self.view = views[-self.group.strong.faults - 1 :][0]
             self.finish(ctx, m.timestamp, m.result)
@@ -123,9 +125,11 @@ class Client(Actor):
         self.request_next(ctx)
 
     def is_enough(self, same: dict[NodeId, Reply]) -> bool:
-        """Return whether these equal replies are enough: a quorum; or f + 1 final ones, unless
-        read-only operations are enabled, since a read must see every operation that has
-        returned."""
+        """Return whether these matching replies are enough to accept their result."""
+        # One of f + 1 final replies is from a correct replica, so their result is true. A
+        # tentative reply may still be rolled back by a view change, unless a quorum has sent one.
+        # With unordered reads every result needs a quorum, so that the replies to any later read
+        # include one from a correct replica that has executed the operation.
         final = frozenset(node for node, reply in same.items() if not reply.tentative)
         final_suffice = not self.group.reads and self.group.weak.won(final)
         return final_suffice or self.group.strong.won(frozenset(same))

@@ -17,17 +17,18 @@ TICK = b""
 """The operation that a replica requests only so that the agreed time advances."""
 PHASES = 4
 """The message delays from a backup that forwards a request to its execution there."""
-QUEUE_PATIENCES = 5
+QUEUE_FACTOR = 5
+"""How many times longer than `wait_limit_ms` a request may wait in a fair queue."""
 
 
 class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """What the replicas assume about time, and the rules that follow from it.
 
     Attributes:
-        skew_ms: The most by which the clocks of two correct replicas differ. Leases may end early
-            if they differ by more.
-        delay_ms: The longest delay of a message. Longer ones cause view changes, and no harm.
-        settings: What every stamp has to name beside the time; see `Stamp`.
+        skew_ms: The maximum difference between the clocks of two correct replicas. If they differ
+            by more, leases may expire early.
+        delay_ms: The maximum delay of a message. Longer delays cause view changes, but are safe.
+        settings: The host's settings, which every stamp must repeat; see `Stamp`.
     """
 
     skew_ms: int
@@ -41,23 +42,24 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def margin_ms(self) -> int:
-        """The most by which the difference of two stamps exceeds the time that has passed.
-
-        The first may lag, the second may be ahead, and the replicas that checked them may differ.
-        """
+        """The maximum by which the difference of two stamps can exceed the elapsed time."""
+        # A faulty primary stamps the grant of a lease as early as r2 accepts, `lag_ms` behind r2's
+        # clock. It stamps the next batch as late as r3 accepts, `skew_ms` ahead of r3's clock,
+        # which may itself be `skew_ms` ahead of r2's. With a smaller margin, the lease would
+        # expire while its holder still relied on it.
         return self.lag_ms + 2 * self.skew_ms
 
     @property
-    def patience_ms(self) -> int:
-        """How long a tick may wait while the primary serves others, and by how much a request
-        may be overtaken."""
+    def wait_limit_ms(self) -> int:
+        """How long a tick may wait while the primary serves others, and how much later than a
+        waiting request another one may arrive and still be executed first."""
         return PHASES * self.delay_ms
 
     @property
     def queue_ms(self) -> int:
-        """How long a request may wait behind others that are as old. A faulty primary can make such
-        a queue, so it needs a limit, too."""
-        return QUEUE_PATIENCES * self.patience_ms
+        """How long a request may wait behind others that are as old. This needs a limit too,
+        because a faulty primary can fill the queue with requests of its own."""
+        return QUEUE_FACTOR * self.wait_limit_ms
 
     def stamp(self, now_ms: int) -> Stamp:
         """The stamp of a primary whose clock shows `now_ms`."""
@@ -71,6 +73,9 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
             arrived_ms: The backup's clock when it had seen all requests of the batch.
             now_ms: Its clock now.
         """
+        # The margin and the settings affect execution, and all replicas take them from the stamp.
+        # A faulty primary that was free to choose them could set the margin to 0, or name the hash
+        # of a root token of its own.
         return (
             stamp.margin_ms == self.margin_ms
             and stamp.settings == self.settings
@@ -79,9 +84,13 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         )
 
     def is_behind(self, stamp: Stamp, arrived_ms: int) -> bool:
-        """Return whether a stamp would let leases begin too early."""
+        """Return whether a stamp is too old."""
+        # A client requests a lease of 10 s at 12:00:00, and the primary stamps it 11:59:50. The
+        # next honest stamp would expire the lease, with all of the client's 10 s still to come.
         return stamp.time_ms < arrived_ms - self.lag_ms
 
     def is_ahead(self, stamp: Stamp, now_ms: int) -> bool:
-        """Return whether a stamp would let leases end too early."""
+        """Return whether a stamp lies too far in the future."""
+        # One batch stamped an hour ahead would expire every lease, and hand each lock to the next
+        # waiter while its holder was still at work.
         return stamp.time_ms > now_ms + self.skew_ms

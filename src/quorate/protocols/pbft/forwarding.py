@@ -1,8 +1,8 @@
 """Forwarding of decisions: a replica executes a batch that f + 1 others report as committed.
 
-A faulty primary can leave f correct replicas out, and the rest see no reason to replace it. If it
-also keeps its own replies back, clients that wait for a quorum wait forever. Forwarding lets those
-replicas keep up, and also one that has left the view alone.
+A faulty primary can leave f correct replicas out, and the others see no reason to replace it. If it
+also withholds its own replies, a client that needs a quorum of replies waits forever. Forwarding
+lets the excluded replicas keep up. It also helps a replica that has left the view alone.
 
 Source: Berger, Reiser and Bessani, Making Reads in BFT State Machine Replication Fast,
 Linearizable, and Live, SRDS 2021.
@@ -21,7 +21,7 @@ from msgspec.structs import replace
 from quorate.kernel import Map, NodeId, Threshold
 
 FORWARDED_MAX = 16
-"""How many decisions a replica gets for asking once."""
+"""The maximum number of decisions that a replica gets for one request."""
 
 
 class Decisions(msgspec.Struct, frozen=True, gc=False):
@@ -31,8 +31,8 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         known: The digest of the committed batch at each sequence number.
         reports: The digests that other replicas have forwarded, until f + 1 agree.
         askers: The sequence number up to which each replica has asked.
-        asked: The one up to which this replica has asked.
-        checked: The one that it had executed when it last looked whether it has stalled.
+        asked: The sequence number up to which this replica has asked.
+        checked: The last executed sequence number at the time of the last check for a stall.
     """
 
     known: Map[int, bytes] = Map()
@@ -55,7 +55,9 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         return replace(self, reports=reports).decide(seq, digest)
 
     def is_convincing(self, weak: Threshold, reporters: frozenset[NodeId]) -> bool:
-        """Return whether one of these replicas is correct."""
+        """Return whether at least one of these replicas is correct."""
+        # A forwarded decision carries no proof. If one report were enough, the faulty r1 could
+        # leave r4 out, wait for it to ask, and make it execute a batch that nobody has committed.
         return weak.won(reporters)
 
     def without(self, node: NodeId) -> Self:

@@ -31,60 +31,91 @@ from quorate.protocols.pbft.state import (
 
 
 class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The replicas and their common configuration."""
+    """The replicas and their common configuration.
 
-    strong: Byzantine  # 2f + 1 of 3f + 1: any two such quorums share a correct replica
-    weak: Threshold  # f + 1: includes a correct replica
-    signed: bool  # signatures in place of MACs
-    interval: int  # sequence numbers between two checkpoints
-    window: int  # the most sequence numbers above the stable checkpoint
-    views_max: int  # bounds the state space for the checker; 0: unlimited
-    resends: bool  # False bounds it, too
-    served: bool = False  # the host executes the requests, not the built-in counter
-    tentative: bool = False  # replicas reply before a request is committed
-    reads: bool = False  # read-only operations are not ordered
-    forwards: bool = False  # replicas that were left out get decisions; `reads` need that
-    timeout_ms: int = 500  # of a primary that makes no progress, at first
-    paced: bool = False  # a primary that is slow is replaced
-    clock: Clock | None = None  # batches have an agreed time; this needs a `TimedReplica`
-    signs_appeals: bool = False  # despite MACs, the requests that backups time are signed
+    The catalogue's PBFT is that of the paper, with neither `served` nor `clock`. The service runs
+    it with both (see `shipped`).
+
+    Attributes:
+        strong: The quorums: 2f + 1 of 3f + 1 replicas. Any two share a correct replica.
+        weak: The sets of f + 1 replicas. Each includes a correct replica.
+        signed: Whether requests and view changes carry signatures instead of MACs.
+        interval: The number of batches between two checkpoints.
+        window: The maximum number of batches above the stable checkpoint.
+        views_max: The last view, which bounds the state space for the checker. 0 means no limit,
+            and -1 no view change at all.
+        resends: Whether lost messages are resent. False also bounds the state space.
+        served: Whether a host executes the requests, instead of the built-in counter.
+        reads: Whether read-only operations are tried without ordering them.
+        timeout_ms: The initial view timeout.
+        clock: The assumptions about time, if batches carry an agreed time. The primary must then
+            also be fair (`pending`) and fast (`min_throughput`). Requires a `TimedReplica`.
+    """
+
+    strong: Byzantine
+    weak: Threshold
+    signed: bool
+    interval: int
+    window: int
+    views_max: int
+    resends: bool
+    served: bool = False
+    reads: bool = False
+    timeout_ms: int = 500
+    clock: Clock | None = None
 
     @property
     def nodes(self) -> tuple[NodeId, ...]:
         return self.strong.nodes
 
+    @property
+    def forwards(self) -> bool:
+        """Whether replicas that were left out get decisions from the others (see `forwarding`)."""
+        return self.served or self.reads
+
+    @property
+    def signs_retries(self) -> bool:
+        """Whether a client signs the requests that it retries at all replicas, even with MACs."""
+        return self.clock is not None
+
     def primary(self, view: int) -> NodeId:
-        """The primary of a view: the replicas take turns."""
+        """The primary of a view, chosen round-robin."""
         return self.nodes[view % len(self.nodes)]
 
     def seal(self, ctx: Context, content: C) -> Signed[C] | Authenticated[C]:
-        """Sign content, or authenticate it to every replica."""
+        """Sign content, or add a MAC for every replica."""
         return ctx.sign(content) if self.signed else ctx.authenticate(content, self.nodes)
 
-    def seal_appeal(self, ctx: Context, operation: Operation) -> Sealed:
+    def seal_retry(self, ctx: Context, operation: Operation) -> Sealed:
         """Seal a request for the backups, which replace the primary unless it orders the request.
 
-        A MAC does not tell a backup that the primary can verify the request, too.
+        A MAC does not tell a backup that the primary can verify the request too.
         """
-        return ctx.sign(operation) if self.signs_appeals else self.seal(ctx, operation)
+        return ctx.sign(operation) if self.signs_retries else self.seal(ctx, operation)
 
 
 def group_of(
     nodes: int, signed: bool, interval: int, window: int, views: int, resends: bool
 ) -> Group:
-    """Replicas r1… with the built-in counter."""
-    names = tuple(f"r{i}" for i in range(1, nodes + 1))
-    strong, weak = quorums(names)
+    """A group of replicas r1, r2, … that run the paper's protocol on the built-in counter."""
+    strong, weak = quorums(replica_names(nodes))
     if not 0 < interval <= window:
-        raise UsageError(f"a window of {window} has no room for a checkpoint every {interval}")
+        raise UsageError(f"interval must be between 1 and window ({window}), got {interval}")
     return Group(strong, weak, signed, interval, window, views, resends)
+
+
+def replica_names(nodes: int) -> tuple[NodeId, ...]:
+    """The names r1, r2, … of the replicas in the catalogue's worlds."""
+    return tuple(f"r{i}" for i in range(1, nodes + 1))
 
 
 def quorums(names: tuple[NodeId, ...]) -> tuple[Byzantine, Threshold]:
     """The strong and the weak quorums of n replicas, f = ⌊(n - 1)/3⌋ of them Byzantine."""
+    # A quorum has ⌈(n + f + 1)/2⌉ replicas, which is 2f + 1 only if n = 3f + 1. Among five
+    # replicas, two sets of three may share just the faulty one, and commit different batches.
     faults = (len(names) - 1) // 3
     if faults < 1:
-        raise UsageError(f"{len(names)} replicas tolerate no traitor: take 4 or more")
+        raise UsageError(f"PBFT requires at least 4 replicas, got {len(names)}")
     return Byzantine(names, faults), Threshold(names, faults + 1)
 
 
@@ -99,7 +130,7 @@ class ViewChangeBody(Message, frozen=True):
 
     @property
     def place(self) -> int:
-        """The key under which a correct replica signs one view change only."""
+        """A correct replica signs at most one view change with this value."""
         return self.view
 
 
@@ -117,9 +148,9 @@ class ViewStart(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
 
 class Ordered(Output, frozen=True):
-    """The next operations for the host to execute; `due`: it then takes a checkpoint."""
+    """The next operations for the host to execute. If `due`, the host then takes a checkpoint."""
 
-    turn: int
+    request_id: int
     seq: int
     operations: tuple[Operation, ...]
     due: bool
@@ -127,9 +158,9 @@ class Ordered(Output, frozen=True):
 
 
 class StateNeeded(Output, frozen=True):
-    """The host has to restore its checkpoint with this digest, from its disk or from others."""
+    """The host must restore the checkpoint with this digest, from its disk or from its peers."""
 
-    turn: int
+    request_id: int
     seq: int
     digest: bytes
 
@@ -137,7 +168,7 @@ class StateNeeded(Output, frozen=True):
 class Invoke(Message, frozen=True):
     """Host → client: an operation to request.
 
-    One that is `read_only` need not be ordered. For `needs_version`, see `reading`.
+    A `read_only` operation need not be ordered. For `needs_version`, see `reading`.
     """
 
     timestamp: int
@@ -154,25 +185,25 @@ class ReadAccepted(Output, frozen=True):
 
 
 class Queried(Output, frozen=True):
-    """A read-only operation for the host to answer from its present state."""
+    """A read-only operation for the host to execute on its current state."""
 
     client: NodeId
     read: Read
 
 
 class Executed(Message, frozen=True):
-    """Host → replica: the results of the operations it was given to execute, and the digest of its
-    checkpoint if one was due. That checkpoint is durable."""
+    """Host → replica: the results of the ordered operations, and the digest of the host's
+    checkpoint if one was due. The checkpoint must already be durable."""
 
-    turn: int
+    request_id: int
     results: tuple[bytes, ...]
     digest: bytes = NULL
 
 
 class Restored(Message, frozen=True):
-    """Host → replica: it has the state that was needed, and that state is durable."""
+    """Host → replica: the requested checkpoint is restored and durable."""
 
-    turn: int
+    request_id: int
 
 
 class Tick(Message, frozen=True):
@@ -180,7 +211,7 @@ class Tick(Message, frozen=True):
 
 
 class Rekeyed(Message, frozen=True):
-    """Host → replica: another replica has a new key. Its old one may have been an attacker's."""
+    """Host → replica: another replica has a new key; the old one may have been stolen."""
 
     node: NodeId
 
@@ -207,7 +238,7 @@ class ReadReply(Message, frozen=True):
 
 
 class Answered(Message, frozen=True):
-    """Host → replica: the reply to a read that it was given."""
+    """Host → replica: the reply to a read, to be passed on to the client."""
 
     client: NodeId
     reply: ReadReply
@@ -278,14 +309,14 @@ class NewView(Message, frozen=True):
 
 
 class ViewStarted(Message, frozen=True):
-    """Replica → replica that is behind: it has verified that this view begins in this way."""
+    """Replica → lagging replica: the sender has verified that the view starts this way."""
 
     view: int
     view_start: ViewStart
 
 
 class Status(Message, frozen=True):
-    """Replica → replicas: how far it has got, so that others resend what it misses."""
+    """Replica → replicas: the sender's progress, so that the others resend what it has missed."""
 
     view: int
     waits: bool
@@ -295,7 +326,7 @@ class Status(Message, frozen=True):
 
 
 class MissingBatch(Message, frozen=True, omit_defaults=True):
-    """Replica → replica: a batch of requests that it misses."""
+    """Replica → replica: a batch that the receiver has reported as missing."""
 
     batch: Batch
     stamp: Stamp | None = None
@@ -322,11 +353,11 @@ class Fetch(Message, frozen=True):
 
 
 class State(Message, frozen=True):
-    """Replica → replica: a state it asked for. A host's part of it is fetched by the host."""
+    """Replica → replica: a requested checkpoint. The host fetches its own part separately."""
 
     snapshot: Snapshot
 
     @property
-    def claim(self) -> tuple[int, bytes]:
-        """The checkpoint that f + 1 replicas must vouch for."""
+    def checkpoint_id(self) -> tuple[int, bytes]:
+        """The sequence number and digest that f + 1 replicas must have announced."""
         return self.snapshot.seq, digest(self.snapshot)

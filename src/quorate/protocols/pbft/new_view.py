@@ -38,7 +38,7 @@ def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
         if digest is None:
             return None
         chosen.append(digest)
-    # Null requests at the end are left out, unless they were prepared: one may have executed them.
+    # Trailing null requests are dropped, unless they were prepared and so may have been executed.
     nulls = {seq for body in bodies.values() for seq, vote in body.prepared if vote.digest == NULL}
     while chosen and chosen[-1] == NULL and start[0] + len(chosen) not in nulls:
         chosen.pop()
@@ -52,6 +52,9 @@ def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | No
     for listed in {each for body in bodies.values() for each in body.checkpoints}:
         have = frozenset(node for node, body in bodies.items() if listed in body.checkpoints)
         with_log = frozenset(node for node, body in bodies.items() if body.stable <= listed[0])
+        # f + 1 replicas must list the checkpoint, or a faulty one could invent the state from which
+        # the view starts. A quorum must still have its log above the checkpoint, or `request`
+        # could not find out what was committed there.
         if group.weak.won(have) and group.strong.won(with_log):
             candidates.append(listed)
     return max(candidates, default=None)
@@ -62,12 +65,18 @@ def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
     with_log = {node: body for node, body in bodies.items() if body.stable < seq}
     votes = {node: dict(body.prepared).get(seq) for node, body in bodies.items()}
     for vote in sorted({vote for vote in votes.values() if vote is not None}, reverse=True):
-        # A1: 2f + 1 have prepared nothing else later. A2: f + 1 have pre-prepared it.
+        # Condition A1: a quorum has prepared nothing else in this view or a later one. Suppose that
+        # r2 and r3 committed batch A in view 0, and the faulty r1 claims to have prepared B. Every
+        # quorum includes r2 or r3, so B cannot take A's place.
+        # Condition A2: f + 1 replicas, and so a correct one, have pre-prepared the batch. Otherwise
+        # r1 could claim an invented digest in a view later than A's, and pass A1. Or it could name
+        # a batch that nobody has, and execution would wait for that batch forever.
         unopposed = frozenset(node for node in with_log if _allows(votes[node], vote))
         vouch = frozenset(node for node, body in bodies.items() if _vouches(body, seq, vote))
         if group.strong.won(unopposed) and group.weak.won(vouch):
             return vote.digest
-    # B: 2f + 1 have prepared nothing, so that nothing was committed.
+    # Condition B: a quorum has prepared nothing, so nothing was committed. The null request fills
+    # the gap.
     nothing = frozenset(node for node in with_log if votes[node] is None)
     return NULL if group.strong.won(nothing) else None
 

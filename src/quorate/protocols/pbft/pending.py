@@ -1,7 +1,7 @@
 """The requests that a replica waits for, and whether the primary serves them fairly.
 
-With a clock, a tick is a request too. So two rules about requests make a primary advance the agreed
-time: no tick may wait for long, and no stamp may be older than its requests (see `clock`).
+With a clock, a tick is a request too. So two rules about requests force a primary to advance the
+agreed time: no tick may wait for long, and no stamp may be older than its requests (see `clock`).
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ from quorate.protocols.pbft.state import Batch, Sealed
 
 
 class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The requests that are not executed yet. It is true if there are any.
+    """The requests that have not been executed yet. An instance is true if there are any.
 
     Attributes:
-        requests: The latest one of each client.
-        arrivals: The replica's clock when each came, if the group has a clock.
-        since_ms: Its clock when the primary became responsible for them. Earlier waiting is not
-            held against it.
+        requests: The latest request of each client.
+        arrivals: When each request arrived, by the replica's clock, if the group has a clock.
+        since_ms: When the current primary became responsible for the requests. Earlier waiting is
+            not held against it.
     """
 
     requests: Map[NodeId, Sealed] = Map()
@@ -41,7 +41,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, requests=self.requests.put(sealed.content.client, sealed))
 
     def arrive(self, client: NodeId, now_ms: int) -> Self:
-        """Note when the request of a client came."""
+        """Record when the request of a client arrived."""
         return replace(self, arrivals=self.arrivals.put(client, now_ms))
 
     def drop(self, clients: Collection[NodeId]) -> Self:
@@ -53,8 +53,8 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """Hold only the waiting from now on against the primary."""
         return replace(self, since_ms=now_ms)
 
-    def answered_by(self, results: Iterable[Performed]) -> list[NodeId]:
-        """The clients whose requests these results answer. A later result replaces an earlier."""
+    def completed_by(self, results: Iterable[Performed]) -> list[NodeId]:
+        """The clients whose requests these results complete. A client's last result counts."""
         last = {each.client: each.timestamp for each in results}
         return [
             client
@@ -74,7 +74,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return client in group.nodes and self.requests[client].content.op == TICK
 
     def first_arrival_ms(self, clients: Iterable[NodeId], now_ms: int) -> int:
-        """When the first of these clients' requests came; without any, the present."""
+        """When the first of these clients' requests arrived, or `now_ms` if there is none."""
         return min(map(self.arrivals.__getitem__, clients), default=now_ms)
 
     def last_arrival_ms(self, batch: Batch, now_ms: int) -> int:
@@ -93,10 +93,15 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return now_ms - max(min(self.arrivals.values()), self.since_ms)
 
     def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
-        """Return whether it is no progress to execute a request that arrived at `served_ms`: it has
-        overtaken a much older one, or a tick has waited for long. Others may queue for longer."""
+        """Return whether the primary neglects a request, although it has executed another one.
+
+        That is the case if the executed request, which arrived at `served_ms`, has overtaken a much
+        older one, if a tick has waited for long, or if any request has exceeded `Clock.queue_ms`.
+        A long wait alone does not count, or overload would replace one correct primary after
+        another.
+        """
         return self.waited_ms(now_ms) > clock.queue_ms or any(
             (now_ms if self.is_tick(group, client) else served_ms) - max(came_ms, self.since_ms)
-            > clock.patience_ms
+            > clock.wait_limit_ms
             for client, came_ms in self.arrivals.items()
         )

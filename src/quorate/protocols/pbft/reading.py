@@ -1,8 +1,8 @@
-"""When a client may believe the replies to a read that was not ordered.
+"""The rules by which a client accepts the replies to a read that was not ordered.
 
-A committed batch is prepared at a quorum, and a replica answers a read only after it has executed
-all that it had prepared. So every quorum of replies has a correct one that is *fresh*: it reflects
-all that was committed before the read began. The client does not know which one that is.
+A committed batch is prepared at a quorum, and a replica serves a read only after it has executed
+all that it had prepared. So every quorum of replies includes a correct one that is *fresh*: it
+reflects all that was committed before the read began. The client does not know which one that is.
 
 Source: Castro and Liskov, TOCS 20(4) 2002, section 5.1.3.
 
@@ -41,11 +41,11 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         return replace(self, replies=self.replies.put(src, reply))
 
     def accepted(self, group: Group) -> ReadReply | None:
-        """A reply that can be believed, if there is one. Its version only if that is needed."""
+        """The reply to accept, if any. Its version is verified only if `needs_version`."""
         return self._supported(group, frozenset())
 
     def is_hopeless(self, group: Group) -> bool:
-        """Return whether no reply can be believed, whatever the remaining replicas say."""
+        """Return whether no reply can be accepted, whatever the remaining replicas send."""
         silent = frozenset(node for node in group.nodes if node not in self.replies)
         return not group.strong.won(silent) and self._supported(group, silent) is None
 
@@ -67,14 +67,21 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         return None
 
     def is_quorum(self, group: Group, agreeing: frozenset[NodeId]) -> bool:
-        """Return whether one of these replicas is correct and fresh."""
+        """Return whether these replicas include one that is correct and fresh."""
+        # f + 1 matching replies are not enough. A write completes without r4. If r4 and the faulty
+        # r1 then both report the old value, a client would read it after the write had returned.
         return group.strong.won(agreeing)
 
     def is_true(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
-        """Return whether a correct replica has read the result at this very version. One between
-        two that it was read at is not enough: a key may have come and gone meanwhile."""
+        """Return whether a correct replica has read the result at exactly this version."""
+        # A version between those of two correct replies is not good enough. r4 finds a key absent
+        # at version 0, and r2 at version 2. The faulty r1 reports "absent at version 1", but the
+        # key was created at version 1 and deleted at version 2.
         return group.weak.won(frozenset(n for n, each in versions.items() if each == version))
 
     def is_fresh(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
         """Return whether a version is at least that of a fresh replica."""
+        # The lagging r4 and the faulty r1 agree on an old version at which the result also held.
+        # The client would then read other keys at that version, and miss writes that had already
+        # returned. A quorum at or below the version includes a fresh replica.
         return group.strong.won(frozenset(n for n, each in versions.items() if each <= version))

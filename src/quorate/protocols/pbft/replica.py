@@ -1,21 +1,13 @@
-"""The replica of PBFT: its log, and what it does with each message.
+"""The PBFT replica: its log, and the handler of each message.
 
-Source: Castro and Liskov, TOCS 20(4) 2002. The comments name its sections.
+Source: Castro and Liskov, TOCS 20(4) 2002. The comments refer to its sections.
 
-The log is here because each durable field of an actor is written on its own, entry by entry. What
-the replica only remembers is in values that have the rules for it:
+The log consists of fields of the actor, because the runtime writes each durable field separately,
+entry by entry. Volatile state lives in immutable values that carry their own rules; the package's
+docstring lists them.
 
-- `pending`: the requests that it waits for, and whether the primary is fair to them;
-- `host`: what it has asked of the service that executes them;
-- `claims`: the checkpoints of the other replicas;
-- `view_changes` and `new_view`: when to leave a view, and how the next one starts;
-- `allowance`: how much it resends to others;
-- `forwarding` and `pace`: two of the optimizations.
-
-Three optimizations are off by default. `tentative` and `reads` are those of section 5.1, with the
-corrections that make reads safe and live (see `reading` and `forwarding`). `tentative` requires the
-built-in service, whose state is a value: tentative results are computed without changing it.
-`paced` replaces a primary that is slow (see `pace`).
+The examples in the comments use four replicas, r1 to r4. So f = 1, a quorum is three replicas, and
+"f + 1" is two. r1 is the primary of view 0, and r2 that of view 1.
 """
 
 from __future__ import annotations
@@ -32,8 +24,13 @@ from quorate.properties.replication import (
     Tried,
     equivocation,
 )
-from quorate.protocols.pbft import allowance
-from quorate.protocols.pbft.claims import Claim, Claims, claim_of, claims_of
+from quorate.protocols.pbft import resend_limit
+from quorate.protocols.pbft.checkpoint_votes import (
+    CheckpointId,
+    CheckpointVotes,
+    checkpoint_id,
+    checkpoint_ids,
+)
 from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.forwarding import FORWARDED_MAX, Decisions
 from quorate.protocols.pbft.host import Host
@@ -68,6 +65,7 @@ from quorate.protocols.pbft.messages import (
     ViewStart,
     ViewStarted,
 )
+from quorate.protocols.pbft.min_throughput import PERIOD_TIMEOUTS, MinThroughput
 from quorate.protocols.pbft.new_view import (
     ViewChangeBodies,
     are_valid,
@@ -75,7 +73,6 @@ from quorate.protocols.pbft.new_view import (
     choose,
     is_well_formed,
 )
-from quorate.protocols.pbft.pace import PERIOD_TIMEOUTS, Pace
 from quorate.protocols.pbft.pending import Pending
 from quorate.protocols.pbft.state import (
     NULL,
@@ -94,15 +91,17 @@ from quorate.protocols.pbft.view_changes import ViewChanges
 
 STATUS_MS = (150, 250)
 DOUBLINGS_MAX = 6
-"""How often the timeout of the primary doubles, at most."""
+"""The maximum number of times that the view timeout doubles."""
 PIPELINE = 4
-"""The most batches that a primary has ordered and not yet executed."""
+"""The maximum number of batches that a primary has ordered but not yet executed."""
 OPERATION_BYTES_MAX = 4 << 20
-"""The largest request. One that fits into no pre-prepare would depose every primary."""
+"""The maximum size of a request. No primary could order a request that is too large for a
+pre-prepare, so the backups would replace one primary after the other."""
 TIMESTAMP_MAX = 1 << 62
-"""A recovered replica counts its ticks on from the last one, which an attacker may have sent."""
+"""The highest valid timestamp. A replica numbers each tick after its last executed one, which an
+attacker with the replica's old key may have sent. The limit leaves room to continue from there."""
 READERS_MAX = 1_000
-"""The most reads that wait. Further ones are ordered."""
+"""The maximum number of waiting reads. Further clients are told to have their reads ordered."""
 
 Votes = Map[tuple[int, NodeId], Vote]
 """The latest vote of each replica for each sequence number."""
@@ -113,18 +112,21 @@ class Replica(Actor):
 
     group: Group
 
-    # The log, for the window above the stable checkpoint.
-    view: Stable[int] = 0  # otherwise it could vote again in a view that it has left
-    leaving: Stable[ViewChange | None] = None  # its view change, until the new view starts
-    view_start: Stable[ViewStart] = ViewStart()  # the start of its view
-    pre_prepared: Stable[Map[int, tuple[Vote, ...]]] = Map()  # otherwise it could vote twice
-    prepared: Stable[Map[int, Vote]] = Map()  # otherwise a new view could miss a committed request
-    batches: Stable[Map[bytes, Batch]] = Map()  # otherwise the requests of a new view could be lost
-    stamps: Stable[Map[bytes, Stamp]] = Map()  # those of the batches, if the group has a clock
+    # The log, for the window above the stable checkpoint. It is on disk before any message that
+    # depends on it is sent. Suppose that r2 votes for batch A, crashes, and forgets the vote. A
+    # faulty primary can then get r2's vote for batch B at the same sequence number, and r2 has
+    # become a second faulty replica although it only crashed.
+    view: Stable[int] = 0  # durable, so that the replica never votes in a view that it has left
+    leaving: Stable[ViewChange | None] = None  # the view change sent, until the new view starts
+    view_start: Stable[ViewStart] = ViewStart()  # the checkpoint and batches that `view` began with
+    pre_prepared: Stable[Map[int, tuple[Vote, ...]]] = Map()  # the paper's Q
+    prepared: Stable[Map[int, Vote]] = Map()  # the paper's P; a new view finds commits through it
+    batches: Stable[Map[bytes, Batch]] = Map()  # by digest: a new view names only the digests
+    stamps: Stable[Map[bytes, Stamp]] = Map()  # by digest, if the group has a clock
     checkpoints: Stable[Map[int, Snapshot]] = Map({0: Snapshot()})  # the stable one and later ones
     new_view: Stable[NewView | None] = None  # of this view, or of one that has yet to start
 
-    # Execution.
+    # Execution. After a crash, the replica executes again from its latest checkpoint.
     state: Snapshot = Snapshot()
     host: Host = Host()
 
@@ -133,19 +135,18 @@ class Replica(Actor):
     unverified: Map[int, tuple[NodeId, PrePrepare]] = Map()  # not yet known to be authentic
     prepares: Votes = Map()
     commits: Votes = Map()
-    claims: Claims = Claims()
+    checkpoint_votes: CheckpointVotes = CheckpointVotes()
     view_changes: ViewChanges = ViewChanges()
-    spent: allowance.Spent = Map()  # what their statuses and fetches have cost
+    resent: resend_limit.Usage = Map()
 
-    # The timeout of the primary.
+    # The view timer, which detects a primary that makes no progress.
     timer_running: bool = False
     attempts: int = 0  # view changes since a request was last executed
 
-    # Optimizations.
-    tentative: tuple[int, Vote] | None = None  # the latest batch answered before it was committed
+    # Extensions of the basic protocol.
     readers: Map[NodeId, tuple[int, Read]] = Map()  # each read, with the batch that it waits for
-    decisions: Decisions = Decisions()  # if the group forwards them
-    pace: Pace = Pace()
+    decisions: Decisions = Decisions()  # if the group forwards decisions
+    throughput: MinThroughput = MinThroughput()  # if the group has a clock
 
     @property
     def others(self) -> tuple[NodeId, ...]:
@@ -187,7 +188,7 @@ class Replica(Actor):
         return frozenset(node for node in self.group.nodes if votes.get((seq, node)) == vote)
 
     def missing(self) -> tuple[bytes, ...]:
-        """The digests of requests that must be executed but are not known here."""
+        """The digests of the batches that this replica must execute but does not have."""
         after = range(self.state.seq + 1, self.last + 1)
         wanted = (self.accepted(seq) for seq in after)
         return tuple(d for d in wanted if d and d not in self.batches)
@@ -203,7 +204,7 @@ class Replica(Actor):
             self.send_status(ctx)
         if self.leaving:
             self.view_changes = self.view_changes.add(self.leaving)
-        if self.group.paced:
+        if self.group.clock:
             self.start_period(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
@@ -211,12 +212,15 @@ class Replica(Actor):
             if self.leaving:
                 ctx.broadcast(self.others, self.leaving)
             return self.send_status(ctx)
-        if timer == "pace":
-            return self.check_pace(ctx)
+        if timer == "throughput":
+            return self.check_throughput(ctx)
         self.timer_running = False
+        # A replica that is itself behind must not suspect the primary. If r4 needs 30 s to fetch a
+        # checkpoint, its pending requests time out although the others executed them long ago. It
+        # would leave the view alone, and could not vote again until the others left it too.
         is_late_itself = self.awaits_host() or (self.group.clock and self.is_catching_up())
         if is_late_itself and not self.leaving:
-            return self.start_timer(ctx)  # its requests wait for this replica, not for the primary
+            return self.start_timer(ctx)
         self.start_view_change(ctx, self.view + 1)
 
     def stop_timer(self, ctx: Context) -> None:
@@ -228,7 +232,8 @@ class Replica(Actor):
         self.start_timer(ctx)
 
     def start_timer(self, ctx: Context) -> None:
-        """Start the timeout of the primary, which doubles with each view that made no progress."""
+        """Start the view timer. The timeout doubles with each view that made no progress, so that
+        it eventually exceeds the delays of the network."""
         if not self.timer_running and (self.leaving or self.pending):
             self.timer_running = True
             timeout_ms = self.group.timeout_ms * 2 ** min(self.attempts, DOUBLINGS_MAX)
@@ -240,7 +245,9 @@ class Replica(Actor):
         """Return whether a request is from the client that it names, and of a bounded size."""
         if len(sealed.content.op) > OPERATION_BYTES_MAX or sealed.content.timestamp > TIMESTAMP_MAX:
             return False
-        # MACs may convince only some replicas, so a group with signatures takes none.
+        # A group that uses signatures rejects MACs. Otherwise a faulty client could send a request
+        # whose MAC only the primary can verify. The primary would order it, no backup would vote
+        # for it, and all later batches would wait behind it until the view changed.
         if not isinstance(sealed, Signed) and (
             self.group.signed or not {*sealed.receivers} <= {*self.group.nodes}
         ):
@@ -251,13 +258,15 @@ class Replica(Actor):
         if not self.is_authentic(m.sealed):
             return ctx.ignore("not from the client that it names")
         operation = m.sealed.content
-        answer = self.state.answer(operation.client)
-        if operation.timestamp <= answer.timestamp:
-            if operation.timestamp < answer.timestamp:
+        last = self.state.last_result(operation.client)
+        if operation.timestamp <= last.timestamp:
+            if operation.timestamp < last.timestamp:
                 return ctx.ignore("the client has moved on")
-            if self.group.served and src != operation.client:  # a result may be large
-                return ctx.ignore("only the client can have its result sent again")
-            return self.reply(ctx, answer)
+            # Any node can replay a client's request. If each copy were answered, a faulty replica
+            # could flood the client with results of megabytes at the cost of a few bytes each.
+            if self.group.served and src != operation.client:
+                return ctx.ignore("a result is resent only at its client's request")
+            return self.reply(ctx, last)
         if (self.leads or self.may_time(m.sealed)) and not self.add_pending(ctx, m.sealed):
             return ctx.ignore("already pending")
         if self.leads:
@@ -266,9 +275,12 @@ class Replica(Actor):
             ctx.send(self.group.primary(self.view), m)
 
     def may_time(self, sealed: Sealed) -> bool:
-        """Return whether a backup may blame the primary for not ordering a request."""
+        """Return whether a backup may suspect the primary if this request is not ordered."""
+        # A faulty client sends r2 a request with a MAC that only r2 can verify. r2 forwards it,
+        # and the correct primary has to drop it. If r2 ran its view timer for that request, it
+        # would leave the view alone. A signature that convinces r2 convinces the primary too.
         is_own_tick = sealed.author == self.me
-        return isinstance(sealed, Signed) or is_own_tick or not self.group.signs_appeals
+        return isinstance(sealed, Signed) or is_own_tick or not self.group.signs_retries
 
     def add_pending(self, ctx: Context, sealed: Sealed) -> bool:
         """Keep a request pending until it is executed; return False if it is not new."""
@@ -277,9 +289,9 @@ class Replica(Actor):
         if known is not None and known.content.timestamp >= operation.timestamp:
             self.accuse(ctx, known, sealed)
             if known.content == operation and self.may_time(sealed) and not self.may_time(known):
-                self.pending = self.pending.put(sealed)  # to outlast the view
+                self.pending = self.pending.put(sealed)  # only a signed one survives a view change
             return False
-        if operation.timestamp > self.state.answer(operation.client).timestamp:
+        if operation.timestamp > self.state.last_result(operation.client).timestamp:
             self.pending = self.pending.put(sealed)
             if self.group.clock:
                 self.pending = self.pending.arrive(operation.client, self.now_ms(ctx))
@@ -288,7 +300,7 @@ class Replica(Actor):
         return True
 
     def accuse(self, ctx: Context, one: Proof, other: Proof) -> None:
-        """Emit evidence if these show that a node has sent contradictory content."""
+        """Emit evidence if the two proofs show that a node has signed contradictory content."""
         found = equivocation(one, other)
         if found is not None:
             ctx.output(found)
@@ -321,10 +333,17 @@ class Replica(Actor):
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
         if m.view != self.view or self.leaving or src != self.group.primary(m.view):
             return ctx.ignore("not from the primary of this view")
+        # The sequence numbers up to `view_start.last` were assigned by the new view, and may be
+        # committed already. The high water mark keeps a faulty primary from filling the log.
         if m.seq <= self.view_start.last or not self.is_in_window(m.seq):
             return ctx.ignore("outside the window")
+        # Votes name only the digest. Without this check, r1 could send r2 batch A and r3 batch B,
+        # both under A's digest. Their votes would match, and they would execute different batches.
         if not m.batch or batch_digest(m.batch, m.stamp) != m.digest:
             return ctx.ignore("does not match its digest")
+        # One vote per view and sequence number. Any two quorums share a correct replica, so two
+        # batches cannot both be prepared. If r3 voted for A and later for B, r1 could complete one
+        # quorum for A with r2 and r3, and another for B with r3 and r4.
         if self.accepted(m.seq) is not None:
             return ctx.ignore("already pre-prepared")
         if any(sealed.author != sealed.content.client for sealed in m.batch):
@@ -333,16 +352,19 @@ class Replica(Actor):
         self.pre_prepare_if_verified(ctx, m.seq)
 
     def pre_prepare_if_verified(self, ctx: Context, seq: int) -> None:
-        """Pre-prepare a batch that is authentic and timely, or that f + 1 replicas vouch for by
-        their votes: a correct one has then made or checked it."""
+        """Pre-prepare a batch once this replica has verified it, or f + 1 others have."""
         if seq not in self.unverified:
             return
         src, m = self.unverified[seq]
+        # Unless its requests are verified, a faulty primary could execute anything in a client's
+        # name. But a correct replica may be unable to verify a good batch: its own MAC may be
+        # corrupt, or the stamp may have aged in transit. Among f + 1 replicas that have voted for
+        # the batch, one is correct, and so some correct replica has verified it directly.
         vouching = self.voters(self.prepares, seq, Vote(m.view, m.digest)) | {src}
         is_vouched_for = self.group.weak.won(vouching)
         if not (is_vouched_for or all(map(self.is_authentic, m.batch))):
             return
-        for sealed in m.batch:  # even with a false stamp: the primary is then timed
+        for sealed in m.batch:  # even if the stamp is false: the view timer then runs for them
             self.add_pending(ctx, sealed)
         if is_vouched_for or self.is_timely(ctx, m):
             self.unverified = self.unverified.drop([seq])
@@ -361,6 +383,8 @@ class Replica(Actor):
 
     def vote(self, ctx: Context, seq: int, digest: bytes) -> None:
         """Accept a digest for a sequence number in this view, and send a prepare as a backup."""
+        ctx.require(self.leaving is None, "a replica does not vote during a view change")
+        ctx.require(self.accepted(seq) is None, "a replica votes once per view and sequence number")
         vote = Vote(self.view, digest)
         earlier = [v for v in self.pre_prepared.get(seq) or () if v.digest != digest]
         self.pre_prepared = self.pre_prepared.put(seq, tuple(sorted((*earlier, vote))))
@@ -371,7 +395,7 @@ class Replica(Actor):
     # Time (see `clock` and `pending`).
 
     def now_ms(self, ctx: Context) -> int:
-        """This replica's clock."""
+        """This replica's clock, in milliseconds."""
         return ctx.at_ms
 
     def new_stamp(self, ctx: Context) -> Stamp | None:
@@ -388,7 +412,7 @@ class Replica(Actor):
         return clock.accepts(m.stamp, self.pending.last_arrival_ms(m.batch, now_ms), now_ms)
 
     def remind_primary(self, ctx: Context) -> None:
-        """Forward the oldest request again, so that one lost message costs no view change."""
+        """Forward the oldest request again, so that a lost message causes no view change."""
         clock = self.group.clock
         if clock is None or self.leads or self.leaving:
             return
@@ -398,7 +422,7 @@ class Replica(Actor):
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
         if src != self.me or self.me in self.pending.requests:
             return ctx.ignore("not a new tick of its host")
-        timestamp = self.state.answer(self.me).timestamp + 1
+        timestamp = self.state.last_result(self.me).timestamp + 1
         request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
         self.on_request(ctx, self.me, request)
 
@@ -434,6 +458,10 @@ class Replica(Actor):
         if accepted is None or self.leaving:
             return
         vote = Vote(self.view, accepted)
+        # Being prepared is not enough to execute. If r2 alone had seen a quorum of prepares for A
+        # and executed it, the next view could start from the view changes of r1, r3 and r4, none
+        # of which has prepared A, and assign the sequence number to B. A quorum of commits proves
+        # that f + 1 correct replicas have prepared A, and every new view hears from one of them.
         if self.prepared.get(seq) != vote:
             both = {self.me, self.group.primary(self.view)}
             if not self.group.strong.won(self.voters(self.prepares, seq, vote) | both):
@@ -442,20 +470,19 @@ class Replica(Actor):
             ctx.output(Prepared(self.view, seq, accepted))
             ctx.broadcast(self.others, Commit(self.view, seq, accepted))
         self.execute(ctx)
-        self.reply_tentatively(ctx)
         self.propose(ctx)
 
     # Execution.
 
     def execute(self, ctx: Context) -> None:
-        """Execute the committed requests that are next."""
+        """Execute committed batches in order, as far as there is no gap."""
         while self.host.is_ready():
             chosen = self.committed(self.state.seq + 1)
             if chosen is None or (chosen != NULL and chosen not in self.batches):
-                break  # its status asks for a missing batch
+                break  # the next status asks for a missing batch
             self.execute_batch(ctx, chosen)
         if self.readers and not self.host.restoring:
-            self.answer_reads(ctx)
+            self.serve_reads(ctx)
 
     def committed(self, seq: int) -> bytes | None:
         """The digest that is committed at `seq`, if this replica knows it."""
@@ -474,6 +501,9 @@ class Replica(Actor):
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
         """Execute the next batch, or have the host execute it."""
         seq = self.state.seq + 1
+        # A request can be committed twice: a client retries it across a view change, or a faulty
+        # primary replays it. The last timestamp of each client is part of the replicated state, so
+        # all replicas skip the same duplicates.
         operations = self.state.fresh(self.batches.get(chosen) or ())
         if seq in self.decisions.known:
             ctx.output(Learned(seq, chosen))
@@ -485,12 +515,14 @@ class Replica(Actor):
         if self.group.served and (operations or due):
             self.host = self.host.execute(operations)
             stamp = self.stamps.get(chosen)
-            return ctx.output(Ordered(self.host.turn, seq, operations, due, stamp))
+            return ctx.output(Ordered(self.host.request_id, seq, operations, due, stamp))
         self.finish_batch(ctx, operations, (), b"")
 
     def on_executed(self, ctx: Context, src: NodeId, m: Executed) -> None:
-        if src != self.me or self.host.running is None or m.turn != self.host.turn:
-            return ctx.ignore("not the answer that the host owes")
+        if src != self.me or self.host.running is None or m.request_id != self.host.request_id:
+            return ctx.ignore("not the response to the pending host request")
+        is_complete = len(m.results) == len(self.host.running)
+        ctx.require(is_complete, "the host returns one result per operation")
         self.finish_batch(ctx, self.host.running, m.results, m.digest)
         self.execute(ctx)
         self.propose(ctx)
@@ -502,34 +534,43 @@ class Replica(Actor):
         results: tuple[bytes, ...],
         service: bytes,
     ) -> None:
-        """Record the results of the next batch, and reply to its clients. `service`: the digest of
-        the host's checkpoint, if it took one."""
+        """Record the results of the next batch, and reply to its clients.
+
+        `service` is the digest of the host's checkpoint, or empty if the host took none.
+        """
         self.host = self.host.executed()
-        answered = self.replied_tentatively(self.state.seq + 1)
         self.state, done = self.state.after(operations, results, service or self.state.service)
-        for each in done:
-            ctx.output(each)
-            if not answered:
-                self.reply(ctx, each)
-        self.drop_answered(ctx, done)
+        self.announce(ctx, done)
+        self.drop_executed(ctx, done)
         self.take_checkpoint(ctx)
 
+    def announce(self, ctx: Context, done: tuple[Performed, ...]) -> None:
+        """Output the results of the batch that was just executed, and send them to the clients."""
+        for each in done:
+            ctx.output(each)
+            self.reply(ctx, each)
+
     def reply(self, ctx: Context, done: Performed) -> None:
-        """Send a result to its client. A replica that has requested a tick takes no replies."""
+        """Send a result to its client, unless the client is a replica that requested a tick."""
         if done.client not in self.group.nodes:
             ctx.send(done.client, Reply(self.view, done.timestamp, done.result))
 
-    def drop_answered(self, ctx: Context, done: tuple[Performed, ...]) -> None:
-        """Drop answered requests from the pending ones, and restart the timer if there was
-        progress. `done`: the latest ones, of which the state may not have room for all."""
-        answered = self.pending.answered_by((*self.state.latest, *done))
+    def drop_executed(self, ctx: Context, done: tuple[Performed, ...]) -> None:
+        """Drop executed requests from `pending`, and restart the view timer if that is progress.
+
+        `done` holds the newest results, which may not all fit into `state.latest`.
+        """
+        executed = self.pending.completed_by((*self.state.latest, *done))
         before = self.pending
-        self.pending = before.drop(answered)
+        self.pending = before.drop(executed)
         if not done or (self.group.forwards and self.leaving):
-            return  # the progress of a view that it has left says nothing about the next one
+            return  # progress in a view that this replica has left says nothing about the next one
+        # If every executed request restarted the timer, a faulty primary could stay in office by
+        # ordering requests of its own, while it ignored one client, or the ticks that expire
+        # leases.
         if clock := self.group.clock:
             now_ms = self.now_ms(ctx)
-            served_ms = before.first_arrival_ms(answered, now_ms)
+            served_ms = before.first_arrival_ms(executed, now_ms)
             if self.pending.is_starving(self.group, clock, served_ms, now_ms):
                 return
         self.attempts = 0
@@ -541,30 +582,34 @@ class Replica(Actor):
         if self.state.seq % self.group.interval:
             return
         self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        ctx.broadcast(self.others, Checkpoint(*claim_of(self.state)))
+        ctx.broadcast(self.others, Checkpoint(*checkpoint_id(self.state)))
         self.stabilize(ctx)
 
     def on_checkpoint(self, ctx: Context, src: NodeId, m: Checkpoint) -> None:
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
-        self.claims = self.claims.add(self.group, src, m)
+        self.checkpoint_votes = self.checkpoint_votes.add(self.group, src, m)
         self.stabilize(ctx)
         if m.seq > self.stable_seq + self.group.window:
             self.fetch(ctx)
 
-    def claimants(self, claim: Claim) -> frozenset[NodeId]:
-        """The replicas that have this checkpoint."""
-        others = self.claims.claimants(claim)
-        mine = self.checkpoints.get(claim[0])
-        return others | {self.me} if mine is not None and own_digest(mine) == claim[1] else others
+    def holders(self, checkpoint: CheckpointId) -> frozenset[NodeId]:
+        """The replicas that have announced this checkpoint, and this one if it has it."""
+        seq, state_digest = checkpoint
+        others = self.checkpoint_votes.holders(checkpoint)
+        mine = self.checkpoints.get(seq)
+        is_mine = mine is not None and own_digest(mine) == state_digest
+        return others | {self.me} if is_mine else others
 
     def stabilize(self, ctx: Context) -> None:
         """Truncate the log at the highest checkpoint that a quorum shares with this replica."""
-        if self.host.restoring and self.is_stable_without_me(claim_of(self.state)):
-            # Its window moves at once, so that it has the later batches when its host is done.
+        if self.host.restoring and self.is_stable_without_me(checkpoint_id(self.state)):
+            # Move the window now, so that later batches are collected while the host is fetching.
             self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        own = claims_of(self.checkpoints)
-        shared = [claim[0] for claim in own[1:] if self.group.strong.won(self.claimants(claim))]
+        # Once the log is gone, the checkpoint is the only way to catch up, and a replica fetches
+        # only a checkpoint that f + 1 others announce. A quorum includes that many correct ones.
+        own = checkpoint_ids(self.checkpoints)
+        shared = [each[0] for each in own[1:] if self.group.strong.won(self.holders(each))]
         seq = max(shared, default=0)
         if seq > self.stable_seq:
             self.collect_garbage(seq)
@@ -572,9 +617,11 @@ class Replica(Actor):
                 self.vote_for_view_start(ctx)
                 self.propose(ctx)
 
-    def is_stable_without_me(self, claim: Claim) -> bool:
-        """Return whether a checkpoint is stable, whether or not this replica has its data."""
-        return self.group.strong.won(self.claimants(claim) - {self.me})
+    def is_stable_without_me(self, checkpoint: CheckpointId) -> bool:
+        """Return whether a quorum of other replicas has announced a checkpoint."""
+        # A replica that is still fetching a checkpoint must not count itself. If r4 counted
+        # itself, r2 and the faulty r1, it would call a checkpoint stable whose data only r2 has.
+        return self.group.strong.won(self.holders(checkpoint) - {self.me})
 
     def collect_garbage(self, stable: int) -> None:
         """Drop everything that the stable checkpoint at `stable` makes unnecessary."""
@@ -591,36 +638,44 @@ class Replica(Actor):
 
     # State transfer (section 4.6): any replica can send a state, since f + 1 vouch for its digest.
 
-    def lacks(self, claim: Claim) -> bool:
-        """Return whether this replica lacks a checkpoint that f + 1 replicas, or the new view,
-        vouch for."""
-        mine = self.checkpoints.get(claim[0])
-        is_new = self.state.seq < claim[0] if mine is None else own_digest(mine) != claim[1]
-        starts_view = claim == (self.view_start.seq, self.view_start.checkpoint)
-        return is_new and (starts_view or self.group.weak.won(self.claimants(claim)))
+    def lacks(self, checkpoint: CheckpointId) -> bool:
+        """Return whether a checkpoint is trustworthy, and this replica does not have it."""
+        seq, state_digest = checkpoint
+        mine = self.checkpoints.get(seq)
+        is_new = self.state.seq < seq if mine is None else own_digest(mine) != state_digest
+        # A faulty replica could invent any state, announce its digest, and have r4 restore it when
+        # r4 returns from an outage. So f + 1 replicas must announce the same digest, either
+        # directly or in the view changes from which the current view started.
+        starts_view = checkpoint == (self.view_start.seq, self.view_start.checkpoint)
+        return is_new and (starts_view or self.group.weak.won(self.holders(checkpoint)))
 
     def is_catching_up(self) -> bool:
         """Return whether f + 1 replicas have a checkpoint that this one has not reached."""
-        return any(map(self.lacks, self.claims.distinct()))
+        return any(map(self.lacks, self.checkpoint_votes.distinct()))
 
-    def wants(self, claim: Claim) -> bool:
-        """Return whether to fetch a checkpoint. A host's state is fetched only if the log will not
-        lead there, and a transfer is not redirected by each checkpoint that the others take."""
-        if not self.lacks(claim):
+    def wants(self, checkpoint: CheckpointId) -> bool:
+        """Return whether to fetch a checkpoint.
+
+        A host's state may be large. It is fetched only if the log will not lead there, and a
+        transfer does not restart each time that the others take a new checkpoint.
+        """
+        if not self.lacks(checkpoint):
             return False
         if not self.group.served:
             return True
-        is_far = claim[0] > max(self.stable_seq, self.state.seq) + self.group.window
+        seq, state_digest = checkpoint
+        is_far = seq > max(self.stable_seq, self.state.seq) + self.group.window
         if not (is_far or self.host.is_stuck()):
             return False
         if self.host.restoring:
-            return claim[0] >= self.state.seq and claim[1] != own_digest(self.state)
+            return seq >= self.state.seq and state_digest != own_digest(self.state)
         return True
 
     def fetch(self, ctx: Context) -> None:
         """Request the highest state that this replica wants."""
-        claims = self.claims.distinct() | {(self.view_start.seq, self.view_start.checkpoint)}
-        seq, _ = max(filter(self.wants, claims), default=(0, NULL))
+        known = self.checkpoint_votes.distinct()
+        known.add((self.view_start.seq, self.view_start.checkpoint))
+        seq, _ = max(filter(self.wants, known), default=(0, NULL))
         if seq:
             ctx.broadcast(self.others, Fetch(seq))
 
@@ -630,19 +685,20 @@ class Replica(Actor):
         snapshot = self.checkpoints.get(m.seq)
         if snapshot is None:
             return ctx.ignore("no such checkpoint")
-        if not self.may_send(src, allowance.snapshot_bytes(snapshot)):
-            return ctx.ignore("has spent its allowance")
+        if not self.may_send(src, resend_limit.snapshot_bytes(snapshot)):
+            return ctx.ignore("resend limit exceeded")
         ctx.send(src, State(snapshot))
 
     def on_state(self, ctx: Context, src: NodeId, m: State) -> None:
-        if not self.wants(m.claim):
+        if not self.wants(m.checkpoint_id):
             return ctx.ignore("not a confirmed state, or not a new one")
         self.restore(ctx, m.snapshot)
         if self.host.restoring:
-            # The state may have forgotten their answers. Clients ask again.
+            # The restored state may no longer hold the results of these requests, which would then
+            # stay pending forever. Clients that are still waiting will retry.
             self.pending = self.pending.drop(self.pending.requests.keys())
             return self.stabilize(ctx)
-        self.drop_answered(ctx, self.state.latest)
+        self.drop_executed(ctx, self.state.latest)
         self.take_checkpoint(ctx)
         self.execute(ctx)
 
@@ -653,14 +709,14 @@ class Replica(Actor):
             self.host = self.host.done()
         else:
             self.host = self.host.restore()
-            ctx.output(StateNeeded(self.host.turn, snapshot.seq, snapshot.service))
+            ctx.output(StateNeeded(self.host.request_id, snapshot.seq, snapshot.service))
 
     def on_restored(self, ctx: Context, src: NodeId, m: Restored) -> None:
-        if src != self.me or not self.host.restoring or not self.host.is_current(m.turn):
-            return ctx.ignore("not the answer that the host owes")
+        if src != self.me or not self.host.restoring or not self.host.is_current(m.request_id):
+            return ctx.ignore("not the response to the pending host request")
         self.host = self.host.done()
-        # The time that this took, and the operations that it skipped, say nothing of the primary.
-        self.pace = self.pace.skip_to(self.state.count)
+        # Neither the duration of the transfer nor the skipped operations are the primary's doing.
+        self.throughput = self.throughput.skip_to(self.state.count)
         if self.group.clock:
             self.pending = self.pending.count_from(self.now_ms(ctx))
         if not self.leaving:
@@ -670,7 +726,7 @@ class Replica(Actor):
         self.propose(ctx)
 
     def awaits_host(self) -> bool:
-        """Return whether the host is restoring or writing a checkpoint, which no primary speeds."""
+        """Return whether the host is busy with a checkpoint, which is not the primary's fault."""
         is_due = (self.state.seq + 1) % self.group.interval == 0
         return self.host.restoring or (self.host.running is not None and is_due)
 
@@ -683,7 +739,8 @@ class Replica(Actor):
     # View changes (section 4.5; their liveness: section 4.5.1).
 
     def start_view_change(self, ctx: Context, view: int) -> None:
-        """Leave for a view: stop voting in earlier ones, and send a view change."""
+        """Stop voting in earlier views, and ask the other replicas to move to `view`."""
+        ctx.require(view > self.view, "the view number only increases")
         if self.group.views_max and view > self.group.views_max:
             return ctx.ignore("no views left")
         self.view = view
@@ -701,7 +758,7 @@ class Replica(Actor):
         return ViewChangeBody(
             self.view,
             self.stable_seq,
-            claims_of(self.checkpoints),
+            checkpoint_ids(self.checkpoints),
             tuple(self.prepared.sorted()),
             tuple((seq, vote) for seq, votes in self.pre_prepared.sorted() for vote in votes),
         )
@@ -723,8 +780,7 @@ class Replica(Actor):
         self.try_new_view(ctx)
 
     def acknowledge(self, ctx: Context, to: NodeId, m: ViewChange) -> None:
-        """Vouch for the author of a view change, if it has a MAC, which others may be unable to
-        verify."""
+        """Confirm the author of a view change whose MAC the receiver may be unable to verify."""
         if isinstance(m.sealed, Signed) or to in (self.me, m.sealed.author):
             return
         body = m.sealed.content
@@ -749,6 +805,9 @@ class Replica(Actor):
         primary = self.group.primary(self.view)
         if primary in self.view_changes.beyond(self.view):  # it will never start this view
             return self.start_view_change(ctx, self.view + 1)
+        # The timer for the new view starts only once a quorum wants that view. Otherwise a replica
+        # that was cut off would run through view after view alone, and the others would have to
+        # catch up with it before it could vote again.
         if self.view_changes.has_quorum(self.group, self.view):
             self.start_timer(ctx)
         if primary != self.me:
@@ -769,6 +828,8 @@ class Replica(Actor):
             return ctx.ignore("not a later view, or not from its primary")
         if self.group.views_max and m.view > self.group.views_max:
             return ctx.ignore("no views left")
+        # The new primary may be faulty. Unless each backup repeated its computation, r2 could start
+        # view 1 without a batch that was committed in view 0, and reuse its sequence number.
         bodies = bodies_of(m.votes)
         if not are_valid(self.group, bodies, m.view) or self.choose_start(bodies) != m.view_start:
             return ctx.ignore("not the state that the view must begin with")
@@ -792,7 +853,7 @@ class Replica(Actor):
         """Start the view that this replica has been waiting for."""
         self.leaving = None
         self.view_start = view_start
-        self.pace = self.pace.next_view()
+        self.throughput = self.throughput.next_view()
         if self.group.clock:
             self.pending = self.pending.count_from(self.now_ms(ctx))
         self.unverified = Map()
@@ -809,8 +870,8 @@ class Replica(Actor):
             if self.is_in_window(seq) and self.accepted(seq) is None:
                 self.vote(ctx, seq, chosen)
 
-    # New keys (section 7). They void the proofs in a new view, so a replica that has missed it
-    # takes the word of f + 1 others instead.
+    # Key replacement (section 7). A new key invalidates the proofs in an earlier new-view message,
+    # so a replica that has missed that message relies on the reports of f + 1 others instead.
 
     def on_view_started(self, ctx: Context, src: NodeId, m: ViewStarted) -> None:
         if src not in self.group.nodes or not self.group.served:
@@ -825,14 +886,21 @@ class Replica(Actor):
 
     def may_join(self, view: int) -> bool:
         """Return whether a view is yet to start here, with this replica as a backup."""
+        # Never return to a view that was left: the replica's view change has already told the
+        # next primary all its votes, and a later vote could commit a batch that the next view
+        # misses. Never join as the primary: if r2 has to be told about its own view, it has lost
+        # its disk, and would propose new batches at sequence numbers that it has used before.
         return view >= self.next_view and self.group.primary(view) != self.me
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        """Forget what a replica has said. Its lies would add up with those of the next faulty
-        replica, and claims about a far future would outrank all new ones."""
+        """Forget everything that a replica has sent under its old key."""
+        # An attacker steals r1's key, and sends r4 a false checkpoint. The operator replaces the
+        # key, and later the attacker steals r2's and sends the same checkpoint. At no time was
+        # more than one replica faulty, yet r4 would count f + 1 votes. Besides, messages about a
+        # far future would outrank all that r1 sends under its new key.
         if src != self.me:
             return ctx.ignore("not from its host")
-        self.claims = self.claims.without(m.node)
+        self.checkpoint_votes = self.checkpoint_votes.without(m.node)
         self.view_changes = self.view_changes.without(m.node)
         self.decisions = self.decisions.without(m.node)
         proposed = [seq for seq, (primary, _) in self.unverified.items() if primary == m.node]
@@ -843,8 +911,8 @@ class Replica(Actor):
         self.commits = self.commits.drop([key for key in self.commits if key[1] == m.node])
         self.pending = self.pending.drop([m.node])  # a tick, which nobody can verify any more
 
-    # Retransmission: a waiting replica reports its status, and others resend what it may have
-    # missed. With a host it always reports: after an absence, it cannot know that others went on.
+    # Retransmission: a waiting replica reports its status, and the others resend what it may have
+    # missed. A served replica always reports, since after an outage it cannot know that it lags.
 
     def is_waiting(self) -> bool:
         """Return whether a view change, a request or a checkpoint is incomplete."""
@@ -867,8 +935,8 @@ class Replica(Actor):
         ctx.set_timer("status", STATUS_MS)
 
     def end_period(self) -> None:
-        """Renew the allowances, and note whether this replica is stuck behind a checkpoint."""
-        self.spent = allowance.after_period(self.spent)
+        """Renew the resend limits, and note whether this replica is stuck behind a checkpoint."""
+        self.resent = resend_limit.after_period(self.resent)
         is_behind = self.is_catching_up() or self.state.seq < self.view_start.seq
         self.host = self.host.after_period(is_behind)
 
@@ -881,17 +949,17 @@ class Replica(Actor):
         return seq
 
     def may_send(self, to: NodeId, size_bytes: int) -> bool:
-        """Return whether a replica has allowance left for an answer, and charge it if so."""
+        """Return whether a replica is within its resend limit, and if so, charge it."""
         if not self.group.served or to not in self.group.nodes:
             return True
-        if allowance.is_exhausted(self.spent, to):
+        if resend_limit.is_exhausted(self.resent, to):
             return False
-        self.spent = allowance.charged(self.spent, to, size_bytes)
+        self.resent = resend_limit.charged(self.resent, to, size_bytes)
         return True
 
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
-        if not self.may_send(src, allowance.ANSWER_BYTES):
-            return ctx.ignore("has spent its allowance")
+        if not self.may_send(src, resend_limit.RESPONSE_BYTES):
+            return ctx.ignore("resend limit exceeded")
         self.resend_view_change(ctx, src, m)
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
@@ -910,12 +978,12 @@ class Replica(Actor):
     def may_resend(self, to: NodeId, seq: int, status: Status) -> bool:
         """Return whether to repeat the votes for a sequence number, and charge for them if so."""
         if self.group.served and seq > status.stable + self.group.window:
-            return False  # it would drop them
+            return False  # beyond the receiver's window
         return self.may_send(to, self.resent_bytes(self.accepted(seq) if self.leads else None))
 
     def resent_bytes(self, batch: bytes | None) -> int:
-        """What a message counts for that carries the batch with this digest, if any."""
-        return allowance.message_bytes(self.batches.get(batch or NULL) or ())
+        """The charge for a message that carries the batch with this digest, or no batch."""
+        return resend_limit.message_bytes(self.batches.get(batch or NULL) or ())
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
         """Help a replica through a view change, unless both have started the same view."""
@@ -976,7 +1044,7 @@ class Replica(Actor):
         """Keep the decision that is being executed, and forward it to those that have asked."""
         if seq not in self.decisions.known:
             self.decisions = self.decisions.decide(seq, chosen)
-        elif seq == self.decisions.asked:  # it still depends on the others
+        elif seq == self.decisions.asked:  # this replica still depends on the others
             self.ask_for_decisions(ctx, seq)
         if askers := self.decisions.waiting_for(seq):
             ctx.broadcast(askers, self.decision(seq))
@@ -994,52 +1062,36 @@ class Replica(Actor):
             self.execute(ctx)
             self.propose(ctx)
 
-    # Tentative execution saves one message delay. A client waits for a quorum of tentative replies,
-    # so that every later view includes the request.
-
-    def reply_tentatively(self, ctx: Context) -> None:
-        """Reply to a prepared batch if all earlier ones are committed."""
-        seq = self.state.seq + 1
-        vote = self.prepared.get(seq)
-        if not self.group.tentative or self.group.served or self.tentative == (seq, vote):
-            return
-        if vote is None or vote.view != self.view or vote.digest not in self.batches:
-            return
-        self.tentative = seq, vote
-        fresh = self.state.fresh(self.batches[vote.digest])
-        for done in self.state.after(fresh, (), b"")[1]:
-            ctx.output(Tried(done.client, done.timestamp, done.result))
-            ctx.send(done.client, Reply(self.view, done.timestamp, done.result, True))
-
-    def replied_tentatively(self, seq: int) -> bool:
-        """Return whether clients have received replies to the batch that is now committed."""
-        return self.tentative == (seq, self.prepared.get(seq))
-
     # Read-only operations save three message delays (see `reading`).
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        # While the host is restoring, `state.seq` is already that of the checkpoint, but the host
+        # still has its old state. A read would pass the barrier and return stale data.
         if not self.group.reads or self.host.restoring:
             return ctx.send(src, ReadReply(m.timestamp, None))
         barrier = self.read_barrier()
         if barrier <= self.state.seq:
-            return self.answer_read(ctx, src, m)
+            return self.serve_read(ctx, src, m)
         if len(self.readers) >= READERS_MAX:
             return ctx.send(src, ReadReply(m.timestamp, None))
         self.readers = self.readers.put(src, (barrier, m))
 
     def read_barrier(self) -> int:
-        """The last batch whose result a client may already have, as far as this replica has had a
-        part in that. Batches that are prepared later do not delay a read."""
+        """The last batch that must be executed here before a read that arrives now is served."""
+        # r1, r2 and r3 commit a write, and its client gets their replies. Then r2 crashes, and
+        # restarts from a checkpoint before the write. If r2 served a read at once, its reply would
+        # match those of the lagging r4 and the faulty r1, and a quorum would report the old value.
+        # `prepared` is durable, so r2 knows that it has to wait.
         return max(self.prepared, default=0)
 
-    def answer_reads(self, ctx: Context) -> None:
-        """Answer the reads that have waited long enough."""
+    def serve_reads(self, ctx: Context) -> None:
+        """Serve the waiting reads whose barrier has been executed."""
         for client, (barrier, read) in tuple(self.readers.sorted()):
             if barrier <= self.state.seq:
                 self.readers = self.readers.drop([client])
-                self.answer_read(ctx, client, read)
+                self.serve_read(ctx, client, read)
 
-    def answer_read(self, ctx: Context, client: NodeId, read: Read) -> None:
+    def serve_read(self, ctx: Context, client: NodeId, read: Read) -> None:
         if self.group.served:
             return ctx.output(Queried(client, read))
         result = str(self.state.count).encode()
@@ -1048,28 +1100,28 @@ class Replica(Actor):
 
     def on_answered(self, ctx: Context, src: NodeId, m: Answered) -> None:
         if src != self.me:
-            return ctx.ignore("not the answer that the host owes")
+            return ctx.ignore("not the response to the pending host request")
         ctx.send(m.client, m.reply)
 
-    # The pace of the primary (see `pace`).
+    # The minimum throughput of the primary (see `min_throughput`).
 
     def start_period(self, ctx: Context) -> None:
         period_ms = PERIOD_TIMEOUTS * self.group.timeout_ms
-        ctx.set_timer("pace", (period_ms, period_ms))
+        ctx.set_timer("throughput", (period_ms, period_ms))
 
-    def check_pace(self, ctx: Context) -> None:
+    def check_throughput(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
         count = self.state.count
         is_pending = bool(self.pending)
-        is_slow = not self.leaving and self.pace.is_missed(count, is_pending)
+        is_slow = not self.leaving and self.throughput.is_missed(count, is_pending)
         if not self.leaving:
-            self.pace = self.pace.adjust(count, is_pending)
-        self.pace = self.pace.next_period(count, is_pending)
+            self.throughput = self.throughput.adjust(count, is_pending)
+        self.throughput = self.throughput.next_period(count, is_pending)
         self.start_period(ctx)
         if is_slow:
             self.start_view_change(ctx, self.view + 1)
 
 
 class TimedReplica(Replica, Timed):
-    """A replica that may read its clock, as those of a group with a `clock` do. The clocks of such
-    a group have to count from the same moment, as the time of day does."""
+    """A replica that can read its clock, as required if the group has a `clock`. All clocks of the
+    group must count from the same epoch, as wall clocks do."""

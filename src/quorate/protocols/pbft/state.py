@@ -14,9 +14,9 @@ BATCH_MAX = 64
 BATCH_BYTES_SOFT = 1 << 20
 """A batch ends with the request that takes it beyond this size."""
 LATEST_BYTES_MAX = 4 << 20
-"""The room for the last results of clients."""
+"""The maximum total size of the results that are kept for clients' retries."""
 EACH_BYTES_MIN = 16 << 10
-"""The least that a result counts for, which limits the number of clients that are remembered."""
+"""The minimum size counted for a result, which limits the number of remembered clients."""
 NULL = b""
 """The digest of the null request, which fills a sequence number without effect."""
 READ_ONLY = b""
@@ -44,7 +44,7 @@ class Operation(Message, frozen=True, order=True):
 
     @property
     def place(self) -> int:
-        """The key under which a correct client signs one operation only."""
+        """A correct client signs at most one operation with this value."""
         return self.timestamp
 
 
@@ -57,9 +57,10 @@ class Stamp(msgspec.Struct, frozen=True, array_like=True, cache_hash=True, gc=Fa
 
     Attributes:
         time_ms: The primary's clock.
-        margin_ms: How long after their time leases end. It follows from settings, but is agreed on
-            with the time, so that a log has the same effects when it is replayed under others.
-        settings: Those of the host that affect execution. They are here for the same reason.
+        margin_ms: How long after its deadline a lease expires. The margin follows from the
+            configuration, but is agreed on with the time, so that a log has the same effects when
+            it is replayed after the configuration has changed.
+        settings: The host's settings that affect execution, included for the same reason.
     """
 
     time_ms: int
@@ -92,8 +93,8 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     The built-in service has a counter and a digest of the history; the host's service is
     represented by the digest `service`. `latest` has the last result of each client, so that
-    operations are executed once; if there is no room for all, those that were silent for longest
-    are forgotten, and a service with more clients has to recognize duplicates itself.
+    operations are executed once. If the results do not all fit, the least recently active clients
+    are forgotten, so a service with many clients must detect duplicates itself.
     """
 
     seq: int = 0
@@ -102,7 +103,7 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     latest: tuple[Performed, ...] = ()
     service: bytes = b""
 
-    def answer(self, client: NodeId) -> Performed:
+    def last_result(self, client: NodeId) -> Performed:
         """The last result of a client."""
         known = (done for done in self.latest if done.client == client)
         return next(known, Performed(client, 0, b"", b""))
@@ -120,8 +121,10 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def after(
         self, operations: tuple[Operation, ...], results: tuple[bytes, ...], service: bytes
     ) -> tuple[Snapshot, tuple[Performed, ...]]:
-        """The next snapshot, and the results. `results`: those of the host's service, or none for
-        the built-in one."""
+        """The next snapshot, and the results of the operations.
+
+        `results` are those of the host's service, or empty for the built-in counter.
+        """
         count = self.count
         history = self.history
         new = []
@@ -145,7 +148,7 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 @functools.lru_cache(maxsize=16)
 def own_digest(snapshot: Snapshot) -> bytes:
     """The digest of one of a replica's own checkpoints. It is cached: a checkpoint may have
-    megabytes of results, and is compared with each claim that a liar cares to send."""
+    megabytes of results, and is compared with every vote that a faulty replica sends."""
     return digest(snapshot)
 
 

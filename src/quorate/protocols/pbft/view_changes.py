@@ -1,4 +1,4 @@
-"""What a replica has heard about later views, and what follows from it.
+"""The view changes that a replica has received, and the conclusions that it may draw from them.
 
 A view change with MACs may convince only some replicas. So each replica acknowledges those that
 convince it, and enough acknowledgements take the place of a signature. The content of the new view
@@ -45,7 +45,7 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, started=self.started.put(src, m))
 
     def without(self, node: NodeId) -> Self:
-        """Forget what a replica has said, and what others have said about its view change."""
+        """Forget the messages of a replica, and the acknowledgements of its view change."""
         acks = self.acks.drop([key for key in self.acks if node in key])
         return type(self)(self.latest.drop([node]), acks, self.started.drop([node]))
 
@@ -55,7 +55,10 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return {node: later for node, later in views if later > view}
 
     def view_to_join(self, group: Group, view: int) -> int | None:
-        """The view to leave for without a timeout: f + 1 replicas, and so a correct one, have."""
+        """The view to move to without waiting for a timeout, if there is one."""
+        # If one view change were enough, a faulty replica could depose every primary. Among f + 1
+        # there is a correct replica, and taking the lowest of their views keeps the faulty one
+        # from skipping ahead of all correct replicas.
         later = self.beyond(view)
         return min(later.values()) if group.weak.won(frozenset(later)) else None
 
@@ -64,8 +67,8 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         view changes for this one may have been lost."""
         return group.strong.won(frozenset(self.beyond(view - 1)))
 
-    def vouchers(self, group: Group, m: ViewChange) -> frozenset[NodeId]:
-        """The replicas that vouch for the author of a view change."""
+    def acknowledgers(self, group: Group, m: ViewChange) -> frozenset[NodeId]:
+        """The replicas that have acknowledged a view change, and so confirm its author."""
         body = m.sealed.content
         vote = Vote(body.view, digest(body))
         return frozenset(n for n in group.nodes if self.acks.get((m.sealed.author, n)) == vote)
@@ -81,20 +84,25 @@ class ViewChanges(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
             and (
                 isinstance(m.sealed, Signed)
                 or author == primary
-                or group.strong.won(self.vouchers(group, m) | {author, primary})
+                or group.strong.won(self.acknowledgers(group, m) | {author, primary})
             )
         )
 
     def verifies(self, group: Group, me: NodeId, m: NewView) -> bool:
         """Return whether each view change of a new view convinces this replica, or has convinced
         f + 1 others."""
+        # Otherwise the faulty primary of the new view could forge view changes in which r3 and r4
+        # have prepared nothing, and so erase a committed batch.
         primary = group.primary(m.view)
         return all(
-            vote.sealed.convinces(me) or group.weak.won(self.vouchers(group, vote) | {primary})
+            vote.sealed.convinces(me) or group.weak.won(self.acknowledgers(group, vote) | {primary})
             for vote in m.votes
         )
 
     def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
-        """Return whether a correct replica has entered the view with this very start. The first
-        to do so has verified it, so it includes every batch that was committed before."""
+        """Return whether a correct replica has entered the view with exactly this start."""
+        # The first correct replica to enter a view has verified its start, which therefore includes
+        # every batch that was committed before. The starts must be equal, not just the view
+        # numbers: otherwise r3's true report would lend its weight to a start from the faulty r2
+        # that omits a committed batch.
         return group.weak.won(frozenset(n for n, each in self.started.items() if each == m))

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, Threshold, World
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
-from quorate.protocols.pbft.claims import Claim
+from quorate.protocols.pbft.checkpoint_votes import CheckpointId
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.forwarding import Decisions
 from quorate.protocols.pbft.host import Host
@@ -53,6 +53,7 @@ from quorate.workbench.mutants.pbft_clock_worlds import (
     CLOCK,
     Backup,
     Dater,
+    TimedBackup,
     Waiter,
     early_expiry,
     false_appeal,
@@ -387,7 +388,7 @@ class TimesOnlyTicks(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
-class TimesMacs(Backup):
+class TimesMacs(TimedBackup):
     """A backup times a request that the primary may be unable to verify."""
 
     def may_time(self, sealed: Sealed) -> bool:
@@ -454,8 +455,8 @@ class TakesAnySettings(Clock, frozen=True):
 class BelievesOneClaim(Hosted):
     """A replica restores a checkpoint that a single replica claims."""
 
-    def lacks(self, claim: Claim) -> bool:
-        return self.state.seq < claim[0] and bool(self.claimants(claim))
+    def lacks(self, claim: CheckpointId) -> bool:
+        return self.state.seq < claim[0] and bool(self.holders(claim))
 
 
 @mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
@@ -470,7 +471,7 @@ class ExecutesWhileRestoring(Host, frozen=True):
 class TakesLateAnswers(Host, frozen=True):
     """A replica goes on when its host has restored an earlier checkpoint than the latest."""
 
-    def is_current(self, turn: int) -> bool:
+    def is_current(self, request_id: int) -> bool:
         return True
 
 
@@ -478,7 +479,7 @@ class TakesLateAnswers(Host, frozen=True):
 class CountsItselfEarly(Hosted):
     """A replica counts itself among those that have a checkpoint while it still fetches it."""
 
-    def is_stable_without_me(self, claim: Claim) -> bool:
+    def is_stable_without_me(self, claim: CheckpointId) -> bool:
         return True
 
 
@@ -504,7 +505,7 @@ class ReadsWhileRestoring(Hosted):
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
         if self.read_barrier() <= self.state.seq:
-            self.answer_read(ctx, src, m)
+            self.serve_read(ctx, src, m)
 
 
 # Requests and replies.
@@ -601,9 +602,9 @@ class KeepsOldClaims(Target):
     """A replica still counts the checkpoints that were claimed under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        kept = self.claims
+        kept = self.checkpoint_votes
         Target.on_rekeyed(self, ctx, src, m)
-        self.claims = kept
+        self.checkpoint_votes = kept
 
 
 @is_deceived()

@@ -26,7 +26,7 @@ from quorate.kernel import (
     sometimes,
 )
 from quorate.properties.replication import Committed, request_committed
-from quorate.protocols.pbft.claims import Claims
+from quorate.protocols.pbft.checkpoint_votes import CheckpointVotes
 from quorate.protocols.pbft.client import Client
 from quorate.protocols.pbft.clock import TICK, Clock
 from quorate.protocols.pbft.messages import Commit, PrePrepare, Request, Tick, group_of
@@ -147,6 +147,13 @@ class Backup(Replica):
         pass
 
 
+class TimedBackup(Backup, TimedReplica):
+    """A `Backup` in a group with a clock. It sets no timers at all."""
+
+    def start_period(self, ctx: Context) -> None:
+        pass
+
+
 no_early_expiry = always(
     "no lease ends early",
     lambda view: all(ended.at_ms >= TTL_MS for _, ended in view.outputs(Expired)),
@@ -154,7 +161,7 @@ no_early_expiry = always(
 some_expiry = sometimes("a lease ends", lambda view: bool(view.outputs(Expired)))
 no_starvation = always(
     "no request starves",
-    lambda view: all(trusted.at_ms <= CLOCK.patience_ms for _, trusted in view.outputs(Trusted)),
+    lambda view: all(trusted.at_ms <= CLOCK.wait_limit_ms for _, trusted in view.outputs(Trusted)),
 )
 no_overtaking = always("no request is overtaken for long", lambda view: not view.outputs(Trusted))
 no_false_blame = at_rest(
@@ -207,7 +214,7 @@ def early_expiry(start_ms: int = -CLOCK.lag_ms, margin_ms: int = CLOCK.margin_ms
 def neglect() -> World:
     """The backups request ticks at time 0. The primary orders none of them, but it may serve a
     client, at once or after their patience has run out."""
-    late_ms = CLOCK.patience_ms + 1
+    late_ms = CLOCK.wait_limit_ms + 1
     return World(
         processes=tuple(Waiter(name, GROUP) for name in GROUP.nodes),
         properties=(no_starvation, some_progress, time_passes),
@@ -220,7 +227,7 @@ def neglect() -> World:
 def unfairness() -> World:
     """A client's request reaches the backups at time 0. The primary never orders it, but may
     order one that comes much later."""
-    late_ms = CLOCK.patience_ms + 1
+    late_ms = CLOCK.wait_limit_ms + 1
     return World(
         processes=tuple(Advocate(name, GROUP) for name in GROUP.nodes),
         properties=(no_overtaking,),
@@ -258,9 +265,9 @@ def rush() -> World:
 def straggler() -> World:
     """r2 requests a tick, but lacks a checkpoint that the others have, and so executes nothing."""
     others = "r1", "r3", "r4"
-    claims = Claims(Map.fromkeys(others, ((GROUP.interval, b"state"),)))
+    claims = CheckpointVotes(Map.fromkeys(others, ((GROUP.interval, b"state"),)))
     return World(
-        processes=tuple(Waiter(name, GROUP, claims=claims) for name in GROUP.nodes),
+        processes=tuple(Waiter(name, GROUP, checkpoint_votes=claims) for name in GROUP.nodes),
         properties=(no_blame_from_behind,),
         byzantine=dict.fromkeys(others, ()),
         clocks=Clocks(tick_ms=GROUP.timeout_ms, ticks=2, drift_ppm=0),
@@ -285,12 +292,13 @@ def tampering() -> World:
 
 def false_appeal() -> World:
     """The primary is correct. A client sends r2 a request whose MAC only r2 can verify."""
-    group = msgspec.structs.replace(group_of(4, False, 4, 4, 1, False), signs_appeals=True)
+    group = msgspec.structs.replace(group_of(4, False, 4, 4, 1, False), clock=CLOCK)
     request = Request(Authenticated("c1", Operation("c1", 1, b"a"), ("r2",)))
     return World(
-        processes=(*(Backup(name, group) for name in group.nodes), Client("c1", group, 0)),
+        processes=(*(TimedBackup(name, group) for name in group.nodes), Client("c1", group, 0)),
         properties=(no_false_blame,),
         byzantine={"c1": (("r2", request),)},
+        clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
         bounds=("view 0 alone",),
     )
 

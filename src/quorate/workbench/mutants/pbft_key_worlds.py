@@ -42,7 +42,7 @@ from quorate.protocols.pbft.messages import (
 from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
 
-GROUP = replace(group_of(4, True, 2, 2, 2, False), served=True, forwards=True)
+GROUP = replace(group_of(4, True, 2, 2, 2, False), served=True)
 TRUE_BATCH = (Signed("r1", Operation("r1", 1, b"a")),)
 TRUE = batch_digest(TRUE_BATCH)
 
@@ -199,7 +199,7 @@ def succession() -> World:
     state = State(Snapshot(4, service=b"false"))
     shared = (
         ViewStarted(1, ViewStart(digests=(false,))),
-        Checkpoint(*state.claim),
+        Checkpoint(*state.checkpoint_id),
         Decision(1, forged),
         Commit(0, 1, TRUE),
     )

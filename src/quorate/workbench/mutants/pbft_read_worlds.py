@@ -38,7 +38,7 @@ from quorate.protocols.pbft.messages import (
 from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import Operation, batch_digest
 
-GROUP = replace(group_of(4, True, 4, 4, 1, False), reads=True, forwards=True)
+GROUP = replace(group_of(4, True, 4, 4, 1, False), reads=True)
 BACKUPS = GROUP.nodes[1:]
 OTHER = (Signed("r1", Operation("r1", 1, b"a")),)
 BOUNDS = ("view 0 alone", "one sequence number")

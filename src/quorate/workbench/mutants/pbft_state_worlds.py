@@ -9,8 +9,8 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Context, Map, Message, NodeId, Output, Signed, World, always, sometimes
-from quorate.protocols.pbft import allowance
-from quorate.protocols.pbft.claims import Claims
+from quorate.protocols.pbft import resend_limit
+from quorate.protocols.pbft.checkpoint_votes import CheckpointVotes, checkpoint_id
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     PrePrepare,
@@ -26,13 +26,13 @@ from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest
 
 GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
 TRUE_STATES = {2: b"second", 4: b"fourth"}
-ANSWERS_MAX = allowance.PERIOD_BYTES // allowance.ANSWER_BYTES
+ANSWERS_MAX = resend_limit.PERIOD_BYTES // resend_limit.RESPONSE_BYTES
 
 
 class Arrived(Message, frozen=True):
     """The host has all pieces of a state."""
 
-    turn: int
+    request_id: int
     store: bytes
 
 
@@ -78,27 +78,27 @@ class Hosted(Replica):
     def restore(self, ctx: Context, snapshot: Snapshot) -> None:
         Replica.restore(self, ctx, snapshot)
         if self.host.restoring:
-            ctx.send(self.me, Arrived(self.host.turn, snapshot.service))
+            ctx.send(self.me, Arrived(self.host.request_id, snapshot.service))
 
     def on_arrived(self, ctx: Context, src: NodeId, m: Arrived) -> None:
-        if m.turn < self.installed:
+        if m.request_id < self.installed:
             return ctx.ignore("the host has a later state")
         self.store = m.store
-        self.installed = m.turn
-        ctx.send(self.me, Restored(m.turn))
+        self.installed = m.request_id
+        ctx.send(self.me, Restored(m.request_id))
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
         ctx.output(Applied(self.state.seq + 1, self.store))
         Replica.execute_batch(self, ctx, chosen)
 
-    def answer_read(self, ctx: Context, client: NodeId, read: Read) -> None:
+    def serve_read(self, ctx: Context, client: NodeId, read: Read) -> None:
         ctx.output(Consulted(self.state.seq, self.store))
 
     def stabilize(self, ctx: Context) -> None:
         former = self.stable_seq
         Replica.stabilize(self, ctx)
         if self.stable_seq > former:
-            others = self.claimants(State(self.checkpoints[self.stable_seq]).claim) & {"r2", "r3"}
+            others = self.holders(checkpoint_id(self.checkpoints[self.stable_seq])) & {"r2", "r3"}
             ctx.output(Truncated(len(others) + (self.store == TRUE_STATES.get(self.stable_seq))))
 
     def start_view_change(self, ctx: Context, view: int) -> None:
@@ -145,12 +145,12 @@ def misled() -> World:
     """r4 has an empty disk. The others have checkpoint 2, and r1 also claims a false one."""
     true = State(Snapshot(2, service=TRUE_STATES[2]))
     false = State(Snapshot(2, service=b"false"))
-    claim = Checkpoint(*true.claim)
+    claim = Checkpoint(*true.checkpoint_id)
     return World(
         processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
         properties=(true_states, safe_truncation, some_truncation),
         byzantine={
-            "r1": _to_r4(Checkpoint(*false.claim), false, claim),
+            "r1": _to_r4(Checkpoint(*false.checkpoint_id), false, claim),
             "r2": _to_r4(claim, true),
             "r3": _to_r4(claim),
         },
@@ -166,8 +166,8 @@ def overtaken() -> World:
     name = batch_digest(batch)
     others = GROUP.nodes[:3]
     votes = Map.fromkeys([(5, node) for node in others], Vote(0, name))
-    claims = Claims(Map.fromkeys(others, tuple(state.claim for state in states)))
-    returned = Hosted("r4", GROUP, claims=claims, prepares=votes, commits=votes)
+    claims = CheckpointVotes(Map.fromkeys(others, tuple(state.checkpoint_id for state in states)))
+    returned = Hosted("r4", GROUP, checkpoint_votes=claims, prepares=votes, commits=votes)
     return World(
         processes=(*(Hosted(node, GROUP) for node in others), returned),
         properties=(right_order, no_blame, caught_up),
@@ -180,9 +180,9 @@ def early_read() -> World:
     """r4 has heard of checkpoint 2, and has yet to get the state. A read arrives at any time."""
     group = msgspec.structs.replace(GROUP, reads=True)
     state = State(Snapshot(2, service=TRUE_STATES[2]))
-    claims = Claims(Map.fromkeys(group.nodes[:3], (state.claim,)))
+    claims = CheckpointVotes(Map.fromkeys(group.nodes[:3], (state.checkpoint_id,)))
     return World(
-        processes=tuple(Hosted(name, group, claims=claims) for name in group.nodes),
+        processes=tuple(Hosted(name, group, checkpoint_votes=claims) for name in group.nodes),
         properties=(fresh_reads, late_read),
         byzantine={"r1": _to_r4(Read(1)), "r2": _to_r4(state), "r3": ()},
         bounds=("view 0 alone", "one checkpoint"),

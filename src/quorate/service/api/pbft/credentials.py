@@ -8,7 +8,8 @@ from collections.abc import Callable
 
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.messages import Group, quorums
+from quorate.protocols.pbft.messages import Group
+from quorate.protocols.pbft.shipped import shipped_group
 from quorate.runtime import Authenticator, Cluster, Keys
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.transport import Transport
@@ -32,8 +33,6 @@ CHECKPOINT_INTERVAL = 256
 """How many sequence numbers lie between two checkpoints."""
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
-TIMEOUT_DELAYS = 2
-"""How long the backups wait for a primary that makes no progress, in units of `max_delay`."""
 
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
@@ -45,22 +44,13 @@ digest of the store as its body."""
 
 def replica_group(members: Members) -> Group:
     """The replicas, in the form that PBFT needs. Raises UsageError if there are too few."""
-    strong, weak = quorums(tuple(sorted(members.replicas)))
-    return Group(
-        strong,
-        weak,
+    return shipped_group(
+        tuple(sorted(members.replicas)),
+        agreed_clock(members),
         signed=members.signed,
+        reads=members.fast_reads,
         interval=CHECKPOINT_INTERVAL,
         window=WINDOW,
-        views_max=0,
-        resends=True,
-        served=True,
-        reads=members.fast_reads,
-        forwards=True,
-        timeout_ms=TIMEOUT_DELAYS * agreed_clock(members).delay_ms,
-        paced=True,
-        clock=agreed_clock(members),
-        signs_appeals=True,
     )
 
 

@@ -108,11 +108,11 @@ class Checkpoints:
         self._compact_log()
         self._backlog_bytes += sum(len(operation.op) for operation in batch.operations)
         if batch.due:
-            self._tasks.spawn(self._take(self._refresh(), batch.turn, results))
+            self._tasks.spawn(self._take(self._refresh(), batch.request_id, results))
             return
         if self._backlog_bytes > BACKLOG_BYTES_MAX or self._state.backlog > BACKLOG_RECORDS_MAX:
             self._refresh()
-        self._node.submit(self._me, Executed(batch.turn, results))
+        self._node.submit(self._me, Executed(batch.request_id, results))
 
     def offer_backup(self, client: NodeId) -> SnapshotPart:
         """Let a client fetch the store as it is now. The body of the answer is its digest."""
@@ -124,11 +124,11 @@ class Checkpoints:
         self._backlog_bytes = 0
         return self._state.refresh()
 
-    async def _take(self, tree: InnerNode, turn: int, results: tuple[bytes, ...]) -> None:
+    async def _take(self, tree: InnerNode, request_id: int, results: tuple[bytes, ...]) -> None:
         # The protocol has synced every earlier checkpoint, so it will never ask for an older one.
         self._archive.compact(self._replica.checkpoints[self._replica.stable_seq].service)
         self.server.note_checkpoint(*await self.make_durable(tree))
-        self._node.submit(self._me, Executed(turn, results, tree.digest))
+        self._node.submit(self._me, Executed(request_id, results, tree.digest))
 
     async def make_durable(self, tree: InnerNode) -> tuple[int, int]:
         """Write a checkpoint. Returns the number and the size of the records that it changed."""
@@ -199,4 +199,4 @@ class Checkpoints:
         self._needed = None
         self._state.install(tree)
         self._on_installed()
-        self._node.submit(self._me, Restored(needed.turn))
+        self._node.submit(self._me, Restored(needed.request_id))

@@ -10,11 +10,11 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from quorate.kernel import Actor, Map, Message, NodeId, Output
-from quorate.protocols.pbft.claims import claims_of
-from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick, ViewStart
-from quorate.protocols.pbft.replica import Replica, TimedReplica
-from quorate.protocols.pbft.state import Snapshot, digest
+from quorate.kernel import Actor, Message, NodeId, Output
+from quorate.protocols.pbft.checkpoint_votes import checkpoint_ids
+from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
+from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.shipped import shipped_replica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.messages import ReplicaRole
@@ -62,14 +62,9 @@ class PbftReplicator(Replicator):
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        first = Snapshot(service=bytes.fromhex(config.first_state))
         clock = replace(agreed_clock(config), settings=_root_hash(config))
-        return TimedReplica(
-            config.node,
-            replace(replica_group(config), clock=clock),
-            view_start=ViewStart(0, digest(first)),
-            checkpoints=Map({0: first}),
-        )
+        group = replace(replica_group(config), clock=clock)
+        return shipped_replica(config.node, group, bytes.fromhex(config.first_state))
 
     @staticmethod
     def security(config: Config) -> NodeSecurity:
@@ -110,8 +105,8 @@ class PbftReplicator(Replicator):
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
         replica = self._replica
-        claims = dict(replica.claims.latest.items())
-        claims[replica.me] = claims_of(replica.checkpoints)
+        claims = dict(replica.checkpoint_votes.latest.items())
+        claims[replica.me] = checkpoint_ids(replica.checkpoints)
         return {
             node: {seq: each[:DIGEST_BYTES_SHOWN].hex() for seq, each in its}
             for node, its in claims.items()

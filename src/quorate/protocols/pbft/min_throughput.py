@@ -1,10 +1,10 @@
-"""The throughput that a primary has to reach.
+"""The minimum throughput that a primary must sustain.
 
-A primary that delays each request until just before the timeout is never suspected. So it has to
-reach half of the best throughput of earlier periods, and more from period to period until it is
-replaced. Periods without pending requests do not raise the requirement much above the actual
-throughput. If nothing at all is executed, the timeout of the primary decides, which grows until it
-exceeds the delays of the network.
+A faulty primary that delays each request until just before the view timeout is never suspected. So
+a primary must reach half of the best throughput of earlier periods, and the requirement rises from
+period to period until the primary is replaced. An idle period does not raise the requirement much
+above the actual throughput. A period in which nothing at all is executed is left to the view timer,
+whose timeout grows until it exceeds the delays of the network.
 
 Source: Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults, NSDI
 2009, section 4.2.
@@ -18,15 +18,15 @@ import msgspec
 from msgspec.structs import replace
 
 PERIOD_TIMEOUTS = 2
-"""The period in which the pace of the primary is measured, in timeouts."""
+"""The length of a measurement period, in view timeouts."""
 
 
-class Pace(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
+class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """The current period. A `count` is the number of operations that have ever been executed.
 
     Attributes:
         count_before: The count when the period began.
-        required: The operations that a primary has to execute in a period.
+        required: The number of operations that the primary must execute in a period.
         was_pending: Whether requests were pending as the period began, in this view.
     """
 
@@ -39,7 +39,7 @@ class Pace(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return self.was_pending and is_pending and 0 < count - self.count_before < self.required
 
     def adjust(self, count: int, is_pending: bool) -> Self:
-        """Require more after a period that was good enough, and less of the next primary."""
+        """Raise the requirement if the primary met it, and halve it for the next one if not."""
         if self.is_missed(count, is_pending):
             return replace(self, required=max(self.required // 2, 1))
         done = count - self.count_before
@@ -54,5 +54,5 @@ class Pace(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return replace(self, was_pending=False)
 
     def skip_to(self, count: int) -> Self:
-        """Start afresh after a state transfer: the skipped operations show nothing of the pace."""
+        """Reset after a state transfer, whose skipped operations must not count as throughput."""
         return replace(self, count_before=count, required=1)
