@@ -8,6 +8,15 @@ Redstone, Paxos Made Live, PODC 2007, section 5; reads: Ongaro, Consensus: Bridg
 Practice, 2014, section 6.4.
 
 Differences: acceptances are sent to the leader, which announces decisions with its next message.
+
+Parts: `replica` is acceptor, learner and leader in one role, and `messages` holds what replicas
+exchange with each other and with their host. The Quorate service runs the subclass in
+`reconfigurable_paxos`.
+
+Invariants: a replica's promise never decreases, and it accepts nothing below it. Promises and votes
+are on disk before they are announced. A new leader proposes again the highest vote that a quorum
+reports for each slot, so a chosen value never changes. Slots are decided in order. A read is served
+only after a quorum has confirmed the leader, at a slot that covers the writes of earlier leaders.
 """
 
 from __future__ import annotations

@@ -67,7 +67,7 @@ class Accepted(Message, frozen=True):
 
 
 class Nack(Message, frozen=True):
-    """Replica → candidate, leader: refuses, since it promised a higher ballot."""
+    """Replica → candidate, leader: rejects a ballot, because it has promised a higher one."""
 
     ballot: Ballot
     promised: Ballot
@@ -82,7 +82,7 @@ class Heartbeat(Message, frozen=True):
 
 
 class HeartbeatAck(Message, frozen=True):
-    """Replica → leader: answers a heartbeat, and so confirms the leader for reads."""
+    """Replica → leader: acknowledges a heartbeat, and so confirms the leader for reads."""
 
     ballot: Ballot
     probe: int

@@ -1,4 +1,7 @@
-"""The replica of Multi-Paxos: acceptor, learner and, once elected, leader."""
+"""The Multi-Paxos replica: acceptor, learner and, once elected, leader.
+
+The examples in the comments use three replicas, n1 to n3.
+"""
 
 from __future__ import annotations
 
@@ -32,11 +35,11 @@ from quorate.protocols.multi_paxos.messages import (
 
 HEARTBEAT_MS = 50
 ELECTION_MS = 300
-"""The shortest election timeout. Each is drawn from up to twice as much."""
+"""The minimum election timeout. Each timeout is drawn from between this and twice as much."""
 BACKOFF_MAX = 8
 """The largest factor by which failed elections stretch the election timeout."""
 LEARN_MAX = 256
-"""The most values in one `Learn`."""
+"""The maximum number of values in one `Learn`."""
 LEARN_BYTES_MAX = 1 << 20
 NO_OP = b""
 """The value with which a new leader fills a gap in the log."""
@@ -54,7 +57,7 @@ class InFlight(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """A value that the leader has proposed and not yet decided."""
 
     value: bytes
-    client: NodeId  # is told when the value is chosen; "" if nobody waits for that
+    client: NodeId  # notified when the value is chosen; "" if nobody waits for that
     accepted: frozenset[NodeId] = frozenset()
 
 
@@ -64,10 +67,15 @@ class Replica(Actor):
     quorums: Flexible
     rounds_max: int = 0  # bounds the state space for the checker; 0: unlimited
 
-    # As acceptor and learner.
-    promised: Stable[Ballot] = Ballot()  # otherwise it could break its promise
-    votes: Stable[Map[int, Vote]] = Map()  # otherwise a new leader could miss a chosen value
-    snapshot: Stable[Snapshot] = Snapshot()  # otherwise the truncated slots would be lost
+    # As acceptor and learner. The promise and the votes are on disk before they are announced.
+    #
+    # Suppose that n3 promises ballot 2 to n2, which learns from it that slot 1 is free. If n3
+    # forgot the promise in a crash, it could accept n1's value for slot 1 at ballot 1, and then
+    # n2's at ballot 2: both would be chosen. Likewise, if n3 forgot the vote with which n1's value
+    # was chosen, n2 could be elected by n3 without hearing of that value, and overwrite it.
+    promised: Stable[Ballot] = Ballot()
+    votes: Stable[Map[int, Vote]] = Map()
+    snapshot: Stable[Snapshot] = Snapshot()  # replaces the votes of the truncated slots
     decided: Lazy[int] = 0  # needs no fsync: if it is lost, the replica catches up
     state: ReplicaState = ReplicaState.FOLLOWER
     leader: NodeId = ""
@@ -82,11 +90,11 @@ class Replica(Actor):
     # As leader.
     in_flight: tuple[InFlight, ...] = ()  # the slots after `decided`, in order
     barrier: int = 0  # the last slot in which an earlier leader may have had a value chosen
-    active: frozenset[NodeId] = frozenset()  # have answered since the last election timeout
+    active: frozenset[NodeId] = frozenset()  # have responded since the last election timeout
     probe: int = 0  # numbers the rounds of heartbeats that confirm reads
     probe_acks: frozenset[NodeId] = frozenset()
     probed_reads: tuple[int, ...] = ()  # the tags of the reads that the current probe confirms
-    queued_reads: tuple[int, ...] = ()  # arrived after it was sent, so they need the next one
+    queued_reads: tuple[int, ...] = ()  # arrived after the probe was sent, so need the next one
 
     @property
     def others(self) -> tuple[NodeId, ...]:
@@ -100,7 +108,7 @@ class Replica(Actor):
 
     @property
     def quorum_is_active(self) -> bool:
-        """Whether a quorum has answered this leader since the last election timeout."""
+        """Whether a quorum has responded to this leader since the last election timeout."""
         return self.quorums.phase2.won(self.active | {self.me})
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -153,9 +161,9 @@ class Replica(Actor):
     def start_election(self, ctx: Context) -> None:
         """Ask for promises at an unused ballot.
 
-        The candidate promises its own ballot only together with a quorum. If it hears from the
-        leader before that, it follows again, so a replica that was cut off does not depose the
-        leader when it returns.
+        The candidate promises its own ballot only once a quorum has. If it hears from the leader
+        before that, it becomes a follower again, so a replica that was partitioned does not depose
+        the leader when it returns.
         """
         round = self.next_round
         if self.rounds_max and round > self.rounds_max:
@@ -173,20 +181,27 @@ class Replica(Actor):
 
     def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
         if self.state is ReplicaState.CANDIDATE and m.ballot < self.ballot:
-            return ctx.send(src, Nack(m.ballot, self.ballot))  # otherwise both could give way
+            # Otherwise two candidates could each yield to the other, and neither would be elected.
+            return ctx.send(src, Nack(m.ballot, self.ballot))
         if m.ballot < self.promised:
             return ctx.send(src, Nack(m.ballot, self.promised))
         if m.ballot == self.promised:
             return ctx.ignore("already promised")
         if m.after < self.snapshot.slot:
-            # A promise could not report the votes in truncated slots.
+            # The votes of truncated slots are gone, so a promise could not report them. If n1 and
+            # n3 had chosen a value for slot 1 and n3 had truncated it, n2 would take n3's silence
+            # to mean that slot 1 is free. The candidate has to catch up first.
             return ctx.send(src, InstallSnapshot(self.snapshot.slot, self.snapshot.state))
         self.promised = m.ballot
         self.follow(ctx, "")
+        # Report every slot that the candidate has not decided, including those decided here.
         votes = tuple((slot, vote) for slot, vote in self.votes.sorted() if slot > m.after)
         ctx.send(src, Promise(m.ballot, votes))
 
     def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
+        # A promise counts only for its own ballot. n3's promise for n1's ballot 1 reports no votes,
+        # and is delayed. In the meantime n2 has a value chosen with n3's vote. If n1 counted the
+        # old promise for its next ballot, it would lead without knowing of that value.
         if m.ballot != self.ballot or self.state is not ReplicaState.CANDIDATE:
             return ctx.ignore("not the current round")
         self.promises |= {src}
@@ -200,6 +215,7 @@ class Replica(Actor):
         """With a quorum of promises, lead, and propose again whatever may have been chosen."""
         if not self.quorums.phase1.won(self.promises):
             return
+        ctx.require(self.ballot >= self.promised, "the promised ballot never decreases")
         reported = self.reported
         self.reported = Map()
         self.promised = self.ballot
@@ -208,6 +224,10 @@ class Replica(Actor):
         self.attempts = 0
         self.barrier = max((self.decided, *reported))
         ctx.output(Leading(self.promised))
+        # The previous leader may have had a value chosen, told its client, and crashed before any
+        # other replica learned of it. A quorum has voted for that value, so one of the promises
+        # reports it, and no vote at a higher ballot has another value. Proposing the highest vote
+        # of each slot therefore preserves everything that was chosen.
         for slot in range(self.decided + 1, self.barrier + 1):
             vote = reported.get(slot)
             self.propose(ctx, vote.value if vote else NO_OP)
@@ -228,6 +248,7 @@ class Replica(Actor):
 
     def propose(self, ctx: Context, value: bytes, client: NodeId = "") -> None:
         """Ask the voters to accept `value` in the next free slot."""
+        ctx.require(self.state is ReplicaState.LEADER, "only the leader proposes values")
         self.in_flight = (*self.in_flight, InFlight(value, client))
         slot = self.decided + len(self.in_flight)
         # The leader votes by a message to itself, so that its fsync runs alongside the others'.
@@ -245,6 +266,8 @@ class Replica(Actor):
         """Follow the leader of `ballot`. Return False, after a Nack, if it has been superseded."""
         if ballot == self.promised and self.leader == ballot.proposer:
             return True
+        # n2 was elected with this replica's promise, and saw that slot 5 was free. If the deposed
+        # n1 could still get a vote for slot 5 here, its value and n2's could both be chosen.
         if ballot < self.promised:
             ctx.send(src, Nack(ballot, self.promised))
             return False
@@ -274,7 +297,10 @@ class Replica(Actor):
 
     def decide(self, ctx: Context, slot: int, vote: Vote) -> None:
         """Record that `vote` was chosen in `slot`, the first undecided one."""
-        if vote.ballot > self.promised:  # or an earlier leader could still have its value accepted
+        ctx.require(slot == self.decided + 1, "slots are decided in order")
+        # A replica can learn a value from a leader that it has promised nothing. Unless it raised
+        # its promise, a delayed Accept from an earlier leader would overwrite the decided value.
+        if vote.ballot > self.promised:
             self.promised = vote.ballot
             self.follow(ctx, "")
         if self.votes.get(slot) != vote:
@@ -291,8 +317,12 @@ class Replica(Actor):
         """Decide the slots up to `decided` that were accepted at `ballot`."""
         while self.decided < decided:
             vote = self.votes.get(self.decided + 1)
+            # The leader announces only how far the log is decided, not the values. If n1 got this
+            # replica's vote for A in slot 5 and was deposed, and n2 had B chosen there without this
+            # replica, then "slot 5 is decided" refers to B. Only a vote at the leader's own ballot
+            # is known to have the leader's value; the others are fetched with `CatchUp`.
             if vote is None or vote.ballot != ballot:
-                return  # a vote at a lower ballot need not be the chosen value
+                return
             self.decided += 1
             self.deliver(ctx, self.decided, vote.value)
 
@@ -319,7 +349,7 @@ class Replica(Actor):
         for slot, value in m.values:
             if slot == self.decided + 1:
                 self.decide(ctx, slot, Vote(m.ballot, value))
-        # Asking again without progress would bring the same answer, as fast as the link allows.
+        # Asking again without progress would bring the same response, as fast as the link allows.
         if before < self.decided < m.decided:
             ctx.send(src, CatchUp(self.decided))
         self.decide_in_order(ctx)  # a quorum may have accepted the next slot already
@@ -358,10 +388,13 @@ class Replica(Actor):
         self.active |= {src}
         if self.probed_reads and m.probe == self.probe:
             self.probe_acks |= {src}
-            self.answer_reads(ctx)
+            self.release_reads(ctx)
 
-    # Read index: if a quorum answers a heartbeat that was sent after a read arrived, there was no
-    # newer leader at the time of the read.
+    # Read index. A leader cannot serve a read from its own state alone: n1 may be partitioned and
+    # still believe that it leads, while n2 has been elected and has acknowledged newer writes. If a
+    # quorum acknowledges a heartbeat that was sent after the read arrived, there was no newer
+    # leader at the time of the read. An earlier heartbeat proves nothing, so a read that arrives
+    # during a probe waits for the next one.
 
     def on_read_index(self, ctx: Context, src: NodeId, m: ReadIndex) -> None:
         if self.state is not ReplicaState.LEADER:
@@ -377,13 +410,14 @@ class Replica(Actor):
         self.probe += 1
         self.probe_acks = frozenset({self.me})
         ctx.broadcast(self.others, Heartbeat(self.promised, self.decided, self.probe))
-        self.answer_reads(ctx)  # the leader may be the only voter
+        self.release_reads(ctx)  # the leader may be the only voter
 
-    def answer_reads(self, ctx: Context) -> None:
-        """Release the probed reads if a quorum has answered the probe."""
+    def release_reads(self, ctx: Context) -> None:
+        """Release the probed reads if a quorum has acknowledged the probe."""
         if not self.quorums.phase2.won(self.probe_acks):
             return
-        # Values chosen under earlier leaders, up to the barrier, may be undecided here.
+        # The previous leader may have acknowledged a write that this one has proposed again but
+        # not yet decided. A read at `decided` would miss that write, so it waits for the barrier.
         for tag in self.probed_reads:
             ctx.output(ReadIndexReady(tag, max(self.decided, self.barrier)))
         self.probed_reads = ()

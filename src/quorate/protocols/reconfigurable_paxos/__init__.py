@@ -8,6 +8,14 @@ Source: Lamport, Malkhi and Zhou, Reconfiguring a State Machine, SIGACT News 41(
 Consensus: Bridging Theory and Practice, 2014, chapter 4 and section 9.6.
 
 Differences: a change takes effect in the next slot, since slots are decided in order.
+
+Parts: `replica` extends the replica of `multi_paxos` with the admission of disks, bootstrapping,
+membership changes, pre-votes and snapshots that the host transfers. `messages` holds the additional
+messages and the list of members. The Quorate service runs this replica.
+
+Invariants, beyond those of Multi-Paxos: a disk that may have forgotten a promise or a vote does not
+vote until the log has admitted it again. Successive lists of members differ by at most one voter,
+so their majorities intersect. Each slot is decided by a majority of the voters as of that slot.
 """
 
 from __future__ import annotations

@@ -107,7 +107,7 @@ class PreVote(Message, frozen=True):
 
 
 class PreVoteGranted(Message, frozen=True):
-    """Replica → replica: it hears no leader either, so an election may start."""
+    """Replica → replica: the sender has no leader either, so an election may start."""
 
     ballot: Ballot
 
@@ -119,13 +119,13 @@ class CheckProgress(Message, frozen=True):
 
 
 class ProgressAck(Message, frozen=True):
-    """Member → leader: it knows the log up to there."""
+    """Member → leader: the sender has decided the log up to `slot`."""
 
     slot: int
 
 
 class TimeoutNow(Message, frozen=True):
-    """Leader → replica: asks it to start an election at once."""
+    """Leader → replica: start an election immediately, to take over the leadership."""
 
     ballot: Ballot
 
@@ -144,13 +144,13 @@ class RemoveMember(Message, frozen=True):
 
 
 class TransferLeadership(Message, frozen=True):
-    """Host → leader: asks it to let the node `to` lead."""
+    """Host → leader: hand the leadership over to the node `to`."""
 
     to: NodeId
 
 
 class SnapshotRestored(Message, frozen=True):
-    """Host → replica: the snapshot that it needed is restored, up to `slot`."""
+    """Host → replica: the requested snapshot is restored, up to `slot`."""
 
     slot: int
     members: bytes

@@ -7,9 +7,11 @@ first incarnation. A disk that is new, was emptied, or was restored from a backu
 learner.
 
 Copies of disks count as the originals only if all members run on copies or blank disks, because
-then no original is in use. Copies may be of different days, so each first learns everything that
+then no original is in use. Copies may be of different ages, so each first learns everything that
 the latest one knows to be decided. A copy made before other nodes joined does not know them, so all
 `configured` nodes must confirm it.
+
+The examples in the comments use three replicas, n1 to n3.
 """
 
 from __future__ import annotations
@@ -55,12 +57,12 @@ from quorate.protocols.reconfigurable_paxos.messages import (
 
 GREET_MS = (200, 400)
 RETRY_BEATS_MAX = 64
-"""The most heartbeats between two retries for the same slot."""
+"""The maximum number of heartbeats between two retries for the same slot."""
 BEHIND_MAX = 16
-"""The most slots that a candidate may lack. If it lacks more, another node should lead."""
+"""The maximum number of slots that a candidate may lack. Otherwise another node should lead."""
 INCARNATIONS_MAX = 100
-"""How many incarnations a node keeps from when all last saw it, and how many of the latest. A
-member that knows none of them takes the disk for an older copy."""
+"""How many of its oldest and of its newest past incarnations a node keeps. A member that knows none
+of them takes the disk for an outdated copy."""
 PROPOSED = -1
 """The `target_slot` of a change of members that is in the log already."""
 
@@ -93,8 +95,8 @@ class Replica(multi_paxos.Replica):
     storage: Stable[str] = ""  # where the disk was when it last voted
     current_storage: str = ""
     ready: bool = False  # may vote
-    confirmed: frozenset[NodeId] = frozenset()  # the nodes that vouch for this incarnation
-    decided_min: int = 0  # the most that any of them had decided: copies may be of different days
+    confirmed: frozenset[NodeId] = frozenset()  # the nodes that have confirmed this incarnation
+    decided_min: int = 0  # the highest slot that any of them had decided; a copy must reach it
     bootstrap_disk: str = ""  # of the node that bootstraps the cluster, as that node reported it
     blank: Map[NodeId, Member] = Map()  # at that node: the others that have reported blank disks
 
@@ -108,8 +110,10 @@ class Replica(multi_paxos.Replica):
     backoff: int = 0  # stretches the election timeout where links or disks are slow
     backoff_max: int = 8
 
-    # Stable, so that `decided` is synced with it: otherwise a node may wait for removed members.
-    last_change: Stable[int] = 0  # the slot of the last change of members
+    # The slot of the last membership change. The field is stable so that the lazy `decided` is
+    # synced with it. Otherwise a node could fall back to the old members in a crash, and wait for
+    # nodes that have been removed and shut down.
+    last_change: Stable[int] = 0
     retry_slot: int = -1  # `decided`, when the next slot was last found missing
     retry_beats: int = 0  # heartbeats since then
 
@@ -167,6 +171,11 @@ class Replica(multi_paxos.Replica):
 
     def update_ready(self) -> None:
         """Vote if the members name this disk as a voter, and enough of them have confirmed it."""
+        # n1 and n3 choose a value while n2 is partitioned. Then n3's disk is replaced by an empty
+        # one. If n3 voted again just because its name is a member's, n2 and n3 would form a
+        # majority that knows nothing of the value, and would choose another for the same slot.
+        # A disk that was rolled back has the right name but the same gap, which only other members
+        # can notice. So after every start, a quorum has to confirm the disk.
         member = self.members.get(self.me)
         is_voter = member is not None and member.votes and member.disk == self.disk
         if self.copied:
@@ -250,8 +259,14 @@ class Replica(multi_paxos.Replica):
         """Confirm a member's disk, unless it is a copy whose original may have voted since."""
         src = member.name
         disk, latest = self.peer_incarnations.get(src) or ("", "")
+        # n3 is backed up on Monday, restarts on Tuesday, votes, and is restored from the backup on
+        # Wednesday. The restored disk has lost those votes. It also does not list Tuesday's
+        # incarnation, which this node remembers, and so gives itself away.
         if disk == m.disk and latest not in (*m.past_incarnations, m.incarnation):
             return ctx.send(src, Outdated(m.incarnation))
+        # A backup of the incarnation that is still known here passes that test. But the host can
+        # tell that the files are not the ones that it last voted with (`copied`). The original may
+        # have voted after the backup was made, so the copy is admitted again as a learner.
         leads = self.state is ReplicaState.LEADER
         # A leader readmits even a copy that it knows: members that joined later confirm no copies.
         if m.copied and not self.copied and (leads or latest != m.incarnation):
@@ -305,8 +320,10 @@ class Replica(multi_paxos.Replica):
         self.ready = False
         self.confirmed = frozenset()
 
-    # Bootstrap: the first node by name creates the cluster once all others have reported blank
-    # disks. They report to its present disk, so if that is emptied meanwhile, it asks them again.
+    # Bootstrap: the first node by name creates the cluster once ALL others have reported blank
+    # disks. A majority would not do: if n1 and n2 lost their disks, they would found a second
+    # cluster beside the one whose data n3 still has. The reports name the first node's current
+    # disk. If that disk is emptied, delayed reports do not count, and the node asks again.
 
     def greeted_before_bootstrap(self, ctx: Context, src: NodeId, m: Greet) -> None:
         """Handle a greeting while this node knows no cluster."""
@@ -338,7 +355,9 @@ class Replica(multi_paxos.Replica):
             _, incarnation = self.peer_incarnations[node]
             ctx.send(node, Welcome(incarnation, value_of(self.members)))
 
-    # Changes of members: the leader makes them through the log, one vote at a time.
+    # Membership changes. The leader makes them through the log, one voter at a time, so that every
+    # majority of the old voters intersects every majority of the new ones. In a single step from
+    # {n1, n2, n3} to {n1, …, n5}, n1 and n2 could elect one leader, and n3, n4 and n5 another.
 
     def on_add_learner(self, ctx: Context, src: NodeId, m: AddLearner) -> None:
         if self.members.get(m.name) is None:
@@ -351,8 +370,8 @@ class Replica(multi_paxos.Replica):
     def change_members(self, ctx: Context, members: Members) -> None:
         """Propose `members` once a majority of them knows everything decided so far.
 
-        Until then, a later change replaces this one, since a member that has yet to answer may have
-        died. Answers already received count for the later change, too.
+        Until then, a later change replaces this one, since a member that has yet to respond may
+        have died. Responses that were already received count for the later change too.
         """
         proposed = self.pending_members is not None and self.target_slot == PROPOSED
         busy = self.inherited_change or proposed or members == self.pending_members
@@ -360,6 +379,8 @@ class Replica(multi_paxos.Replica):
             return ctx.ignore("not the leader, or changing members already")
         if members.version > self.versions_max > 0:
             return ctx.ignore("no changes left")
+        changed_voters = {*members.voters} ^ {*self.members.voters}
+        ctx.require(len(changed_voters) <= 1, "a change adds or removes at most one voter")
         if self.pending_members is None:
             self.begin_catch_up_round(lag=0)
         self.pending_members = members
@@ -418,8 +439,10 @@ class Replica(multi_paxos.Replica):
         if was_ready and not self.ready:  # it must ask for its vote even while it hears the leader
             self.greet(ctx)
 
-    # A new leader that finds a change in the log proposes nothing beyond it. Once the change is
-    # decided, it runs for election again, among the new voters.
+    # A new leader that finds a membership change in the log proposes nothing beyond it. Its
+    # promises come from the old voters, but the later slots belong to the new ones, which may have
+    # made further changes and chosen values that no promise reports. So once the change is decided,
+    # the leader runs for election again, among the new voters.
 
     def lead_if_promised(self, ctx: Context) -> None:
         changes = [
@@ -434,7 +457,7 @@ class Replica(multi_paxos.Replica):
         attempts = self.attempts
         super().lead_if_promised(ctx)
         if self.state is ReplicaState.LEADER and self.votes_now():
-            # After a slow election, the first answers to its heartbeats may be slow as well.
+            # After a slow election, the first responses to heartbeats may be slow as well.
             self.backoff = min(self.backoff + attempts - 1, self.backoff_max)
 
     def decide_in_order(self, ctx: Context) -> None:
@@ -468,7 +491,7 @@ class Replica(multi_paxos.Replica):
         ctx.set_timer("heartbeat", (self.heartbeat_ms, self.heartbeat_ms))
 
     def leader_in_touch(self) -> None:
-        """Note that the leader is in touch. If it was late, wait longer from now on."""
+        """Record contact with the leader. If the leader was late, wait longer from now on."""
         if self.leader_late:
             self.leader_late = False
             self.backoff = min(self.backoff + 1, self.backoff_max)
@@ -547,7 +570,7 @@ class Replica(multi_paxos.Replica):
 
     def send_heartbeat(self, ctx: Context) -> None:
         super().send_heartbeat(ctx)
-        self.answer_reads(ctx)  # those that have not answered may no longer be members
+        self.release_reads(ctx)  # those that have not answered may no longer be members
         voters = (*self.others, self.me)
         learners = tuple([name for name in self.members.names if name not in voters])
         ctx.broadcast(learners, Heartbeat(self.promised, self.decided, self.probe))
