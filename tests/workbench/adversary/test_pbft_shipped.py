@@ -86,10 +86,12 @@ def test_seeds_find_a_mutant_in_the_shipped_configuration() -> None:
     assert any(run.violated == "replica agreement" for run in runs)
 
 
+@pytest.mark.nightly
 def test_no_primary_can_make_others_disagree_in_its_view() -> None:
     result = check(build_world("pbft", "shipped_small"), reduce=True)
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}
-    pin("the shipped configuration, reduced", result, distinct=0, depth=0)
+    pinned = {"distinct": 1_775_369, "transitions": 13_659_361, "depth": 25}
+    pin("the shipped configuration, reduced", result, **pinned)
 
 
 def test_the_checker_finds_a_mutant_in_the_shipped_configuration() -> None:
