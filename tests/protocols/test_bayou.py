@@ -346,9 +346,9 @@ def test_an_operation_that_is_called_has_the_next_number() -> None:
 @pytest.mark.parametrize(
     ("settings", "message"),
     [
-        ({"replicas": 1}, "replicas=1: to agree with somebody takes two or more"),
-        ({"batch": 0}, "batch=0: an update with nothing in it helps nobody"),
-        ({"tasks": "wr wx"}, "tasks has 'wx': a session's tasks are w and r"),
+        ({"replicas": 1}, "replicas.* 1$"),
+        ({"batch": 0}, "batch.* 0$"),
+        ({"tasks": "wr wx"}, "tasks.*'wx'"),
     ],
 )
 def test_an_invalid_world_is_refused(settings: dict[str, object], message: str) -> None:

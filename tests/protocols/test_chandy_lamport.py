@@ -96,7 +96,7 @@ def test_channels_are_reliable_links() -> None:
 
 @pytest.mark.parametrize(
     ("settings", "message"),
-    [({"nodes": 1}, "takes two or more"), ({"transfers": 14}, "not enough for transfers of 1 to")],
+    [({"nodes": 1}, "nodes.* 1$"), ({"transfers": 14}, "balance.*transfers=14")],
 )
 def test_invalid_worlds_are_refused(settings: dict[str, int], message: str) -> None:
     with pytest.raises(UsageError, match=message):

@@ -178,7 +178,7 @@ def test_the_accurate_variant_is_accurate_in_every_schedule() -> None:
 def test_a_timeout_of_zero_is_refused() -> None:
     for name in ("failure_detector", "heartbeat"):
         for wait_ms in (0, -5):
-            with pytest.raises(UsageError, match=f"a timeout of {wait_ms} ms is too short"):
+            with pytest.raises(UsageError, match=rf"wait_ms.* {wait_ms}$"):
                 build_world(name, settings={"wait_ms": wait_ms})
 
 

@@ -126,5 +126,5 @@ def test_timestamps_are_right_in_every_schedule() -> None:
 
 
 def test_a_single_node_is_refused() -> None:
-    with pytest.raises(UsageError, match="takes two or more"):
+    with pytest.raises(UsageError, match=r"^nodes "):
         build_world("logical_clocks", settings={"nodes": 1})

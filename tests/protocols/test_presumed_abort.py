@@ -131,7 +131,7 @@ def test_a_read_only_participant_may_abort() -> None:
 
 
 def test_at_least_one_participant_must_write() -> None:
-    with pytest.raises(UsageError, match="readers=2: rm1 of 2 has changed something"):
+    with pytest.raises(UsageError, match=r"readers.* 2$"):
         build_world("presumed_abort", settings={"participants": 2, "readers": 2})
 
 

@@ -80,7 +80,7 @@ def test_a_participant_forces_an_abort_and_acknowledges_it() -> None:
 
 
 def test_at_least_one_participant_must_write() -> None:
-    with pytest.raises(UsageError, match="readers=3: rm1 of 3 has changed something"):
+    with pytest.raises(UsageError, match=r"readers.* 3$"):
         build_world("presumed_commit", settings={"readers": 3})
 
 

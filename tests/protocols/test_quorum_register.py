@@ -102,7 +102,7 @@ def test_a_replica_stores_only_later_versions_and_forces_them_to_disk() -> None:
 
 
 def test_disjoint_quorums_are_refused() -> None:
-    with pytest.raises(UsageError, match="together they must be more than 3"):
+    with pytest.raises(UsageError, match=r"reading=.*writing="):
         build_world("quorum_register", settings={"reading": 1, "writing": 2})
 
 
@@ -119,13 +119,13 @@ def test_it_is_atomic_in_every_schedule_of_two_replicas() -> None:
 @pytest.mark.parametrize(("reading", "writing"), [(1, 3), (2, 2), (0, 4), (1, 5)])
 def test_votes_that_allow_disjoint_quorums_are_refused(reading: int, writing: int) -> None:
     settings = {"votes": "211", "reading": reading, "writing": writing}
-    with pytest.raises(UsageError, match="of 4 votes need not meet"):
+    with pytest.raises(UsageError, match=r" 4 .*reading="):
         build_world("quorum_register", "weighted", settings)
 
 
 @pytest.mark.parametrize("votes", ["", "2,1", "-1", "²"])
 def test_votes_that_are_not_digits_are_refused(votes: str) -> None:
-    with pytest.raises(UsageError, match="one digit for each replica"):
+    with pytest.raises(UsageError, match=r"^votes "):
         build_world("quorum_register", "weighted", {"votes": votes})
 
 

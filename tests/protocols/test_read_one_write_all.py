@@ -190,8 +190,8 @@ def test_both_sides_of_a_partition_accept_writes_and_conflicts_are_noticed() -> 
 @pytest.mark.parametrize(
     ("settings", "message"),
     [
-        ({"tasks": "wr wx"}, "tasks has 'wx': a client's tasks are w and r"),
-        ({"votes": 4}, "a threshold of 4 among 3 nodes is not a quorum"),
+        ({"tasks": "wr wx"}, "tasks.*'wx'"),
+        ({"votes": 4}, "4.*3|3.*4"),
     ],
 )
 def test_an_invalid_world_is_refused(settings: dict[str, object], message: str) -> None:

@@ -95,5 +95,5 @@ def test_exclusion_and_progress_hold_in_every_schedule() -> None:
 
 
 def test_a_single_node_is_refused() -> None:
-    with pytest.raises(UsageError, match="takes two or more"):
+    with pytest.raises(UsageError, match=r"^nodes "):
         build_world("ricart_agrawala", settings={"nodes": 1})

@@ -206,13 +206,13 @@ def test_no_period_follows_the_last_one() -> None:
 
 
 def test_two_nodes_are_too_few() -> None:
-    with pytest.raises(UsageError, match="nodes=2: it takes 3"):
+    with pytest.raises(UsageError, match=r"nodes.* 2$"):
         build_world("swim", settings={"nodes": 2})
 
 
 def test_the_timeout_of_a_probe_is_within_the_period() -> None:
     for ask_ms in (0, 100):
-        with pytest.raises(UsageError, match=f"ask_ms={ask_ms} must be above 0 and below"):
+        with pytest.raises(UsageError, match=rf"ask_ms.* {ask_ms}$"):
             build_world("swim", settings={"ask_ms": ask_ms})
 
 

@@ -140,8 +140,10 @@ PROPERTIES = (agreement, obedience, decision, full_termination)
 
 def names(generals: int, faults: int) -> tuple[NodeId, ...]:
     """Commander p1 and lieutenants p2…. Raises UsageError for impossible numbers."""
-    if generals < 2 or faults < 0:
-        raise UsageError(f"{generals} generals and {faults} faults: take 2 or more, and 0 or more")
+    if generals < 2:
+        raise UsageError(f"generals must be at least 2, got {generals}")
+    if faults < 0:
+        raise UsageError(f"faults must be at least 0, got {faults}")
     return tuple(f"p{i}" for i in range(1, generals + 1))
 
 
@@ -184,8 +186,8 @@ def world(generals: int = 4, faults: int = 1, order: str = ATTACK, traitors: str
     everyone = names(generals, faults)
     if paths(generals, faults + 1) > MESSAGES_MAX:
         raise UsageError(
-            f"{generals} generals and {faults} faults take {paths(generals, faults + 1):,} "
-            f"messages: take no more than {MESSAGES_MAX:,}"
+            f"generals={generals} and faults={faults} need {paths(generals, faults + 1):,} "
+            f"messages (limit {MESSAGES_MAX:,}); lower one of them"
         )
     liars = tuple(filter(None, traitors.split(",")))
     return World(

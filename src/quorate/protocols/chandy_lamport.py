@@ -121,9 +121,12 @@ def world(
     """Nodes n1…, each with a balance and a number of transfers; the first `initiators` start a
     snapshot. `window`: of the links."""
     if nodes < 2:
-        raise UsageError(f"nodes={nodes}: for money to be under way takes two or more")
+        raise UsageError(f"nodes must be at least 2, got {nodes}")
     if transfers * (transfers + 1) > 2 * balance:
-        raise UsageError(f"balance={balance} is not enough for transfers of 1 to {transfers}")
+        raise UsageError(
+            f"balance must be at least {transfers * (transfers + 1) // 2} "
+            f"for transfers={transfers}, got {balance}"
+        )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     processes = []
     for index, me in enumerate(names):

@@ -85,7 +85,7 @@ class Monitor(Detector):
 
     def __post_init__(self) -> None:
         if self.wait_ms < 1:
-            raise UsageError(f"a timeout of {self.wait_ms} ms is too short: it must be 1 or more")
+            raise UsageError(f"wait_ms must be at least 1, got {self.wait_ms}")
 
     def monitored(self) -> tuple[NodeId, ...]:
         return tuple(node for node in self.group.nodes if node != self.me)

@@ -38,12 +38,14 @@ PROPERTIES = (agreement, completeness, decision, full_termination)
 def world(nodes: int = 4, faults: int = 1, traitors: str = "n4") -> World:
     """Nodes n1…, which propose to attack and to retreat in turn. `traitors`: their names, separated
     by commas; they lie in every instance."""
-    if nodes < 2 or faults < 0:
-        raise UsageError(f"{nodes} nodes and {faults} faults: take 2 or more, and 0 or more")
+    if nodes < 2:
+        raise UsageError(f"nodes must be at least 2, got {nodes}")
+    if faults < 0:
+        raise UsageError(f"faults must be at least 0, got {faults}")
     if nodes * paths(nodes, faults + 1) > MESSAGES_MAX:
         raise UsageError(
-            f"{nodes} nodes and {faults} faults take {nodes * paths(nodes, faults + 1):,} "
-            f"messages: take no more than {MESSAGES_MAX:,}"
+            f"nodes={nodes} and faults={faults} need {nodes * paths(nodes, faults + 1):,} "
+            f"messages (limit {MESSAGES_MAX:,}); lower one of them"
         )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     wishes = [(ATTACK, RETREAT)[index % 2] for index in range(nodes)]

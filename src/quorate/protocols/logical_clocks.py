@@ -89,7 +89,7 @@ def world(nodes: int = 3, sends: int = ENDLESS, acts: int = ENDLESS, sending: in
     """Nodes n1…, of which the first `sending` send `sends` messages and perform `acts` local steps
     each; 0 senders: all nodes; -1: unlimited."""
     if nodes < 2:
-        raise UsageError(f"nodes={nodes}: to influence each other takes two or more")
+        raise UsageError(f"nodes must be at least 2, got {nodes}")
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     processes = []
     for index, name in enumerate(names):

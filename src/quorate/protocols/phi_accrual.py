@@ -114,7 +114,10 @@ def world(
     maximum; 0: unlimited.
     """
     if threshold <= 0 or window < 1 or deviation_ms <= 0 or first_ms < 1:
-        raise UsageError("threshold, window, deviation_ms and first_ms must be above 0")
+        raise UsageError(
+            "threshold, window, deviation_ms and first_ms must be positive, "
+            f"got {threshold}, {window}, {deviation_ms} and {first_ms}"
+        )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     initial = Node(
         names[0],

@@ -57,7 +57,7 @@ def world(participants: int = 3, readers: int = 1, crashes: int = 0) -> World:
     """Coordinator tm, and participants rm1…, of which the last `readers` have only read; all
     prepare on request."""
     if readers >= participants:
-        raise UsageError(f"readers={readers}: rm1 of {participants} has changed something")
+        raise UsageError(f"readers must be less than participants ({participants}), got {readers}")
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     works = (
         Participant(name, "tm", False, True, reads=name in names[participants - readers :])

@@ -201,15 +201,15 @@ def weighted(
     the votes of a read and of a write quorum. A replica without votes is a weak representative.
     Raises UsageError if quorums need not intersect."""
     if not (votes.isascii() and votes.isdecimal()):
-        raise UsageError(f"votes={votes!r}: give one digit for each replica, such as 211")
+        raise UsageError(f"votes must have one digit per replica, such as 211, got {votes!r}")
     weights = tuple(map(int, votes))
     names = tuple(f"s{i}" for i in range(1, len(votes) + 1))
     query, store = (Weighted(names, weights, count) for count in (reading, writing))
     total = sum(weights)
     if not (1 <= reading <= total and 1 <= writing <= total and query.intersects(store)):
         raise UsageError(
-            f"reading={reading} and writing={writing} of {total} votes need not meet: each must be "
-            f"1 to {total}, and together they must be more than {total}"
+            f"reading and writing must each be between 1 and {total}, and add up to more than "
+            f"{total} so that quorums intersect, got reading={reading} and writing={writing}"
         )
     clients = [Client(f"w{i}", query, store, True, writes) for i in range(1, writers + 1)]
     clients += [Client(f"r{i}", query, store, False, reads) for i in range(1, readers + 1)]

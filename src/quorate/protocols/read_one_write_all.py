@@ -254,7 +254,7 @@ def world(tasks: str = "wrwr wrwr rrrr", replicas: int = 3, votes: int = 1) -> W
     clients = []
     for index, word in enumerate(tasks.split(), start=1):
         if set(word) - {"w", "r"}:
-            raise UsageError(f"tasks has {word!r}: a client's tasks are w and r, such as wrw")
+            raise UsageError(f"tasks must consist of the letters w and r, got {word!r}")
         mine = tuple(
             ("x", f"c{index}.{number}" if letter == "w" else None)
             for number, letter in enumerate(word, start=1)

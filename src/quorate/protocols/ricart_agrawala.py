@@ -116,7 +116,7 @@ def world(nodes: int = 3, turns: int = 4, asking: int = 0) -> World:
     """Nodes n1…, of which the first `asking` enter the critical section `turns` times each; 0: all
     nodes."""
     if nodes < 2:
-        raise UsageError(f"nodes={nodes}: to exclude each other takes two or more")
+        raise UsageError(f"nodes must be at least 2, got {nodes}")
     names = [f"n{i}" for i in range(1, nodes + 1)]
     processes = []
     for index, name in enumerate(names):

@@ -204,9 +204,11 @@ def world(
     `suspicion_ms`: the initial time to refute a suspicion; `in_turn`: all nodes are pinged before
     any is pinged again; 0 `periods`: unlimited."""
     if nodes < 3:
-        raise UsageError(f"nodes={nodes}: it takes 3, so that one can be asked through another")
+        raise UsageError(f"nodes must be at least 3, got {nodes}")
     if not 0 < ask_ms < period_ms:
-        raise UsageError(f"ask_ms={ask_ms} must be above 0 and below period_ms={period_ms}")
+        raise UsageError(
+            f"ask_ms must be positive and less than period_ms ({period_ms}), got {ask_ms}"
+        )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     first = Node(
         names[0],

@@ -99,7 +99,7 @@ def small(
 
 def _tasks(name: NodeId, word: str) -> tuple[Task, ...]:
     if set(word) - {"w", "r"}:
-        raise UsageError(f"tasks has {word!r}: a session's tasks are w and r, such as wrw")
+        raise UsageError(f"tasks must consist of the letters w and r, got {word!r}")
     return tuple(
         Task("x", (Change("x", f"{name}.{number}"),) if letter == "w" else ())
         for number, letter in enumerate(word, start=1)
@@ -132,9 +132,9 @@ def store(
 ) -> World:
     """A world with a session for each of these lists of tasks."""
     if replicas < 2:
-        raise UsageError(f"replicas={replicas}: to agree with somebody takes two or more")
+        raise UsageError(f"replicas must be at least 2, got {replicas}")
     if batch < 1:
-        raise UsageError(f"batch={batch}: an update with nothing in it helps nobody")
+        raise UsageError(f"batch must be at least 1, got {batch}")
     names = tuple(f"s{i}" for i in range(1, replicas + 1))
     processes: list[Replica | Session] = []
     for name in names:
