@@ -25,6 +25,7 @@ ATTACKS = sorted({*STRATEGIES} - {"anonymous"})
 SERVICE_CLOCKS = {"max_skew_ms": 250, "max_delay_ms": 500}
 """The defaults of a cluster. The simulated clocks must then stay within that skew."""
 GOOD_CLOCKS = {"skew_ms": 200, "drift_ppm": 0}
+NO_STOPS = {"stop_rate": 0.0, "bit_rot": 0.0, "misdirected": 0.0}
 
 
 def attack(adversaries: str, **settings: object) -> Task:
@@ -32,12 +33,14 @@ def attack(adversaries: str, **settings: object) -> Task:
     if any(node.startswith("c") for _, node in pairs):
         # A faulty client changes the counter outside the recorded history.
         settings["reads"] = False
+    # The simulator takes a selfish node for correct, and may stop another replica for good.
+    survivors = NO_STOPS if "selfish" in adversaries else {}
     return Task(
         protocol="pbft",
         world="shipped",
         settings={**SERVICE_CLOCKS, **settings},
         adversaries=tuple((node, name) for name, node in pairs),
-        fault_settings={**SHORT, **GOOD_CLOCKS},
+        fault_settings={**SHORT, **GOOD_CLOCKS, **survivors},
     )
 
 

@@ -53,7 +53,7 @@ from quorate.workbench.mutants.pbft_clock_worlds import (
     CLOCK,
     Backup,
     Dater,
-    TimedBackup,
+    FrozenBackup,
     Waiter,
     early_expiry,
     false_appeal,
@@ -388,7 +388,7 @@ class TimesOnlyTicks(Pending, frozen=True):
 
 
 @mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
-class TimesMacs(TimedBackup):
+class TimesMacs(FrozenBackup):
     """A backup times a request that the primary may be unable to verify."""
 
     def may_time(self, sealed: Sealed) -> bool:

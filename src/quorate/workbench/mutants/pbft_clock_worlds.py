@@ -147,8 +147,11 @@ class Backup(Replica):
         pass
 
 
-class TimedBackup(Backup, TimedReplica):
-    """A `Backup` in a group with a clock. It sets no timers at all."""
+class FrozenBackup(Backup):
+    """A `Backup` in a group with a clock. Its clock stands still, and it sets no timers."""
+
+    def now_ms(self, ctx: Context) -> int:
+        return 0
 
     def start_period(self, ctx: Context) -> None:
         pass
@@ -295,10 +298,9 @@ def false_appeal() -> World:
     group = msgspec.structs.replace(group_of(4, False, 4, 4, 1, False), clock=CLOCK)
     request = Request(Authenticated("c1", Operation("c1", 1, b"a"), ("r2",)))
     return World(
-        processes=(*(TimedBackup(name, group) for name in group.nodes), Client("c1", group, 0)),
+        processes=(*(FrozenBackup(name, group) for name in group.nodes), Client("c1", group, 0)),
         properties=(no_false_blame,),
         byzantine={"c1": (("r2", request),)},
-        clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
         bounds=("view 0 alone",),
     )
 
