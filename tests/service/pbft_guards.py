@@ -133,7 +133,7 @@ GUARDS = {
     "a read waits for the watches": by_test((QuorumWatches, "must_wait", returns(False))),
     # State.
     "each piece of a state is checked": by_seed(
-        (Fetcher, "are_true", returns(True)), "corrupts pieces"
+        (Fetcher, "are_valid", returns(True)), "corrupts pieces"
     ),
     "a slow source of pieces is left": by_seed(
         (Fetcher, "choose_source", returns("n1")), "withholds pieces", **RETURN

@@ -210,7 +210,7 @@ def _small_scale() -> Iterator[None]:
     """Checkpoints are frequent, a transfer takes several answers, and all else is small."""
     with (
         mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
-        mock.patch.object(state_chunks, "ANSWER_BYTES", 1_000),
+        mock.patch.object(state_chunks, "RESPONSE_BYTES", 1_000),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(operations, "REPLAY_AFTER_S", 0.5),
         mock.patch.object(state_chunks, "BUDGET_BYTES_MIN", 100_000),

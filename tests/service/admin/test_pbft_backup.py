@@ -60,7 +60,7 @@ def backed_up_values(liar: str) -> set[bytes]:
         assert len(items) == 20
         return {item[0] for item in items}
 
-    with mock.patch.object(state_chunks, "ANSWER_BYTES", 50):
+    with mock.patch.object(state_chunks, "RESPONSE_BYTES", 50):
         [finished] = simulate(scenario, seeds=1)
     assert finished.result is not None
     return finished.result

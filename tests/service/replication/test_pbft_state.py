@@ -41,7 +41,7 @@ def small_scale() -> Iterator[None]:
     """Checkpoints are frequent, and a transfer takes many answers."""
     with (
         mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
-        mock.patch.object(state_chunks, "ANSWER_BYTES", 20_000),
+        mock.patch.object(state_chunks, "RESPONSE_BYTES", 20_000),
     ):
         yield
 
@@ -129,7 +129,7 @@ def test_a_replica_that_returns_fetches_only_what_differs() -> None:
         await scene.caught_up("n4")
         assert 0 < scene.fetched_bytes("n4") < KEYS * len(VALUE) / 10
         texts = [event.text for event in scene.cluster.backend("n4").events.recent()]
-        assert any(text.startswith("installed the checkpoint") for text in texts)
+        assert any(f" {scene.fetched_bytes('n4')} " in text for text in texts)
         scene.world.host("n2").crash()  # from now on, nothing goes without n4
         await scene.pass_checkpoints()
 
@@ -159,7 +159,7 @@ def test_a_replica_with_an_empty_disk_catches_up_while_the_others_take_checkpoin
         await scene.caught_up("n4")
         assert scene.replica("n4").view == 0
 
-    with mock.patch.multiple(state_chunks, ANSWER_BYTES=4_000, BYTES_PER_S=50_000):
+    with mock.patch.multiple(state_chunks, RESPONSE_BYTES=4_000, BYTES_PER_S=50_000):
         play(script)
 
 
@@ -216,7 +216,7 @@ def test_changes_that_another_version_has_written_are_refused(table: int, tmp_pa
     file = SnapshotWriter(tmp_path, "new", Disk())
     file.write(state_tree.EMPTY.digest, msgspec.msgpack.encode([[piece]]))
     file.finish_as("1.changes")
-    with pytest.raises(UsageError, match="another version of Quorate wrote"):
+    with pytest.raises(UsageError, match=r"\.changes"):
         Archive(tmp_path, mock.Mock()).load()
 
 

@@ -177,7 +177,7 @@ def test_a_watch_ends_if_its_changes_are_compacted_while_it_is_cut_off() -> None
         assert await next_of(lenient) == (2, [(b"k", b"2")])
         with pytest.raises(Compacted):
             await next_of(strict)
-        with pytest.raises(Compacted, match="another store"):
+        with pytest.raises(Compacted, match="revision 3"):
             await next_of(client.watch("k", since=3))
 
     on_cluster(work)

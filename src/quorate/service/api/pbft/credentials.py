@@ -37,8 +37,8 @@ WINDOW = 512
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
 Answers = list[Written | ReadResponse | Changes | SnapshotPart | ErrorResponse]
-"""The result of one operation: an answer to each of its requests. The answer to a Watch has no
-events: it admits the watch, and names the present revision. The answer to a ReadSnapshot has the
+"""The result of one operation: a response to each of its requests. The response to a Watch has no
+events: it admits the watch, and names the current revision. The response to a ReadSnapshot has the
 digest of the store as its body."""
 
 
@@ -70,9 +70,10 @@ def node_credentials(
 def client_name(private_key: bytes, cluster: str, token: str) -> NodeId:
     """The name of a client: its public key, and with a token, a dot and a ticket.
 
-    The ticket is the hash of the token, and the token's signature on that key. Every message that
-    is proved to be the client's is therefore proved to be the token's, also when a replica passes
-    it on. The name is of no use to anybody who lacks the private key.
+    The ticket is the hash of the token, and the token's signature on that key. A message that is
+    authenticated as the client's is therefore authenticated as the token's, even when a replica
+    forwards it. A faulty replica sees every ticket, but cannot use one: with its own key in the
+    name the signature no longer matches, and it does not have the client's private key.
     """
     key = public_of(private_key).hex()
     if not token:
@@ -93,15 +94,16 @@ def token_hash_in(name: NodeId, cluster: str) -> str:
 
 
 class Keyring:
-    """Keeps a node on the keys of the latest roster. Nodes show theirs in each handshake.
+    """Keeps a node's keys up to date with the latest signed configuration.
 
-    A node that learns a later roster closes all its connections. That cuts off whoever has a
-    replaced key, and tells the others as they connect again.
+    Nodes exchange their signed configurations in each handshake. A node that learns of a later one
+    closes all its connections. That cuts off whoever has a replaced key, and informs the other
+    nodes as they reconnect.
 
     Args:
-        roster: The roster that the node begins with.
+        roster: The signed configuration that the node starts with.
         transport: The node's connections.
-        on_change: Called with each later roster.
+        on_change: Called with each later signed configuration.
     """
 
     def __init__(
@@ -116,7 +118,7 @@ class Keyring:
         self._keys.on_announcement = self.adopt
 
     def adopt(self, encoded: bytes) -> None:
-        """Use the keys in a roster, if the operator has signed it and it is a later one."""
+        """Use the keys in a configuration, if the operator has signed it and it is a later one."""
         if encoded == self._keys.announcement:
             return
         roster = decode_roster(encoded, self.roster.operator)
@@ -128,5 +130,8 @@ class Keyring:
             self._on_change(roster)
 
     def is_later(self, roster: Members) -> bool:
-        """Whether a roster replaces this one. An earlier one has keys that may be stolen."""
+        """Whether a signed configuration supersedes the current one."""
+        # An attacker steals n2's key, and the operator replaces it in epoch 2. The configuration of
+        # epoch 1 still has a valid signature. If a node accepted it, the attacker could replay it
+        # and be n2 again.
         return roster.cluster == self.roster.cluster and roster.epoch > self.roster.epoch

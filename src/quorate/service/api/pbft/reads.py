@@ -1,7 +1,7 @@
-"""The form of answers to reads that a PBFT cluster has not ordered.
+"""The format of responses to reads that a PBFT cluster has not ordered.
 
-Under load, replicas are at different revisions, and still agree on most of what a read returns. So
-each takes its revision out of its answer, and the client puts in one that it can believe.
+Under load, replicas are at different revisions, but still agree on most of what a read returns. So
+each removes its revision from its response, and the client inserts one that it has verified.
 """
 
 from __future__ import annotations
@@ -21,20 +21,20 @@ def shows_revision(query: Query) -> bool:
     return Range in map(type, query.reads)
 
 
-def without_revision(query: Query, answer: ReadResponse) -> ReadResponse:
-    """An answer that is the same at all revisions at which the query finds the same."""
-    return _at_revision(query, answer, NO_REVISION, lambda result: result)
+def without_revision(query: Query, response: ReadResponse) -> ReadResponse:
+    """A response that is the same at all revisions at which the query has the same results."""
+    return _at_revision(query, response, NO_REVISION, lambda result: result)
 
 
-def with_revision(query: Query, answer: ReadResponse, revision: int) -> ReadResponse:
-    """The inverse of `without_revision`, for an answer that has been decoded."""
-    return _at_revision(query, answer, revision, lambda it: msgspec.convert(it, RangeResult))
+def with_revision(query: Query, response: ReadResponse, revision: int) -> ReadResponse:
+    """The inverse of `without_revision`, for a response that has been decoded."""
+    return _at_revision(query, response, revision, lambda it: msgspec.convert(it, RangeResult))
 
 
 def _at_revision(
-    query: Query, answer: ReadResponse, revision: int, typed: Callable[[Any], RangeResult]
+    query: Query, response: ReadResponse, revision: int, typed: Callable[[Any], RangeResult]
 ) -> ReadResponse:
-    results = answer.results
+    results = response.results
     if shows_revision(query):
         results = [
             replace(typed(result), revision=revision)
@@ -42,4 +42,4 @@ def _at_revision(
             else result
             for read, result in zip(query.reads, results, strict=False)
         ]
-    return replace(answer, revision=revision, results=results)
+    return replace(response, revision=revision, results=results)

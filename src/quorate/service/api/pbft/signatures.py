@@ -40,7 +40,7 @@ def sign(private: str, purpose: Purpose, *statement: object) -> bytes:
 
 
 def is_signed(public: str, signature: bytes, purpose: Purpose, *statement: object) -> bool:
-    """Return whether the owner of a key has signed a statement. A malformed key has not."""
+    """Return whether the owner of a key has signed a statement; False for a malformed key."""
     from cryptography.exceptions import InvalidSignature
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
@@ -57,7 +57,10 @@ def require_cryptography() -> None:
     try:
         import cryptography  # noqa: F401
     except ImportError as error:
-        raise UsageError("this needs cryptography: pip install 'quorate[byzantine]'") from error
+        raise UsageError(
+            "a Byzantine cluster requires the package cryptography; "
+            "install it with: pip install 'quorate[byzantine]'"
+        ) from error
 
 
 def _load(private: str) -> Ed25519PrivateKey:

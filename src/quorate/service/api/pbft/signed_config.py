@@ -1,7 +1,8 @@
-"""The roster of a Byzantine cluster: its public configuration, signed by its operator.
+"""The public configuration of a Byzantine cluster, signed by its operator.
 
-The operator's key is on no replica. So anybody who knows its public half can take a roster from any
-replica, even a faulty one. Of two rosters, the one with the higher epoch holds.
+It names the replicas, their public keys and their shared settings. No replica has the operator's
+private key, so a client that knows the public key can take the configuration from any replica, even
+a faulty one. Each change raises the *epoch*, and the highest epoch is the valid one.
 """
 
 from __future__ import annotations
@@ -26,20 +27,20 @@ def new_private_key() -> str:
 
 
 def signed_by(operator_key: str, members: Members) -> Members:
-    """Return the roster of the next epoch, given the operator's private key."""
+    """Sign a configuration for the next epoch with the operator's private key."""
     roster = replace(members, operator=public_key(operator_key), epoch=members.epoch + 1)
     return replace(roster, signature=sign(operator_key, Purpose.ROSTER, _content(roster)).hex())
 
 
 def encode_roster(members: Members) -> bytes:
-    """Return a roster as it is sent; b"" if the cluster has no operator."""
+    """Encode a signed configuration for the network; b"" if the cluster has no operator."""
     if not members.operator:
         return b""
     return messages.encode_body(_content(members) | {"signature": members.signature})
 
 
 def decode_roster(encoded: bytes, operator: str) -> Members | None:
-    """Return the roster in these bytes, or None unless this operator has signed it."""
+    """Decode a configuration; None if it is malformed or this operator has not signed it."""
     try:
         roster = msgspec.msgpack.decode(encoded, type=Members)
     except DECODE_ERRORS:
@@ -48,7 +49,7 @@ def decode_roster(encoded: bytes, operator: str) -> Members | None:
 
 
 def is_genuine(roster: Members, operator: str) -> bool:
-    """Return whether this operator has signed a roster."""
+    """Return whether this operator has signed a configuration."""
     try:
         signature = bytes.fromhex(roster.signature)
     except ValueError:
@@ -62,8 +63,10 @@ def _content(members: Members) -> dict[str, Any]:
     return {name: it for name, it in content.items() if name not in ("signature", "insecure")}
 
 
-# The port for clients. A replica proves that it is itself, and a client that it has a token, which
-# it never sends. Both proofs hold for one connection, and so for one replica, only.
+# The handshake on the client port. A replica proves its identity, and a client proves that it has a
+# token without sending it. Both proofs cover the replica's name, a fresh challenge and the TLS
+# connection. Otherwise the faulty n1 could connect to n2, present n2's challenge to a client as its
+# own, and log in at n2 with the client's response.
 
 
 def signed_greeting(
@@ -75,31 +78,39 @@ def signed_greeting(
 
 
 def roster_in(greeting: messages.Hello, operator: str, epoch: int, binding: bytes) -> Members:
-    """Return the roster in a greeting. Raises BadMessage unless one of its replicas greets."""
+    """Verify a replica's greeting, and return the signed configuration in it.
+
+    Raises:
+        BadMessage: If the operator has not signed the configuration, its epoch is below `epoch`,
+            or the sender does not have the key of the replica that it names.
+    """
     roster = decode_roster(greeting.roster, operator)
     if roster is None:
         raise BadMessage(
-            "its roster is not signed by the operator of this cluster, or has a setting that only "
-            "a newer version of Quorate knows"
+            "the replica's configuration is not signed by the operator of this cluster, or has a "
+            "setting that requires a newer version of Quorate"
         )
     if roster.epoch < epoch:
-        raise BadMessage(f"its keys are of epoch {roster.epoch}, and were replaced in {epoch}")
+        raise BadMessage(
+            f"the replica's configuration is outdated: expected epoch {epoch} or later, "
+            f"got {roster.epoch}"
+        )
     replica = roster.replicas.get(greeting.node)
     scope = _scope(greeting, binding)
     if replica is None or not is_signed(replica.key, greeting.proof, Purpose.GREETING, *scope):
-        raise BadMessage("it does not have the key of the replica that it claims to be")
+        raise BadMessage("the server does not have the key of the replica that it claims to be")
     return roster
 
 
 def login(token: str, greeting: messages.Hello, binding: bytes) -> messages.Hello:
-    """Return the answer to a greeting, which proves that the client has a token."""
+    """Return the response to a greeting, which proves that the client has a token."""
     proof = sign(signing_key(token), Purpose.LOGIN, *_scope(greeting, binding))
     return messages.Hello(token_hash=hash_token(token), proof=proof)
 
 
-def is_valid_login(answer: messages.Hello, greeting: messages.Hello, binding: bytes) -> bool:
-    """Return whether the holder of a token has answered this very greeting."""
-    return is_signed(answer.token_hash, answer.proof, Purpose.LOGIN, *_scope(greeting, binding))
+def is_valid_login(response: messages.Hello, greeting: messages.Hello, binding: bytes) -> bool:
+    """Return whether the holder of a token has responded to exactly this greeting."""
+    return is_signed(response.token_hash, response.proof, Purpose.LOGIN, *_scope(greeting, binding))
 
 
 def _scope(greeting: messages.Hello, binding: bytes) -> tuple[object, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Message
 
 PATHS_MAX = 512
-"""The most pieces that one request asks for."""
+"""The maximum number of pieces in one request. A piece is an encoded node of the Merkle tree."""
 
 
 class FetchPieces(Message, frozen=True):
@@ -17,7 +17,7 @@ class FetchPieces(Message, frozen=True):
 
 
 class Pieces(Message, frozen=True):
-    """The first of the pieces that were asked for; none if the tree or the budget is gone."""
+    """A prefix of the requested pieces; empty if the tree is gone or the peer's budget is spent."""
 
     id: int
     pieces: tuple[bytes, ...]

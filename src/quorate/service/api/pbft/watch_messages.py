@@ -1,8 +1,8 @@
 """The messages by which the replicas of a PBFT cluster tell a client about its watches.
 
 A *feed* is a stream of bytes from one replica to one client. It has the frames that the leader of a
-Paxos cluster would send: Changes, Progress and Refused. Links may lose messages, so both directions
-are numbered. After a gap, the client gives up the feed and opens another.
+Paxos cluster would send: Changes, Progress and ErrorResponse. Links may lose messages, so both
+directions are numbered. After a gap, the client abandons the feed and opens another.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from quorate.kernel import Message
 from quorate.service.api.messages import Unwatch, Watch
 
 PUSH_BYTES = 30 << 10
-"""The most data in one Push. Links keep only small messages in order."""
+"""The maximum size of the data in one Push. Links keep only small messages in order."""
 WINDOW_BYTES = 1 << 20
 """A replica sends no further page while this much is unacknowledged."""
 
@@ -20,9 +20,9 @@ class Subscribe(Message, frozen=True):
     """Client → replica: begins or ends a watch.
 
     Attributes:
-        feed: The client's name for the feed.
-        number: How many requests the feed has had before. The first one opens it, and ends the
-            client's former feed.
+        feed: The id that the client has chosen for the feed.
+        number: The number of earlier requests on the feed. Request 0 opens the feed, and ends the
+            client's previous one.
         request: The request.
         snapshot: Begin with the items as they were at the watch's `since`.
     """
@@ -53,6 +53,6 @@ class Push(Message, frozen=True):
 
 
 class FeedLost(Message, frozen=True):
-    """Replica → client: it does not have this feed, or no longer."""
+    """Replica → client: this feed does not exist, or has been closed."""
 
     feed: int

@@ -1,8 +1,8 @@
-"""Which user a client of a Byzantine cluster acts for, and what it may do.
+"""Authenticates the clients of a Byzantine cluster, and checks their permissions.
 
-A client's name has its ticket (see `client_name`), so the check of an operation depends only on
-that operation, on the store, and on the hash of root's token in the stamp of its batch. Every
-correct replica comes to the same result, also when it replays its log under other settings.
+A client's name includes its ticket (see `client_name`), so the check of an operation depends only
+on that operation, on the store, and on the hash of root's token in the stamp of its batch. Every
+correct replica reaches the same result, even when it replays its log under other settings.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 CACHED_TICKETS_MAX = 4096
-"""How many verified tickets are remembered. The cache saves time, and changes no result."""
+"""The number of verified tickets that are cached. The cache never changes a result."""
 
 RequestT = TypeVar("RequestT", bound=messages.Request)
 
@@ -35,11 +35,14 @@ class AccessControl:
         self._root_hash = root_hash
         self._machine = machine
         self._token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
-        self._rights: dict[str, Permissions] = {}  # by user
-        self._rights_version = 0
+        self._permissions: dict[str, Permissions] = {}  # by user
+        self._permissions_version = 0
 
     def under(self, root_hash: str) -> AccessControl:
-        """The checks for a batch that was ordered with this setting."""
+        """The access control for a batch whose stamp names this `root_token_hash`."""
+        # The operator replaces root's token, and restarts n1, which replays its log. If n1 used
+        # its new setting, it would deny root's earlier writes that n2 and n3 have applied, and its
+        # store would diverge from theirs.
         if root_hash == self._root_hash:
             return self
         return AccessControl(self._cluster, root_hash, self._machine)
@@ -55,11 +58,11 @@ class AccessControl:
         return self._token_hash(client) == self._root_hash
 
     def adopt_root(self, client: NodeId) -> None:
-        """Put root's token into the store if this is its first use. Only for ordered operations."""
+        """Add root's token to the store on its first use. Call it only for ordered operations."""
         if self.is_new_root(client):
             self._machine.users.apply(messages.AdoptRootToken(self._token_hash(client)))
 
-    def is_stranger(self, client: NodeId) -> bool:
+    def is_unauthenticated(self, client: NodeId) -> bool:
         """Whether a client lacks the valid token that it needs, as far as this replica knows."""
         if not self._root_hash or self.is_new_root(client):
             return False
@@ -77,32 +80,34 @@ class AccessControl:
         Args:
             client: The name of the client, which the protocol has authenticated.
             request: The request.
-            now_s: The time by which tokens expire, in seconds since 1970.
+            now_s: The time against which tokens expire, in seconds since the epoch.
 
         Raises:
             Unauthenticated: If the client has no valid token.
-            PermissionDenied: If its user lacks a right.
+            PermissionDenied: If the client's user lacks a permission.
         """
         if not self._root_hash:
             return request, None
         user = self._user_of(client, now_s)
-        rights = self._rights_of(user)
-        rights.check(request)
-        return rights.personalize(request), self._machine.users.caller(user)
+        permissions = self._permissions_of(user)
+        permissions.check(request)
+        return permissions.personalize(request), self._machine.users.caller(user)
 
     def _user_of(self, client: NodeId, now_s: float) -> str:
         token_hash = self._token_hash(client)
         if not token_hash:
             raise Unauthenticated(
-                "this cluster needs a token: set QUORATE to a connection string that has one"
+                "this cluster requires a token; set QUORATE to a connection string that has one"
             )
         return self._machine.users.user_of(token_hash, now_s)
 
-    def _rights_of(self, user: str) -> Permissions:
+    def _permissions_of(self, user: str) -> Permissions:
         users = self._machine.users
-        if users.version != self._rights_version:
-            self._rights.clear()
-            self._rights_version = users.version
-        if user not in self._rights:
-            self._rights[user] = Permissions(users.identity(user))
-        return self._rights[user]
+        # The cache must not outlive a change of users or roles. Otherwise a revoked permission
+        # would still work here, but not on a replica that has restarted since.
+        if users.version != self._permissions_version:
+            self._permissions.clear()
+            self._permissions_version = users.version
+        if user not in self._permissions:
+            self._permissions[user] = Permissions(users.identity(user))
+        return self._permissions[user]

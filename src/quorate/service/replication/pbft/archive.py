@@ -1,12 +1,12 @@
 """The checkpoints of a replica on disk: a snapshot, and what each later checkpoint has changed.
 
 The changes of a checkpoint are a file `<number>.changes` in the format of a snapshot. Its first
-record is the digest of the tree that they apply to. When these files have grown by half the size of
+record is the digest of the tree that they apply to. When these files have grown to half the size of
 the store, a new snapshot is written in the background, and replaces them.
 
-Damage does not make loading fail. Every digest is computed from the data, so damaged files merely
-give other trees. If the checkpoint that the protocol asks for is not among those that were loaded,
-the replica fetches what differs.
+A corrupt file does not make loading fail. Every digest is computed from the data, so corrupt files
+merely yield other trees. If the checkpoint that the protocol asks for is not among those that were
+loaded, the replica fetches the difference from its peers.
 """
 
 from __future__ import annotations
@@ -84,7 +84,7 @@ class Archive:
         self._kept: list[_Kept] = []
         self._file_bytes: dict[int, int] = {}  # by number, in order
         self._number = 0  # of the latest file
-        self._is_damaged = False
+        self._is_corrupt = False
         self._writing = asyncio.Lock()
         self._saving = TaskSet()
 
@@ -105,35 +105,36 @@ class Archive:
     # Loading.
 
     def load(self) -> None:
-        """Read the files, and hash their content. Raises UsageError for another version's."""
-        with self._despite_damage():
+        """Read and hash the files. Raises UsageError if another version wrote them."""
+        with self._tolerating_corruption():
             if (snapshot := self._snapshots.read()) is not None:
                 header, chunks = snapshot
                 self._keep(state_tree.tree_of(header, self._intact(chunks)))
         for path in snapshot_files(self._directory, SUFFIX):
             self._number = int(path.stem)
             self._file_bytes[self._number] = FILE_BYTES_MIN
-            with self._despite_damage():
+            with self._tolerating_corruption():
                 self._apply(path)
 
     def _intact(self, chunks: Iterator[SnapshotChunk]) -> Iterator[SnapshotChunk]:
-        with self._despite_damage():
+        with self._tolerating_corruption():
             yield from chunks
 
     @contextlib.contextmanager
-    def _despite_damage(self) -> Iterator[None]:
+    def _tolerating_corruption(self) -> Iterator[None]:
         try:
             yield
         except (StorageError, OSError) as error:
-            self._is_damaged = True
-            self._events.warn(EventKind.DISK, f"{error}; the other replicas will supply it")
+            self._is_corrupt = True
+            text = f"{error}; the missing data will be fetched from the other replicas"
+            self._events.warn(EventKind.DISK, text)
 
     def _apply(self, path: Path) -> None:
         file = open_snapshot(path)
         self._file_bytes[self._number] += file.size_bytes
         bodies = (body for body, _ in file.records() if body)
         if next(bodies, None) != self.latest.digest:
-            return  # the snapshot has replaced it, or an earlier file is damaged
+            return  # the snapshot has replaced it, or an earlier file is corrupt
         edits: dict[Table, dict[bytes, Leaf | None]] = defaultdict(dict)
         try:
             for changes in map(_decode_changes, bodies):
@@ -143,17 +144,17 @@ class Archive:
                     edits[table][record.key] = record
                 for table, key in changes.removed:
                     edits[table][key] = None
-        except (*DECODE_ERRORS, ValueError) as error:  # the checksums hold, so this is no damage
+        except (*DECODE_ERRORS, ValueError) as error:  # the checksums match, so it is not corrupt
             raise UsageError(
-                f"another version of Quorate wrote {path}. Nothing is lost: start that version "
-                f"again ({error})"
+                f"cannot read {path}: it was written by another version of Quorate ({error}). "
+                "No data is lost; start that version again"
             ) from error
         self._keep(state_tree.updated(self.latest, edits))
 
     # Writing.
 
     async def add(self, tree: InnerNode) -> tuple[int, int]:
-        """Return once a checkpoint is durable, however long the disk is full or failing.
+        """Return once a checkpoint is durable. Retries for as long as the disk is full or failing.
 
         Returns:
             The number and the size of the records that differ from the checkpoint before.
@@ -164,7 +165,7 @@ class Archive:
                     count, size = await asyncio.to_thread(self._write, tree, self._number + 1)
                     break
                 except OSError as error:
-                    text = f"cannot write a checkpoint, and so executes nothing: {error}"
+                    text = f"failed to write a checkpoint; execution waits for the retry: {error}"
                     self._events.record(EventKind.DISK, text, logging.ERROR)
                     await asyncio.sleep(RETRY_S)
             self._number += 1
@@ -201,11 +202,13 @@ class Archive:
     # Compaction.
 
     def compact(self, stable: bytes) -> None:
-        """If a snapshot is due, begin to write the stable checkpoint, which has this digest."""
+        """If a snapshot is due, start to write the stable checkpoint, whose digest is `stable`."""
+        # Only the stable checkpoint may replace earlier files. If a later one did, the replica
+        # would lose the stable one, which lagging peers fetch and a new view may start from.
         kept = next((it for it in reversed(self._kept) if it.tree.digest == stable), None)
         if kept is None or self._saving:
             return
-        if self._is_damaged or self._bytes_up_to(kept.number) > self._threshold_bytes():
+        if self._is_corrupt or self._bytes_up_to(kept.number) > self._threshold_bytes():
             self._saving.spawn(self._save(kept))
 
     def _bytes_up_to(self, last: int) -> int:
@@ -227,17 +230,18 @@ class Archive:
             replaced = [number for number in self._file_bytes if number <= kept.number]
             await asyncio.to_thread(self._remove, header.slot, replaced)
         except OSError as error:
-            self._events.record(EventKind.DISK, f"cannot write a snapshot: {error}", logging.ERROR)
+            text = f"failed to write a snapshot: {error}"
+            self._events.record(EventKind.DISK, text, logging.ERROR)
             return
         for number in replaced:
             del self._file_bytes[number]
-        self._is_damaged = False
+        self._is_corrupt = False
         text = f"wrote a snapshot of slot {header.slot} in {time.monotonic() - began:.2f} s"
         self._events.record(EventKind.SNAPSHOT, text)
 
     def _remove(self, slot: int, numbers: list[int]) -> None:
         later = [path for path in snapshot_files(self._directory) if int(path.stem) > slot]
-        if later:  # they are of a state that the others have not confirmed
+        if later:  # unconfirmed by the others; `load` would prefer them to the new snapshot
             for path in later:
                 path.unlink()
             self._disk.sync_directory(self._directory)

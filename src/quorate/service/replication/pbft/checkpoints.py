@@ -1,7 +1,7 @@
-"""The host's side of checkpoints: it takes them, serves them, and restores the one it is told to.
+"""Takes, serves and restores the checkpoints of the store, as the protocol requests.
 
 The protocol knows a checkpoint of the store only by its digest. A checkpoint is durable here before
-the protocol hears of it, and the protocol's log has the batches after it.
+the protocol learns of it, and the protocol's log has the batches after it.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ LOG_BYTES_MIN = 16 << 20
 BACKLOG_RECORDS_MAX = 4_096
 BACKLOG_BYTES_MAX = 4 << 20
 """Once the unhashed changes exceed either limit, they are hashed without waiting for the next
-checkpoint. This keeps each pause short."""
+checkpoint. This limits how long hashing blocks the event loop."""
 
 
 class Checkpoints:
@@ -45,12 +45,12 @@ class Checkpoints:
         config: The configuration of the replica.
         node: Its node.
         machine: Its store, which is empty.
-        events: The log for transfers, false pieces and damaged files.
+        events: The log for transfers, invalid pieces and corrupt files.
         on_installed: Called after the state of the store was replaced by that of a checkpoint.
 
     Attributes:
         server: Serves the checkpoints to others.
-        progress: How far the current transfer has come, or None if there is none.
+        progress: The progress of the current transfer, or None if there is none.
         fetched_bytes: The size of all pieces that finished transfers have fetched.
     """
 
@@ -91,7 +91,7 @@ class Checkpoints:
         await self._archive.stop()
 
     def on_message(self, peer: NodeId, message: FetchPieces | Pieces) -> None:
-        """Handle a request for pieces, or an answer."""
+        """Handle a request for pieces, or a response."""
         if type(message) is FetchPieces:
             self.server.on_request(peer, message)
         elif type(message) is Pieces and self._fetcher is not None:
@@ -115,7 +115,7 @@ class Checkpoints:
         self._node.submit(self._me, Executed(batch.request_id, results))
 
     def offer_backup(self, client: NodeId) -> SnapshotPart:
-        """Let a client fetch the store as it is now. The body of the answer is its digest."""
+        """Let a client fetch the current store. The body of the response is the store's digest."""
         tree = self._refresh()
         self.server.offer(client, tree)
         return SnapshotPart(tree.digest, self._machine.revision, state_tree.key_count(tree))
@@ -127,6 +127,9 @@ class Checkpoints:
     async def _take(self, tree: InnerNode, request_id: int, results: tuple[bytes, ...]) -> None:
         # The protocol has synced every earlier checkpoint, so it will never ask for an older one.
         self._archive.compact(self._replica.checkpoints[self._replica.stable_seq].service)
+        # The digest goes to the protocol only once the data is on disk. The protocol announces it,
+        # and all replicas then truncate their logs. If they lost power with the checkpoint still
+        # in memory, neither the log nor the checkpoint would have the acknowledged writes.
         self.server.note_checkpoint(*await self.make_durable(tree))
         self._node.submit(self._me, Executed(request_id, results, tree.digest))
 
@@ -148,24 +151,24 @@ class Checkpoints:
         return self._needed is not None
 
     def restore(self, needed: StateNeeded) -> None:
-        """Give the store the state of a checkpoint, in place of any that was needed before."""
+        """Restore a checkpoint. This supersedes any earlier request that has not finished."""
         self._compact_log()
         was_restoring = self.is_restoring
         self._needed = needed
         if was_restoring:
-            return  # the transfer that is under way will go on to this checkpoint
+            return  # the running transfer will continue with this checkpoint
         if (tree := self._archive.find(needed.digest)) is not None:
             self._install(tree, needed)
         else:
             self._tasks.spawn(self._transfer())
 
     async def _transfer(self) -> None:
-        """Fetch the checkpoint that is needed. If a later one is needed by then, fetch what has
-        changed meanwhile, which takes less time with each round."""
-        self._events.record(EventKind.SNAPSHOT, "fetching what the store lacks, to catch up")
+        """Fetch the requested checkpoint. If a later one has been requested in the meantime, fetch
+        the difference, which takes less time with each round."""
+        self._events.record(EventKind.SNAPSHOT, "fetching a checkpoint to catch up")
         began = time.monotonic()
         faults = self._replica.group.strong.faults
-        fetcher = Fetcher(self._others, faults, self._node.tell, self._on_piece, self._on_lie)
+        fetcher = Fetcher(self._others, faults, self._node.tell, self._on_piece, self._on_invalid)
         self._fetcher = fetcher
         tree = self._refresh() if self._machine.slot else self._archive.latest
         while (needed := self._needed) is not None:
@@ -173,6 +176,8 @@ class Checkpoints:
                 tree = await fetcher.fetch(needed.digest, tree, lambda: self._needed is not needed)
             except Abandoned:
                 continue
+            # The protocol may request a later checkpoint during either await. Installing this one
+            # would then clear that request, and the replica would wait for its host forever.
             if self._needed is needed:
                 await self.make_durable(tree)
             if self._needed is needed:
@@ -192,8 +197,9 @@ class Checkpoints:
         self.progress = progress
         self._log_progress("fetching a checkpoint", progress.copied_bytes, progress.total_bytes)
 
-    def _on_lie(self, source: NodeId) -> None:
-        self._events.warn(EventKind.SNAPSHOT, f"{source} has sent a false piece of a checkpoint")
+    def _on_invalid(self, source: NodeId) -> None:
+        text = f"{source} sent checkpoint data that does not match its digest, and may be faulty"
+        self._events.warn(EventKind.SNAPSHOT, text)
 
     def _install(self, tree: InnerNode, needed: StateNeeded) -> None:
         self._needed = None

@@ -1,7 +1,10 @@
 """Executes the operations on which the replicas of PBFT have agreed.
 
-An operation is a list of requests. Each replica validates the requests when it executes them, all
-in the same way.
+An operation is a list of requests. A faulty client or primary can have anything ordered, so each
+replica validates and authorizes the requests when it executes them.
+
+Everything here must be deterministic, including the text of errors. Clients accept only identical
+responses from several replicas, and the last response to each client is part of the checkpoint.
 """
 
 from __future__ import annotations
@@ -34,22 +37,22 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, ENTRY_WORK, WorkLimit
 
-ANSWER_BYTES_MAX = 1 << 20
-"""The most that the answers to one operation may have together, apart from the items that writes
-return. The budget of the operation limits those."""
-PAGE_BYTES = ANSWER_BYTES_MAX // 4
+RESPONSE_BYTES_MAX = 1 << 20
+"""The maximum total size of the responses to one operation, apart from the items that writes
+return. The work limit of the operation bounds those."""
+PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
-"""The most that the result of a command needs in an answer, unless it has items."""
+"""The maximum size of a command's result in a response, unless the result has items."""
 
-_NO_ROOM = "the answers to earlier requests have left no room"
+_NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
 
 
 class Executor:
-    """Applies operations to a store, with the same answers on every correct replica.
+    """Applies operations to a store, with the same responses on every correct replica.
 
-    `offer_backup` lets a client fetch the store as it is now, and returns its digest.
+    `offer_backup` lets a client fetch the current store, and returns the store's digest.
     """
 
     def __init__(
@@ -74,48 +77,56 @@ class Executor:
         return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
 
     def advance_time(self, stamp: Stamp) -> None:
-        """Move the store's time forward to a stamp, and end the leases that are certainly over."""
+        """Advance the store's time to a stamp, and expire the leases that are certainly over."""
+        # Stamps may decrease: the next primary's clock may be behind, and a faulty one may stamp
+        # as early as the backups accept. The store's time never goes back, or an expired token
+        # would become valid again. The margin covers the error of the stamps; see `Clock`.
         self.machine.now_ms = max(self.machine.now_ms, stamp.time_ms)
         self.machine.expire_leases(stamp.margin_ms)
 
     def execute(self, operation: Operation) -> bytes:
-        """Execute the requests in an operation, and return their encoded answers."""
+        """Execute the requests in an operation, and return their encoded responses."""
         requests = _decode_requests(operation.op)
         if requests is None:
-            return encode_body([ErrorResponse.of_frame(InvalidArgument("not a list of requests"))])
+            error = InvalidArgument("operation must be a canonically encoded list of requests")
+            return encode_body([ErrorResponse.of_frame(error)])
         self._agreed_access.adopt_root(operation.client)
-        answers = []
-        room = ANSWER_BYTES_MAX
+        responses = []
+        room = RESPONSE_BYTES_MAX
         budget = WorkLimit()
         for request in requests:
             commands = len(request.commands) if isinstance(request, messages.Write) else 0
-            # This is checked first, because a write must not be refused once it is executed.
+            # Check for room before executing. A write that was applied and then rejected for the
+            # size of its response would tell its client, falsely, that nothing had happened.
             if room <= RESULT_BYTES_MAX * (1 + commands) or budget.is_spent:
-                answer = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
+                response = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
             else:
-                answer = encode_body(self._answer(operation.client, request, budget))
-                if not commands and len(answer) > ANSWER_BYTES_MAX:
-                    error = InvalidArgument("the answer is too long: ask for less, with a limit")
-                    answer = encode_body(ErrorResponse.of(request, error))
-                    room -= ANSWER_BYTES_MAX // 16  # limits how many of these one operation has
-                elif not commands and len(answer) > room:  # it will fit into another operation
-                    answer = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
+                response = encode_body(self._respond(operation.client, request, budget))
+                if not commands and len(response) > RESPONSE_BYTES_MAX:
+                    error = InvalidArgument(
+                        f"response exceeds the limit of {RESPONSE_BYTES_MAX:,} bytes; "
+                        "read fewer keys, or pass a limit"
+                    )
+                    response = encode_body(ErrorResponse.of(request, error))
+                    room -= RESPONSE_BYTES_MAX // 16  # limits how many of these one operation has
+                elif not commands and len(response) > room:  # it will fit into another operation
+                    response = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
                     room = 0
-            room -= len(answer)
-            answers.append(msgspec.Raw(answer))
-        return encode_body(answers)
+            room -= len(response)
+            responses.append(msgspec.Raw(response))
+        return encode_body(responses)
 
     def may_be_replayed(self, write: messages.Write) -> bool:
-        """Whether a write is so old, by its client's clock, that its session may have been dropped.
-
-        A faulty primary can order an old request again, and only the session recognizes it. For the
-        same reason, closed sessions are never purged here.
-        """
+        """Whether a write is so old, by its client's clock, that its session may be gone."""
+        # A client increments a counter and exits. An hour later a faulty primary orders the same
+        # request again, with the client's valid signature. Only the session recognizes it as a
+        # duplicate, so closed sessions are never purged here. Once the table is so full that idle
+        # sessions are evicted, old writes have to be rejected instead.
         is_old = 0 < write.expires_ms < self.machine.now_ms - IDLE_MS // 2
         return is_old and self.machine.sessions.is_full
 
     def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
-        """Raise RequestFailed unless a client may have this watch, in the store as it is now."""
+        """Raise RequestFailed unless the client currently has permission for this watch."""
         self._admit_watch(self.access, client, watch)
 
     def _admit_watch(self, access: AccessControl, client: NodeId, watch: messages.Watch) -> None:
@@ -127,12 +138,12 @@ class Executor:
         self._admit_watch(self._agreed_access, client, watch)
         if watch.since != messages.NO_REVISION:
             if not knows_revision(machine, watch):
-                raise Compacted(f"revision {watch.since} is of another store than this one")
+                raise Compacted(f"revision {watch.since} belongs to another store")
             if watch.since < machine.keyspace.history.compacted:
-                raise Compacted(f"the changes after revision {watch.since} are compacted")
+                raise Compacted(f"the changes after revision {watch.since} have been compacted")
         return messages.Changes(watch.id, machine.revision, False, [], True, machine.store_id)
 
-    def _answer(
+    def _respond(
         self,
         client: NodeId,
         request: messages.Write | messages.Query | messages.Watch | messages.ReadSnapshot,
@@ -163,13 +174,13 @@ class Executor:
             return ErrorResponse.of(request, error)
 
     def read(self, query: messages.Query, budget: WorkLimit) -> messages.ReadResponse:
-        """Answer a valid query. An answer beyond ANSWER_BYTES_MAX may be incomplete."""
+        """Execute a valid query. A response larger than RESPONSE_BYTES_MAX may be incomplete."""
         machine = self.machine
         # A query that only gets keys is the most frequent. It is cheap, and so is not charged for.
         get = machine.keyspace.get
         items = [get(read.key) for read in query.reads if type(read) is messages.Get]
         value_bytes = sum([len(item[0]) for item in items if item is not None])
-        if len(items) == len(query.reads) and value_bytes <= ANSWER_BYTES_MAX:
+        if len(items) == len(query.reads) and value_bytes <= RESPONSE_BYTES_MAX:
             self._statistics.reads += len(items)
             return messages.ReadResponse(query.id, 0, machine.revision, items, machine.store_id)
         results = []
@@ -182,8 +193,8 @@ class Executor:
                 budget.charge(1 + machine.keyspace.history.count_after(since) // CHANGES_PER_UNIT)
             results.append(machine.read(read, PAGE_BYTES))
             size += len(encode_body(results[-1]))
-            if size > ANSWER_BYTES_MAX:
-                break  # it will be refused
+            if size > RESPONSE_BYTES_MAX:
+                break  # the caller rejects the response
         self._statistics.reads += len(results)
         return messages.ReadResponse(query.id, 0, machine.revision, results, machine.store_id)
 
@@ -191,7 +202,10 @@ class Executor:
         self, client: NodeId, write: messages.Write, budget: WorkLimit, caller: Caller | None
     ) -> messages.Written:
         if self.may_be_replayed(write):
-            raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
+            raise error_for(
+                Code.DEADLINE_EXCEEDED,
+                "write is too old to be checked for duplicates; check the client's clock",
+            )
         results = self.machine.write(write, client, budget, caller)
         self._statistics.writes += len(results)
         return messages.Written(write.session, write.first, results)
@@ -209,8 +223,10 @@ def _decode_requests(encoded: bytes) -> Requests | None:
         requests: Requests = _requests_decoder.decode(encoded)
     except DECODE_ERRORS:
         return None
-    # Transactions and unknown fields may be nested so deeply that only some replicas can decode
-    # them.
+    # How deeply a replica can nest while decoding depends on its Python version and its stack. A
+    # faulty client could nest transactions or unknown fields so deeply that n1 executes the write
+    # and n2 rejects it, and their stores would diverge. So the depth is limited, and an operation
+    # must re-encode to the same bytes, which rules out unknown fields.
     writes = (request for request in requests if isinstance(request, messages.Write))
     if any(_is_too_deep(command) for write in writes for command in write.commands):
         return None

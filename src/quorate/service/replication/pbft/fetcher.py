@@ -1,11 +1,11 @@
-"""Fetches a tree with a known digest from replicas, some of which may lie.
+"""Fetches a Merkle tree with a known digest from replicas, some of which may be faulty.
 
-It descends from the root, and only into nodes that it does not have. Each piece is checked against
-the digest that its parent gives for it, so no source is trusted.
+The fetcher descends from the root, and only into nodes that it does not have. Each piece is checked
+against the digest in its parent, so no source needs to be trusted.
 
-Each request goes to the source that has cost the least time so far, and a bad, missing or late
-answer counts as a long time. This spreads the load, and a source that is slow on purpose gets no
-more of the time than any other.
+Each request goes to the source that has cost the least time so far, and an invalid or missing
+response counts as a long time. This spreads the load, and a source that is slow on purpose cannot
+take up more of the time than any other.
 """
 
 from __future__ import annotations
@@ -25,11 +25,11 @@ from quorate.service.replication.pbft.state_tree import read_record
 
 TIMEOUT_S = 1.0
 TIMEOUT_S_MAX = 30.0
-"""How long to wait for an answer. The time doubles whenever all sources have failed."""
+"""The timeout for a response. It doubles whenever all sources have failed."""
 PENALTY_S = 5.0
-"""The time that a source is charged for a bad or missing answer."""
+"""The time that a source is charged for an invalid or missing response."""
 REQUEST_S = 0.001
-"""The time that it is charged for each request, in addition to the time that it took."""
+"""The time that a source is charged for each request, in addition to the time that it took."""
 RETRY_S = 0.2
 
 
@@ -38,7 +38,7 @@ class Abandoned(Exception):
 
 
 class _Wanted(NamedTuple):
-    """A node to fetch, and the one at its place in the tree that is here already."""
+    """A node to fetch, and the node at the same path in the local tree."""
 
     path: bytes
     digest: bytes
@@ -52,11 +52,11 @@ class Fetcher:
         sources: The replicas to ask.
         faults: How many of them may be faulty.
         tell: Sends a message to one of them.
-        on_piece: Told of the progress after each answer.
-        on_lie: Called with a source that has sent a false piece.
+        on_piece: Called with the progress after each response.
+        on_invalid: Called with a source that has sent a piece with the wrong digest.
 
     Attributes:
-        fetched_bytes: The size of all true pieces that have arrived.
+        fetched_bytes: The total size of the valid pieces that have arrived.
     """
 
     def __init__(
@@ -65,15 +65,15 @@ class Fetcher:
         faults: int,
         tell: Callable[[NodeId, FetchPieces], None],
         on_piece: Callable[[SnapshotTransfer], None],
-        on_lie: Callable[[NodeId], None],
+        on_invalid: Callable[[NodeId], None],
     ) -> None:
         self.fetched_bytes = 0
         self._faults = faults
         self._tell = tell
         self._on_piece = on_piece
-        self._on_lie = on_lie
+        self._on_invalid = on_invalid
         self._cost_s = dict.fromkeys(sorted(sources), 0.0)
-        self._failing: set[NodeId] = set()  # their latest answer for this tree was of no use
+        self._failing: set[NodeId] = set()  # the sources whose last request for this tree failed
         self._timeout_s = TIMEOUT_S
         self._known: dict[bytes, Node] = {}  # complete nodes, by digest
         self._awaited: dict[tuple[NodeId, int], asyncio.Future[Pieces]] = {}
@@ -82,11 +82,11 @@ class Fetcher:
         self._done_bytes = 0
         self._total_bytes = 0
 
-    def on_pieces(self, source: NodeId, answer: Pieces) -> None:
-        """Handle an answer. One that was not asked for is dropped."""
-        awaited = self._awaited.get((source, answer.id))
+    def on_pieces(self, source: NodeId, response: Pieces) -> None:
+        """Handle a response. An unexpected one is dropped."""
+        awaited = self._awaited.get((source, response.id))
         if awaited is not None and not awaited.done():
-            awaited.set_result(answer)
+            awaited.set_result(response)
 
     async def fetch(
         self, root: bytes, present: InnerNode, is_obsolete: Callable[[], bool]
@@ -150,7 +150,7 @@ class Fetcher:
             began = time.monotonic()
             pieces = await self._ask(source, tuple(it.path for it in wanted))
             self._cost_s[source] += REQUEST_S + time.monotonic() - began
-            if pieces and self.are_true(pieces, [it.digest for it in wanted]):
+            if pieces and self.are_valid(pieces, [it.digest for it in wanted]):
                 self._failing.discard(source)
                 size = sum(map(len, pieces))
                 self.fetched_bytes += size
@@ -159,33 +159,38 @@ class Fetcher:
                 self._on_piece(SnapshotTransfer(source, self._done_bytes, total))
                 return pieces
             if pieces:
-                self._on_lie(source)
+                self._on_invalid(source)
             await self._note_failure(source)
 
     def choose_source(self) -> NodeId:
         """The replica to ask next."""
         return min(self._cost_s, key=self._cost_s.__getitem__)
 
-    def are_true(self, pieces: tuple[bytes, ...], digests: list[bytes]) -> bool:
-        """Whether these pieces have the first of these digests."""
+    def are_valid(self, pieces: tuple[bytes, ...], digests: list[bytes]) -> bool:
+        """Whether the pieces match the digests, from the first on. There may be fewer pieces."""
+        # The root's digest is confirmed by f + 1 replicas, and each verified piece supplies the
+        # digests of its children. Without this check, one faulty source could plant any key or
+        # user in a replica that catches up, or in a backup.
         if len(pieces) > len(digests):
             return False
         return list(map(merkle.digest_of, pieces)) == digests[: len(pieces)]
 
     async def _ask(self, source: NodeId, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
         request = FetchPieces(secrets.randbits(63), self._root, paths)
-        answer: asyncio.Future[Pieces] = asyncio.get_running_loop().create_future()
-        self._awaited = {(source, request.id): answer}
+        response: asyncio.Future[Pieces] = asyncio.get_running_loop().create_future()
+        self._awaited = {(source, request.id): response}
         self._tell(source, request)
         try:
             async with asyncio.timeout(self._timeout_s):
-                return (await answer).pieces
+                return (await response).pieces
         except TimeoutError:
             return ()
 
     async def _note_failure(self, source: NodeId) -> None:
         self._cost_s[source] += PENALTY_S * self._timeout_s / TIMEOUT_S
         self._failing.add(source)
+        # Abandon a tree only once a correct source has failed to supply it. Otherwise a faulty one
+        # could restart the transfer with each new checkpoint.
         if len(self._failing) > self._faults and self._is_obsolete():
             raise Abandoned
         if len(self._failing) == len(self._cost_s):

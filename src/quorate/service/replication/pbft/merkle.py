@@ -1,12 +1,13 @@
 """An immutable Merkle tree of records, placed by the hashes of their keys.
 
-A branch with up to BUCKET_RECORDS records is a *bucket*, whose children are these records. A larger
-one is a *fork*, which divides them among 16 branches by the next four bits of the hash. So the
-shape depends on the keys alone, and no choice of keys makes a branch large. An update copies the
-paths to the changed records and shares the rest: keeping an old tree costs what has changed since.
+An inner node, or *branch*, with up to BUCKET_RECORDS records is a *bucket*, whose children are
+these records. A larger one is a *fork*, which divides them among 16 branches by the next four bits
+of the hash. So the shape depends on the keys alone: replicas with the same records have the same
+digest, whatever the order of their updates. An update copies the paths to the changed records and
+shares the rest, so keeping an old tree costs only what has changed since.
 
-Each node has a *piece*, the bytes that are sent for it. Its digest is the SHA-256 of that piece,
-and the piece of a branch consists of the digests of its children.
+The *piece* of a node is its encoding, which is sent in a state transfer. The node's digest is the
+SHA-256 of its piece, and the piece of a branch contains the digests of its children.
 """
 
 from __future__ import annotations
@@ -23,7 +24,8 @@ BUCKET_RECORDS = 32
 FORK_BITS = 4
 DIGEST_BYTES = 32
 BRANCH_TAG = 0xFF
-"""The first byte of the piece of a branch. That of a record is the number of its table."""
+"""The first byte of a branch's piece. A record's piece starts with the number of its table, so a
+faulty source cannot pass one kind of node off as the other."""
 _SIZE_BYTES = 8
 
 _encode = msgspec.msgpack.Encoder().encode
@@ -38,7 +40,7 @@ def digest_of(piece: bytes) -> bytes:
 
 
 class Leaf(msgspec.Struct, frozen=True, eq=False, gc=False):
-    """A key and its value, which nobody may change. The value is shared with the store."""
+    """A record: a key and its value. The value is shared with the store, and must not change."""
 
     table: int
     key: bytes
@@ -102,7 +104,7 @@ _NO_CHILDREN = (EMPTY,) * (1 << FORK_BITS)
 
 
 def updated(tree: InnerNode, edits: Edits) -> InnerNode:
-    """The tree after some edits. It takes time for the edits, and not for the other records."""
+    """The tree after some edits. The time depends on the edits, and hardly on the tree's size."""
     return _updated(tree, _placed(edits), 0) if edits else tree
 
 

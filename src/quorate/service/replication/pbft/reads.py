@@ -1,7 +1,8 @@
-"""Answers reads that were not ordered, from this replica's store alone.
+"""Serves reads that were not ordered, from this replica's store alone.
 
-The client compares the answers of the replicas. They leave the store's revision out, which travels
-beside them; see `without_revision`. Anything unusual is declined, and the client then orders it.
+The client compares the responses of the replicas. The store's revision is sent separately, so that
+responses can match although the revisions differ; see `without_revision`. In any unusual case, such
+as an error, the replica declines, and the client has the read ordered instead.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ class FastReads:
 
     Args:
         executor: Has the store, and reads it as for an ordered query.
-        has_due_lease: Whether a lease is over by this host's clock, but still in the store.
+        has_due_lease: Whether a lease has expired by this host's clock, but is still in the store.
     """
 
     def __init__(self, executor: execution.Executor, has_due_lease: Callable[[], bool]) -> None:
@@ -39,32 +40,34 @@ class FastReads:
     def reply(self, client: NodeId, read: Read) -> ReadReply:
         """The reply to a client's read."""
         try:
-            result = self._answer(client, _queries.decode(read.op)) if self.is_current() else None
+            result = self._respond(client, _queries.decode(read.op)) if self.is_current() else None
         except (RequestFailed, *DECODE_ERRORS):
             result = None
         return ReadReply(read.timestamp, result, self._machine.revision)
 
     def is_current(self) -> bool:
-        """Whether ordering a read would leave the store as it is. The first batch gives the store
-        its id, and each ends the leases that are due."""
+        """Whether an ordered read would find the store as it is now."""
+        # Leases expire only when a batch is executed. If a faulty primary ordered nothing,
+        # unordered reads would keep showing the key of an expired lease. Declining makes the client
+        # order its read, and that batch expires the lease. The first batch also sets the store id.
         return bool(self._machine.store_id) and not self._has_due_lease()
 
     def _admit(self, client: NodeId, query: messages.Query) -> messages.Query:
-        """The query as it is to be answered. Raises RequestFailed unless the client may ask it."""
+        """The query as it is to be executed. Raises RequestFailed if it is invalid or denied."""
         query.validate()
         # The store's time stands still while nothing is ordered, and tokens must expire anyway.
         now_ms = max(self._machine.now_ms, time_of_day_ms())
         return self._executor.access.authorize(client, query, now_ms / 1000)[0]
 
-    def _answer(self, client: NodeId, queries: list[messages.Query]) -> bytes | None:
+    def _respond(self, client: NodeId, queries: list[messages.Query]) -> bytes | None:
         budget = WorkLimit()
-        room = execution.ANSWER_BYTES_MAX
-        answers = []
+        room = execution.RESPONSE_BYTES_MAX
+        responses = []
         for query in queries:
-            answer = self._executor.read(self._admit(client, query), budget)
-            encoded = messages.encode_body(without_revision(query, answer))
+            response = self._executor.read(self._admit(client, query), budget)
+            encoded = messages.encode_body(without_revision(query, response))
             room -= len(encoded)
             if room < 0:
                 return None
-            answers.append(msgspec.Raw(encoded))
-        return messages.encode_body(answers)
+            responses.append(msgspec.Raw(encoded))
+        return messages.encode_body(responses)

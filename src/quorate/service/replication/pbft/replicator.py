@@ -1,7 +1,7 @@
 """Connects the replica of PBFT with the store, its checkpoints and its watches.
 
 Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas
-and bypass the server's handler, because the answer of a single replica proves nothing.
+and bypass the server's handler, because the response of a single replica proves nothing.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ class PbftReplicator(Replicator):
         self.checkpoints.load()
 
     def start(self) -> None:
-        self.node.transport.is_stranger = self.access.is_stranger
+        self.node.transport.is_stranger = self.access.is_unauthenticated
 
     async def stop(self) -> None:
         self.ticker.stop()
@@ -100,16 +100,16 @@ class PbftReplicator(Replicator):
             return "this replica is fetching a checkpoint to catch up"
         transport = self.node.transport
         if len(transport.peers - transport.linked) > self.config.faults_max:
-            return "this replica reaches too few others for a quorum"
+            return "this replica is connected to too few others for a quorum"
         return super().unready_reason()
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
         replica = self._replica
-        claims = dict(replica.checkpoint_votes.latest.items())
-        claims[replica.me] = checkpoint_ids(replica.checkpoints)
+        announced = dict(replica.checkpoint_votes.latest.items())
+        announced[replica.me] = checkpoint_ids(replica.checkpoints)
         return {
-            node: {seq: each[:DIGEST_BYTES_SHOWN].hex() for seq, each in its}
-            for node, its in claims.items()
+            node: {seq: digest[:DIGEST_BYTES_SHOWN].hex() for seq, digest in checkpoints}
+            for node, checkpoints in announced.items()
         }
 
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
@@ -147,7 +147,7 @@ class PbftReplicator(Replicator):
         self.submit(Tick())
 
     def _on_installed(self) -> None:
-        """Update all that depends on the store, after a checkpoint was installed in it."""
+        """Update everything that depends on the store, after a checkpoint was installed."""
         self.feeds.reset()
         self.ticker.schedule()
         self.on_users_changed()

@@ -1,8 +1,10 @@
-"""Serves the pieces of checkpoints: to replicas that have fallen behind, and for backups.
+"""Serves checkpoints in chunks: to replicas that have fallen behind, and to clients for backups.
 
-Each peer has one request at a time, a pause after each answer, and a budget. The budget suffices to
-copy the store twice, and to follow its changes. Beyond that it grows only slowly, so a faulty
-replica cannot have the store sent again and again.
+Each response is a chunk of *pieces*, the encoded nodes of a Merkle tree (see `merkle`).
+
+Each peer has one request at a time, a delay after each response, and a budget of bytes. The budget
+suffices to copy the store twice, and to follow its changes. Beyond that it refills only slowly, so
+a faulty replica cannot have the store sent again and again.
 """
 
 from __future__ import annotations
@@ -16,15 +18,15 @@ from quorate.service.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces
 from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.merkle import InnerNode, node_at
 
-ANSWER_BYTES = 256 << 10
-"""An answer ends with the piece that takes it beyond this size."""
+RESPONSE_BYTES = 256 << 10
+"""A response ends with the piece that takes it beyond this size."""
 BYTES_PER_S = 64 << 20
-PAUSE_FACTOR = 3
-PAUSE_S_MAX = 0.25
-"""The pause after an answer is its size divided by BYTES_PER_S, plus PAUSE_FACTOR times as long as
-it took to make, up to PAUSE_S_MAX."""
+DELAY_FACTOR = 3
+DELAY_S_MAX = 0.25
+"""The delay after a response is its size divided by BYTES_PER_S, plus DELAY_FACTOR times as long as
+it took to build, up to DELAY_S_MAX."""
 REQUEST_BYTES = 4 << 10
-"""The charge for a request, in addition to the size of its answer."""
+"""The charge for a request, in addition to the size of its response."""
 BUDGET_STORES = 2
 BUDGET_BYTES_MIN = 16 << 20
 """A full budget is BUDGET_STORES times the size of the store, plus BUDGET_BYTES_MIN."""
@@ -35,7 +37,7 @@ PATH_BYTES = 2 << 10
 PINNED_S = 60.0
 """How long a checkpoint is kept for a peer after its last request."""
 BACKUPS_MAX = 4
-"""How many backups can be made at once. A further one ends the oldest."""
+"""The maximum number of concurrent backups. A further one aborts the oldest."""
 
 
 class _Reader:
@@ -44,13 +46,13 @@ class _Reader:
     def __init__(self, pinned: InnerNode | None = None) -> None:
         self.pinned = pinned  # the tree that it reads, which the archive may have dropped
         self.spent_bytes = 0.0
-        self.asked_s = time.monotonic()
+        self.requested_s = time.monotonic()
         self.waiting: FetchPieces | None = None
-        self.pause: asyncio.TimerHandle | None = None
+        self.delay: asyncio.TimerHandle | None = None
 
 
 class PieceServer:
-    """Answers the requests for pieces.
+    """Serves the requests for pieces.
 
     Args:
         replicas: The peers that may read any checkpoint.
@@ -74,10 +76,10 @@ class PieceServer:
         self._clients: dict[NodeId, _Reader] = {}
 
     def stop(self) -> None:
-        """Drop the requests that wait for the end of a pause."""
+        """Drop the requests that are waiting for a delay to end."""
         for reader in (*self._replicas.values(), *self._clients.values()):
-            if reader.pause is not None:
-                reader.pause.cancel()
+            if reader.delay is not None:
+                reader.delay.cancel()
 
     def offer(self, client: NodeId, tree: InnerNode) -> None:
         """Let a client read one tree, for a backup."""
@@ -91,23 +93,25 @@ class PieceServer:
         expired_s = time.monotonic() - PINNED_S
         for reader in self._replicas.values():
             reader.spent_bytes = max(reader.spent_bytes - size_bytes - records * PATH_BYTES, 0)
-            if reader.asked_s < expired_s:
+            if reader.requested_s < expired_s:
                 reader.pinned = None
-        self._clients = {name: it for name, it in self._clients.items() if it.asked_s >= expired_s}
+        self._clients = {
+            name: it for name, it in self._clients.items() if it.requested_s >= expired_s
+        }
 
     def on_request(self, peer: NodeId, request: FetchPieces) -> None:
-        """Answer now or after the pause, unless a later request replaces this one."""
+        """Respond now or after the current delay, unless a later request replaces this one."""
         reader = self._replicas.get(peer) or self._clients.get(peer)
         if reader is None:
             return self._tell(peer, Pieces(request.id, ()))
         reader.waiting = request
-        if reader.pause is None:
-            self._answer(peer, reader)
+        if reader.delay is None:
+            self._respond(peer, reader)
 
-    def _answer(self, peer: NodeId, reader: _Reader) -> None:
+    def _respond(self, peer: NodeId, reader: _Reader) -> None:
         request = reader.waiting
         reader.waiting = None
-        reader.pause = None
+        reader.delay = None
         if request is None:
             return
         began = time.monotonic()
@@ -115,9 +119,9 @@ class PieceServer:
             reader.pinned = self._archive.find(request.root) or reader.pinned
         tree = reader.pinned
         budget = BUDGET_STORES * (tree or self._archive.latest).size_bytes + BUDGET_BYTES_MIN
-        refilled = budget * (began - reader.asked_s) / REFILL_S
+        refilled = budget * (began - reader.requested_s) / REFILL_S
         reader.spent_bytes = max(reader.spent_bytes - refilled, 0)
-        reader.asked_s = began
+        reader.requested_s = began
         pieces: tuple[bytes, ...] = ()
         if tree and tree.digest == request.root and self.may_send(reader.spent_bytes, budget):
             pieces = self.read(tree, request.paths[:PATHS_MAX])
@@ -126,21 +130,21 @@ class PieceServer:
         size = sum(map(len, pieces))
         reader.spent_bytes += size
         self.sent_bytes += size
-        pause_s = (REQUEST_BYTES + size) / BYTES_PER_S + PAUSE_FACTOR * (time.monotonic() - began)
+        delay_s = (REQUEST_BYTES + size) / BYTES_PER_S + DELAY_FACTOR * (time.monotonic() - began)
         loop = asyncio.get_running_loop()
-        reader.pause = loop.call_later(min(pause_s, PAUSE_S_MAX), self._answer, peer, reader)
+        reader.delay = loop.call_later(min(delay_s, DELAY_S_MAX), self._respond, peer, reader)
 
     def may_send(self, spent_bytes: float, budget_bytes: int) -> bool:
         """Whether a peer that has spent so much gets more pieces."""
         return spent_bytes < budget_bytes
 
     def read(self, tree: InnerNode, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
-        """The pieces at the first paths, as many as fit into an answer."""
+        """The pieces at the first paths, as many as fit into a response."""
         pieces = []
         size = 0
         for path in paths:
             node = node_at(tree, path)
-            if node is None or size > ANSWER_BYTES:
+            if node is None or size > RESPONSE_BYTES:
                 break
             pieces.append(node.piece())
             size += len(pieces[-1])

@@ -44,7 +44,8 @@ class Table(enum.IntEnum):
     LEASES = 2
     HISTORY = 3
     SESSIONS = 4
-    """Their order is state, too. Each names the one before it, so that a move changes three."""
+    """Their order decides which is evicted next, so it is part of the state. Each record names its
+    predecessor, so moving one session changes only three records."""
     DETAILS = 5
     """The long results of sessions, linked in the same way."""
 
@@ -122,7 +123,7 @@ class _Chain:
 
 
 class StateTree:
-    """Keeps a tree in step with a store.
+    """Keeps a tree up to date with a store.
 
     Attributes:
         tree: The store as it was at the latest `refresh` or `install`.
@@ -180,7 +181,7 @@ class StateTree:
         return _changes(present, values)
 
     def install(self, tree: InnerNode) -> None:
-        """Give the store the state of a tree, in one step. Equal keys and leases are untouched."""
+        """Replace the store's state with a tree's, in one step. Equal keys and leases stay."""
         present = self.refresh()
         items = dict(merkle.difference(present.children[Table.ITEMS], tree.children[Table.ITEMS]))
         leases = dict(

@@ -1,7 +1,8 @@
-"""Asks for a tick when a lease is due, because the agreed time advances only with requests.
+"""Requests a tick when a lease is due, because the agreed time advances only with requests.
 
-The primary asks first. A backup asks only if the lease is still there a while later, and from then
-on times the primary as with any request. While no lease is due, nothing is sent or written.
+The primary requests it first. A backup does so only if the lease is still there a while later, and
+then runs its view timer as for any request. That way, a faulty primary cannot keep a dead holder's
+lock alive by ordering nothing. While no lease is due, nothing is sent or written.
 """
 
 from __future__ import annotations
@@ -15,13 +16,13 @@ from quorate.protocols.pbft.clock import Clock
 from quorate.service.store.state_machine import StateMachine
 
 REPEAT_MS = 100
-"""The least time between two ticks. More are needed if many leases end at once."""
+"""The minimum time between two ticks. Several are needed if many leases expire at once."""
 SLEEP_MAX_MS = 30_000
-"""The longest sleep while there are leases, since the time of day may be set meanwhile."""
+"""The maximum sleep while there are leases, because the wall clock may be set in the meantime."""
 
 
 def time_of_day_ms() -> int:
-    """This host's clock, in milliseconds since 1970."""
+    """This host's wall clock, in milliseconds since the epoch."""
     return int(time.time() * 1000)
 
 
@@ -73,12 +74,12 @@ class Ticker:
         self._timer_at = math.inf
 
     def grace_ms(self) -> int:
-        """How long after a lease is due this replica asks for a tick. For a backup, that is so late
-        that any stamp that a correct replica accepts for the tick ends the lease."""
+        """How long after a lease is due this replica requests a tick. A backup waits so long that
+        any stamp that a correct replica accepts for the tick expires the lease."""
         return 0 if self._leads() else self._clock.lag_ms + self._clock.skew_ms
 
     def has_due_lease(self) -> bool:
-        """Whether a lease is over by this host's clock, and waits for a batch to end it."""
+        """Whether a lease has expired by this host's clock, and waits for a batch to remove it."""
         return bool(self._machine.leases) and self._late_ms() >= 0
 
     def _late_ms(self) -> int:
@@ -89,9 +90,9 @@ class Ticker:
         self.stop()
         if self._machine.leases and self._late_ms() >= self.grace_ms():
             expiry_ms = self._machine.leases.next_expiry_ms
-            # If a tick was of no use, this clock may be ahead, and should not keep the others busy.
-            pause_ms = max(REPEAT_MS, self.grace_ms() if expiry_ms == self._ticked_for_ms else 0)
+            # If the last tick had no effect, this host's clock may be ahead. Back off.
+            delay_ms = max(REPEAT_MS, self.grace_ms() if expiry_ms == self._ticked_for_ms else 0)
             self._ticked_for_ms = expiry_ms
-            self._next_tick_at = asyncio.get_running_loop().time() + pause_ms / 1000
+            self._next_tick_at = asyncio.get_running_loop().time() + delay_ms / 1000
             self._on_due()
         self.schedule()

@@ -1,4 +1,8 @@
-"""Tells clients about the changes that they watch. Every replica does, and clients compare."""
+"""Streams watched changes to clients.
+
+Every replica sends each client a *feed* of its own. The client delivers a change once f + 1 feeds
+agree on it, so nothing here needs to be ordered. `api.pbft.watch_messages` describes the messages.
+"""
 
 from __future__ import annotations
 
@@ -23,19 +27,19 @@ from quorate.service.replication.watchers import Watchers
 from quorate.service.store.state_machine import StateMachine
 
 WATCHES_MAX = 100_000
-"""The most watches of one client."""
+"""The maximum number of watches of one client."""
 EARLY_WATCHES_MAX = 1_000
-"""The most watches of one client that begin at a revision which this replica has not reached.
-They are all looked at again after each batch."""
+"""The maximum number of watches of one client that start at a revision which this replica has not
+reached. The limit is lower because they are all examined again after each batch."""
 SWEEP_S = 5.0
-"""How often the feeds of clients that have gone are dropped, and expired tokens noticed."""
+"""The interval at which disconnected clients' feeds are dropped, and expired tokens noticed."""
 
 
 class Feed:
     """The stream of frames to one client. It is the Requester of that client's watches.
 
     Attributes:
-        id: The client's name for it.
+        id: The id that the client has chosen for the feed.
         requests: How many requests have arrived.
         sent: How many bytes were sent.
         acknowledged: How many of them the client has received.
@@ -89,7 +93,7 @@ class Feeds:
     Args:
         node: The node, to which clients are linked.
         machine: The store.
-        admit: Raises RequestFailed unless the client with this name may have the watch.
+        admit: Raises RequestFailed unless the named client has permission for the watch.
         tick: Requests a tick, so that the agreed time advances.
     """
 
@@ -131,6 +135,8 @@ class Feeds:
         """Send the changes of a batch that has just been executed for these clients."""
         if not self._feeds:
             return
+        # Check permissions before sending. One batch may revoke a user's token and then write a
+        # secret; in the other order, the revoked user's watch would still deliver that write.
         has_expiry = self._machine.now_ms >= self._admitted_until_ms
         if has_expiry or self._users_digest != self._machine.users.digest:
             self._admit_again()
@@ -144,7 +150,7 @@ class Feeds:
             self.report_progress(client)
 
     def report_progress(self, client: NodeId) -> None:
-        """Tell a client at once how far its watches have come: its reads wait for that."""
+        """Report the progress of a client's watches immediately, because its reads wait for it."""
         feed = self._feeds.get(client)
         position = self._machine.revision, self._machine.store_id
         if feed is not None and feed.watches and feed.reported != position:
@@ -152,16 +158,18 @@ class Feeds:
             self.watchers.report_progress_to(feed)
 
     def _admit_again(self) -> None:
-        """End the watches whose clients have lost the right to them."""
+        """End the watches whose clients no longer have permission for them."""
         users = self._machine.users
         self._users_digest = users.digest
         self._admitted_until_ms = 1000 * users.next_expiry(self._machine.now_ms / 1000)
         for feed in self._feeds.values():
             for watch in list(feed.watches.values()):
-                self._admit_or_refuse(feed, watch)
+                self._admit_or_reject(feed, watch)
 
     def reset(self) -> None:
-        """End all feeds, because the store has skipped changes. Clients then open new ones."""
+        """End all feeds after a checkpoint was installed, so that clients open new ones."""
+        # The store has jumped ahead. A feed that simply continued could skip the changes in
+        # between, and report progress beyond them as if nothing had happened.
         for client, feed in list(self._feeds.items()):
             self._node.tell(client, FeedLost(feed.id))
             self._close(client)
@@ -178,14 +186,14 @@ class Feeds:
         request = subscription.request
         feed.drop(request.id)
         self.watchers.remove(feed, request.id)
-        if isinstance(request, messages.Unwatch) or not self._admit_or_refuse(feed, request):
+        if isinstance(request, messages.Unwatch) or not self._admit_or_reject(feed, request):
             return
         is_early = self._is_early(request)
         is_full = len(feed.watches) + len(feed.early) >= WATCHES_MAX
         if is_full or (is_early and len(feed.early) >= EARLY_WATCHES_MAX):
-            feed.send(
-                messages.ErrorResponse.of(request, Overloaded("the client has too many watches"))
-            )
+            limit = WATCHES_MAX if is_full else EARLY_WATCHES_MAX
+            error = Overloaded(f"too many watches for one client (limit {limit:,})")
+            feed.send(messages.ErrorResponse.of(request, error))
         elif is_early:
             feed.early[request.id] = subscription
             self._with_early[feed] = None
@@ -200,8 +208,8 @@ class Feeds:
         )
         return is_same_store and watch.since > machine.revision
 
-    def _admit_or_refuse(self, feed: Feed, watch: messages.Watch) -> bool:
-        """Return whether the client may have a watch. If not, end it and tell the client."""
+    def _admit_or_reject(self, feed: Feed, watch: messages.Watch) -> bool:
+        """Return whether a watch is permitted. If it is not, end it with an error."""
         try:
             self._admit(feed.client, watch)
         except RequestFailed as error:
