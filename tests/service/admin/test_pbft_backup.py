@@ -137,7 +137,7 @@ def test_a_byzantine_cluster_needs_four_hosts(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert quorate(["restore", "backup", str(tmp_path / "new"), "a", "b", "--protocol", "pbft"])
-    assert "take 4 or more" in capsys.readouterr().err
+    assert "got 2" in capsys.readouterr().err
     assert not list(tmp_path.iterdir())
 
 
