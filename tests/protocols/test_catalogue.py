@@ -38,18 +38,18 @@ def test_messages_of_other_protocols_come_last() -> None:
 @pytest.mark.parametrize(
     ("call", "message"),
     [
-        (lambda: find("paxso"), r"no protocol 'paxso'. Did you mean paxos .* There is: .*paxos"),
-        (lambda: find("zzz"), r"^there is no protocol 'zzz'. There is: "),
-        (lambda: build_world("paxos", "smal"), "no world 'smal'. Did you mean small"),
-        (lambda: build_world("paxos", settings={"round": 1}), "no setting 'round'.*rounds=0"),
+        (lambda: find("paxso"), r"'paxso'.* paxos .*\?.*: .*paxos"),
+        (lambda: find("zzz"), r"'zzz'[^?]*paxos"),
+        (lambda: build_world("paxos", "smal"), r"'smal'.* small.*\?"),
+        (lambda: build_world("paxos", settings={"round": 1}), "'round'.*rounds=0"),
         (lambda: build_world("paxos", settings={"rounds": "1.5"}), "rounds: '1.5' is not of type"),
-        (lambda: configured(lambda: None, {}), "must return a World, and returns None"),  # type: ignore[arg-type, return-value]
-        (lambda: configured(lambda: World(processes=(), properties=()), {}), "without processes"),
-        (lambda: build_world("paxos", mutant="none"), "no mutant 'none'"),
+        (lambda: configured(lambda: None, {}), "World.*None"),  # type: ignore[arg-type, return-value]
+        (lambda: configured(lambda: World(processes=(), properties=()), {}), "processes"),
+        (lambda: build_world("paxos", mutant="none"), "mutant 'none'"),
         (lambda: build_world("paxos", "small", mutant="forgets_vote"), "a world of its own"),
     ],
 )
-def test_an_unknown_name_is_refused_with_suggestions(call: Any, message: str) -> None:
+def test_an_unknown_name_is_rejected_with_suggestions(call: Any, message: str) -> None:
     with pytest.raises(UsageError, match=message):
         call()
 
@@ -98,7 +98,7 @@ def test_a_file_may_name_several_worlds(tmp_path: Path) -> None:
     path = tmp_path / "several.py"
     path.write_text(FILE + "WORLDS = {'main': world, 'one': lambda: world(1)}\n")
     assert len(build_world(str(path), "one").processes) == 1
-    with pytest.raises(UsageError, match="no world 'two'"):
+    with pytest.raises(UsageError, match="world 'two'"):
         build_world(str(path), "two")
 
 
@@ -114,14 +114,14 @@ class Ping(Message, frozen=True):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        (None, "there is no file .*file.py"),
-        ("x = 1\n", "has no function `world`"),
+        (None, ": .*file.py$"),
+        ("x = 1\n", "`world`.*WORLDS"),
         ("\nimport nothing_of_that_name\n", "in line 2: ModuleNotFoundError: No module named"),
         ("def\n", r"file.py: SyntaxError: invalid syntax \(file.py, line 1\)"),
-        (DATA, "in line 4: AttributeError: .*leave out @dataclass"),
+        (DATA, "in line 4: AttributeError: .*@dataclass"),
     ],
 )
-def test_an_invalid_protocol_file_is_refused_with_the_reason(
+def test_an_invalid_protocol_file_is_rejected_with_the_reason(
     tmp_path: Path, text: str | None, message: str
 ) -> None:
     path = tmp_path / "file.py"

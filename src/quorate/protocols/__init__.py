@@ -35,8 +35,8 @@ __all__ = [
 WITHIN_MAX = 6
 LISTED_MAX = 60
 MUTANTS_OF_FILES = (
-    "a mutant in a file of yours is a world of its own: WORLDS = {'main': world, 'broken': …}, and "
-    "then --world broken"
+    "to define a mutant in your own file, add it as a world, as in "
+    "WORLDS = {'main': world, 'broken': …}, and pass --world broken"
 )
 
 
@@ -130,11 +130,13 @@ def find(name: str) -> Protocol:
     """The protocol of this name. Raises UsageError, with the known names, if there is none."""
     if name not in names():
         if name and Path(name).is_dir():
-            raise UsageError(f"{name} is a folder: name a file in it")
+            raise UsageError(f"expected a protocol or a Python file, got the directory {name}")
         if Path(name).suffix == ".py":
-            raise UsageError(f"{name}: this takes protocols of the catalogue; {MUTANTS_OF_FILES}")
+            raise UsageError(
+                f"expected a protocol of the catalogue, got {name}; {MUTANTS_OF_FILES}"
+            )
         if Path(f"{name}.py").is_file():
-            raise UsageError(f"there is no protocol {name!r}. Did you mean {name}.py?")
+            raise UsageError(f"unknown protocol {name!r}. Did you mean {name}.py?")
         raise unknown("protocol", name, names())
     found: Protocol = importlib.import_module(f"{__name__}.{name}").PROTOCOL
     return found
@@ -161,12 +163,15 @@ def configured(maker: WorldMaker, settings: Mapping[str, object]) -> World:
         values[name] = typed(name, value, hints.get(name, type(defaults[name])))
     for name, default in defaults.items():
         if default is inspect.Parameter.empty and name not in values:
-            raise UsageError(f"{maker.__name__}() needs a setting: --set {name}=VALUE")
+            raise UsageError(
+                f"{maker.__name__}() is missing the required setting {name!r}; "
+                f"pass --set {name}=VALUE"
+            )
     made = maker(**values)
     if made is None:
-        raise UsageError(f"{maker.__name__}() must return a World, and returns None")
+        raise UsageError(f"{maker.__name__}() must return a World, got None")
     if isinstance(made, World) and not made.processes:
-        raise UsageError(f"{maker.__name__}() returns a world without processes")
+        raise UsageError(f"{maker.__name__}() must return a World with processes, got an empty one")
     return made
 
 
@@ -201,8 +206,8 @@ def worlds_of(protocol: str) -> Mapping[str, WorldMaker]:
     worlds = getattr(module, "WORLDS", None) or {"main": getattr(module, "world", None)}
     if not all(map(callable, worlds.values())):
         raise UsageError(
-            f"{protocol} has no function `world` that returns a World, and no WORLDS; a Spec is "
-            "for quorate check and quorate simulate"
+            f"{protocol} must define a function `world` that returns a World, or a mapping WORLDS; "
+            "a Spec works only with quorate check and quorate simulate"
         )
     found: Mapping[str, WorldMaker] = worlds
     return found
@@ -216,7 +221,7 @@ def load_module(path: Path) -> ModuleType:
         return sys.modules[name]
     spec = importlib.util.spec_from_file_location(name, path)
     if spec is None or spec.loader is None or not path.is_file():
-        raise UsageError(f"there is no file {path}")
+        raise UsageError(f"no such file: {path}")
     _import_from(path.parent, Path.cwd())
     module = importlib.util.module_from_spec(spec)
     sys.modules[name] = module
@@ -229,7 +234,7 @@ def load_module(path: Path) -> ModuleType:
         where = "" if isinstance(error, SyntaxError) else f" in line {lines[-1]}"
         hint = ""
         if frames[-1].filename.endswith("dataclasses.py") and "readonly" in str(error):
-            hint = "; leave out @dataclass: actors and messages have what it adds"
+            hint = "; remove @dataclass, which actors and messages do not need"
         raise UsageError(f"{path}{where}: {type(error).__name__}: {error}{hint}") from error
     return module
 
@@ -253,9 +258,9 @@ def class_at(place: str) -> type:
         else:
             found = attrgetter(name)(importlib.import_module(module_name))
     except (ImportError, AttributeError) as error:
-        raise UsageError(f"there is no {place}: {error}") from error
+        raise UsageError(f"cannot import {place}: {error}") from error
     if not isinstance(found, type):
-        raise UsageError(f"{place} is no class")
+        raise UsageError(f"{place} must be a class, got {type(found).__name__}")
     return found
 
 
@@ -275,6 +280,6 @@ def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
     near = near or within[:WITHIN_MAX]
     hint = f" Did you mean {' or '.join(near)}?" if near else ""
     if near and len(options) > LISTED_MAX:
-        return UsageError(f"there is no {what} {name!r}.{hint}")
-    there = ", ".join(options) if options else "none"
-    return UsageError(f"there is no {what} {name!r}.{hint} There is: {there}")
+        return UsageError(f"unknown {what} {name!r}.{hint}")
+    choices = f"Choose from: {', '.join(options)}" if options else "None are defined."
+    return UsageError(f"unknown {what} {name!r}.{hint} {choices}")

@@ -70,7 +70,7 @@ def test_an_invalid_setting_is_refused_with_what_is_expected(
     [
         ("raise SystemExit(0)", "in line 1: SystemExit: 0"),
         ("def world(): raise SystemExit(0)", "SystemExit(0) in"),
-        ("def world(size): pass", "world() needs a setting: --set size=VALUE"),
+        ("def world(size): pass", "--set size=VALUE"),
         ("def world(): return 1 / 0", "line 1, in world"),
     ],
 )

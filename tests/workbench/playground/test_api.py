@@ -197,7 +197,7 @@ def test_a_link_gives_the_same_page_in_another_playground() -> None:
         ("run=eJwr", "this link is damaged"),
         ("nonsense=1", "this link is damaged"),
         ("protocol=paxoss", "Did you mean paxos"),
-        ("protocol=paxos&world=nowhere", "there is no world"),
+        ("protocol=paxos&world=nowhere", "'nowhere'"),
     ],
 )
 def test_a_bad_link_is_explained(fragment: str, error: str) -> None:

@@ -218,10 +218,10 @@ def test_the_command_says_in_json_what_the_traitor_says(capsys: pytest.CaptureFi
         (["paxos"], "say which setting is the input"),
         (["byzantine_generals", "--inputs", "order=a"], "--inputs takes NAME=A,B"),
         (["byzantine_generals", "--world", "main"], "for 3 processes, and this world has 4"),
-        (["byzantine_generals", "--inputs", "general=1,2"], "no setting 'general'"),
+        (["byzantine_generals", "--inputs", "general=1,2"], "setting 'general'"),
         (["ben_or", "--set", "nodes=3", "--inputs", "ones=1,2"], "flips coins"),
-        (["lease", "--inputs", "nodes=1,2"], "no setting"),
-        (["no_such"], "no protocol 'no_such'"),
+        (["lease", "--inputs", "nodes=1,2"], "setting 'nodes'"),
+        (["no_such"], "protocol 'no_such'"),
     ],
 )
 def test_unsuitable_protocols_are_refused(

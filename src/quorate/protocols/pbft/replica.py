@@ -262,7 +262,7 @@ class Replica(Actor):
         if operation.timestamp <= last.timestamp:
             if operation.timestamp < last.timestamp:
                 return ctx.ignore("the client has moved on")
-            # Any node can replay a client's request. If each copy were answered, a faulty replica
+            # Any node can replay a client's request. If each copy got a reply, a faulty replica
             # could flood the client with results of megabytes at the cost of a few bytes each.
             if self.group.served and src != operation.client:
                 return ctx.ignore("a result is resent only at its client's request")

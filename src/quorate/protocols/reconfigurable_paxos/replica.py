@@ -570,7 +570,7 @@ class Replica(multi_paxos.Replica):
 
     def send_heartbeat(self, ctx: Context) -> None:
         super().send_heartbeat(ctx)
-        self.release_reads(ctx)  # those that have not answered may no longer be members
+        self.release_reads(ctx)  # those that have not responded may no longer be members
         voters = (*self.others, self.me)
         learners = tuple([name for name in self.members.names if name not in voters])
         ctx.broadcast(learners, Heartbeat(self.promised, self.decided, self.probe))

@@ -286,7 +286,7 @@ class BelievesFew(Reading, frozen=True):
 
 @mutants.mutant(breaks="linearizable counter", world=stale_reads)
 class ReadsBehind(Patient):
-    """A replica answers a read before it has executed what it has prepared."""
+    """A replica serves a read before it has executed what it has prepared."""
 
     def read_barrier(self) -> int:
         return 0
@@ -455,8 +455,8 @@ class TakesAnySettings(Clock, frozen=True):
 class BelievesOneClaim(Hosted):
     """A replica restores a checkpoint that a single replica claims."""
 
-    def lacks(self, claim: CheckpointId) -> bool:
-        return self.state.seq < claim[0] and bool(self.holders(claim))
+    def lacks(self, checkpoint: CheckpointId) -> bool:
+        return self.state.seq < checkpoint[0] and bool(self.holders(checkpoint))
 
 
 @mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
@@ -479,7 +479,7 @@ class TakesLateAnswers(Host, frozen=True):
 class CountsItselfEarly(Hosted):
     """A replica counts itself among those that have a checkpoint while it still fetches it."""
 
-    def is_stable_without_me(self, claim: CheckpointId) -> bool:
+    def is_stable_without_me(self, checkpoint: CheckpointId) -> bool:
         return True
 
 

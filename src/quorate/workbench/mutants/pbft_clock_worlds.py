@@ -216,7 +216,7 @@ def early_expiry(start_ms: int = -CLOCK.lag_ms, margin_ms: int = CLOCK.margin_ms
 
 def neglect() -> World:
     """The backups request ticks at time 0. The primary orders none of them, but it may serve a
-    client, at once or after their patience has run out."""
+    client, at once or after the wait limit has passed."""
     late_ms = CLOCK.wait_limit_ms + 1
     return World(
         processes=tuple(Waiter(name, GROUP) for name in GROUP.nodes),

@@ -73,7 +73,7 @@ class Voter(Replica):
 
 
 class Latecomer(Voter):
-    """May give up on its view at any time, up to the last one."""
+    """May leave its view at any time, up to the last one."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         ctx.set_timer("view", (1, 1))

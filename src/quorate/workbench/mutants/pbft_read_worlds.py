@@ -66,7 +66,7 @@ class Asker(Patient):
 
 
 class Reader(Client):
-    """Gives up a read that would have to be ordered, and has no timeout."""
+    """Abandons a read that would have to be ordered, and has no timeout."""
 
     def invoke(self, ctx: Context, m: Invoke) -> None:
         Client.invoke(self, ctx, m)
@@ -135,7 +135,7 @@ COMMITTED = 2
 
 
 class Store(Actor):
-    """Answers a read at a version of its host's choice, but not before `oldest`."""
+    """Replies to a read at a version of its host's choice, but not before `oldest`."""
 
     oldest: int
     has_answered: bool = False

@@ -1,4 +1,4 @@
-"""Worlds in which the checker tries what a liar can do with requests and replies in PBFT."""
+"""Worlds in which the checker tries what a faulty node can do with requests and replies in PBFT."""
 
 from __future__ import annotations
 

@@ -63,7 +63,7 @@ class Left(Output, frozen=True):
 
 
 class Answered(Output, frozen=True):
-    """The replica has answered so many statuses within one period."""
+    """The replica has responded to this many statuses within one period."""
 
     count: int
 
@@ -72,7 +72,7 @@ class Hosted(Replica):
     """A replica with its host, which takes any time to fetch a state and to say that it has it."""
 
     store: bytes = b""
-    installed: int = 0  # the turn in which the host was asked for it
+    installed: int = 0  # the id of the request that `store` was restored for
     answered: int = 0
 
     def restore(self, ctx: Context, snapshot: Snapshot) -> None:
