@@ -46,7 +46,7 @@ ALLOWED = {
     "service/client/rpc/connection.py": 2,
     "service/client/rpc/tls_verification.py": 1,
 }
-"""How many tests of the kind each file may have. Add a method to `Target` instead of an entry."""
+"""How many tests of the kind each file may have. Add a method to `StoreTarget` instead."""
 
 
 def kind_tests(module: ast.AST) -> Iterator[str]:

@@ -228,7 +228,7 @@ GUARDS = {
         (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=2
     ),
     "a write that was given up takes no effect afterwards": by_seed(
-        (session.PendingWrite, "give_up", may_happen_later), SILENT, seed=13
+        (session.PendingWrite, "abandon", may_happen_later), SILENT, seed=13
     ),
     "a client leaves a replica that is silent": by_seed(
         (dispatcher, "SILENCE_S", replaced_by(1e9)), LONG, seed=3

@@ -55,7 +55,7 @@ def believes_n1(self: pbft.Client, same: dict[str, Any]) -> bool:
 
 
 def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.ErrorResponse) -> None:
-    self.on_answer(refusal)
+    self.on_response(refusal)
 
 
 def believes_the_claim_of_n1(self: Replica, claim: tuple[int, bytes]) -> bool:
@@ -124,7 +124,7 @@ GUARDS = {
         "delays_events", **REGISTERS
     ),
     "only an ordered answer ends a watch": by_seed(
-        (QuorumWatches, "on_refusal_by", replaced_by(believes_refusal)),
+        (QuorumWatches, "on_error_from", replaced_by(believes_refusal)),
         "refuses_falsely", **REGISTERS
     ),
     "events that nobody confirms are dropped": by_test(

@@ -16,7 +16,7 @@ from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Config, Protocol, Replica, load_config, save_config
 from quorate.service.location import locate, resolve, split_endpoints
-from quorate.service.targets.base import Target
+from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.paxos import PaxosCluster
 from quorate.service.targets.pbft import PbftCluster
 
@@ -184,7 +184,7 @@ def test_each_pbft_replica_has_a_key(tmp_path: Path, old: str, new: str, problem
     ("protocol", "kind"), [("multi_paxos", PaxosCluster), ("pbft", PbftCluster)]
 )
 def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
-    tmp_path: Path, protocol: Protocol, kind: type[Target]
+    tmp_path: Path, protocol: Protocol, kind: type[StoreTarget]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
     assert type(store_of(AsyncClient(tmp_path / "cluster.toml")).target) is kind

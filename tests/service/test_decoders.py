@@ -237,7 +237,7 @@ def pbft_feed(data: bytes, _: Path) -> None:
         delivered: list[messages.Changes] = []
         watches = QuorumWatches(group, mock.Mock(), tell, delivered.append)
         watches.begin(messages.Watch(id=1, start=b"", end=b"", since=1))
-        watches.on_answer(messages.Changes(1, 1, False, [], True, 1))
+        watches.on_response(messages.Changes(1, 1, False, [], True, 1))
         liar, subscription = tell.call_args.args
         watches.on_message(liar, Push(subscription.feed, 0, framed(data) + data))
         assert not [page for page in delivered if page.events]

@@ -145,7 +145,7 @@ async def test_a_relayed_connection_is_checked_and_ended(world: World) -> None:
 
 async def leader_of(root: AsyncClient) -> str:
     await root.info()
-    return root._store._bind().keeper.link.hello.node  # type: ignore[union-attr]
+    return root._store._bind().connections.link.hello.node  # type: ignore[union-attr]
 
 
 @pytest.mark.slow

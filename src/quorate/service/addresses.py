@@ -1,4 +1,4 @@
-"""Addresses of replicas: how they are parsed, told from paths, and shown without secrets."""
+"""Parses the addresses of replicas, distinguishes them from paths, and redacts secrets."""
 
 from __future__ import annotations
 
@@ -15,29 +15,29 @@ HOST = re.compile(
 )
 """A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
 ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
-"""Text that is meant as an address, although it has a slash, as a path does."""
+"""Text that is meant as an address although it contains a slash, such as a URL."""
 Address = tuple[str, int]
 """Host and port; or the path of a folder that is used instead of a cluster, and 0."""
 
 
 def address(text: str) -> Address:
-    """Host and port of "host:port". Raises UsageError."""
+    """Parse "host:port". Raises UsageError."""
     host, _, port = text.strip().rpartition(":")
-    if host.startswith(TOKEN_PREFIX):  # errors and logs show the names of hosts
-        raise UsageError("a token is not an address; write quorate://TOKEN@host1:7001,host2:7001")
+    if host.startswith(TOKEN_PREFIX):  # as a host name, the token would appear in errors and logs
+        raise UsageError(
+            "expected an address, got a token; write quorate://TOKEN@host1:7001,host2:7001"
+        )
     if (
         not HOST.fullmatch(host)
         or not re.fullmatch("[0-9]{1,5}", port)
         or not 0 < int(port) < 65536
     ):
-        raise UsageError(
-            f"{redact(text)!r} is not an address; write host:port, as in 127.0.0.1:7001"
-        )
+        raise UsageError(f"address must be host:port, such as 127.0.0.1:7001, got {redact(text)!r}")
     return host.strip("[]"), int(port)
 
 
 def client_address(endpoint: str) -> Address:
-    """The address of a replica for clients, from host:port, a host, or a folder."""
+    """Parse a replica's client address: host:port, a host, or a folder."""
     if is_path(endpoint):
         return os.path.abspath(endpoint), 0
     return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
@@ -59,12 +59,12 @@ def is_loopback(host: str) -> bool:
 
 
 def needs_tls(host: str, *, insecure: bool) -> bool:
-    """Whether plain text to or from a host is refused. $QUORATE_INSECURE allows it, too."""
+    """Whether a connection to or from a host requires TLS. $QUORATE_INSECURE also waives that."""
     is_allowed = insecure or os.environ.get("QUORATE_INSECURE", "").lower() in ("1", "true")
     return not (is_allowed or is_loopback(host))
 
 
 def redact(text: str) -> str:
-    """Text for people, with the tokens and passwords in it replaced by ***."""
+    """Return the text with tokens and passwords replaced by ***."""
     text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
     return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)

@@ -7,7 +7,7 @@ secret = "…"                       # at least 16 characters, the same on every
 directory = "data/n1"              # relative to the file
 cluster = "orders"                 # unique: clients tell clusters apart by their names
 protocol = "multi_paxos"           # the protocol that orders commands
-bootstrap = false                  # the cluster exists: an empty replica must not create it anew
+bootstrap = false                  # the cluster exists: an empty replica must not create a new one
 insecure = true                    # allows addresses other than loopback without [tls]
 
 [tls]                              # see `Tls`
@@ -23,7 +23,7 @@ port = 2379
 [timing]                           # see `Timing`, and likewise `Limits` and `Log`
 election_timeout = 1.0
 
-[auth]                             # clients must prove who they are
+[auth]                             # clients must authenticate
 root_token_hash = "…"              # of the first token of the user root; the same on every replica
 
 [replicas.n1]
@@ -33,7 +33,7 @@ client = "127.0.0.1:7001"          # for clients
 With protocol = "pbft", no single replica has to be trusted. Each then has a `secret` of its own, a
 private key of 64 hexadecimal digits, and its public key is the `key` under [replicas.…]. Clients
 connect to `peer`. With `signed = true`, messages have signatures instead of MACs. The
-`operator` has signed the fields of `Members`; see `api.roster`.
+`operator` has signed the fields of `Members`; see `api.pbft.signed_config`.
 
 The `cluster.toml` of a cluster has only the fields of `Members`, and so no secret.
 
@@ -62,11 +62,11 @@ from quorate.service.addresses import Address, address, client_address
 from quorate.service.api.auth_tokens import HASH_PATTERN
 
 PEER_PORT_OFFSET = 100
-"""The usual distance from a replica's port for clients to its port for the other replicas."""
+"""The default offset from a replica's client port to its peer port."""
 HTTP_PORT_OFFSET = 200
-"""Likewise, to its port for metrics and probes."""
+"""The default offset from the client port to the port for metrics and probes."""
 ETCD_PORT_OFFSET = 300
-"""Likewise, to its port for etcd's API."""
+"""The default offset from the client port to the port for etcd's API."""
 DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
 CONNECTION_FILE = "connection"
@@ -77,14 +77,14 @@ ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
 HEARTBEATS_PER_ELECTION_MIN = 5
-"""A leader counts as late after half an election timeout. One lost heartbeat must not do that."""
+"""A leader counts as late after half an election timeout; one lost heartbeat must take less."""
 
 Protocol = Literal["multi_paxos", "pbft"]
 LogFormat = Literal["text", "json"]
 
 
 class Replica(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """Where one replica listens, as host:port, and its public key if it has one."""
+    """One replica's addresses, as host:port, and its public key if it has one."""
 
     peer: str
     client: str
@@ -114,33 +114,33 @@ class Tls(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class Etcd(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The table [etcd], which turns etcd's API on. It should be the same on every replica.
 
-    A member's address for that API follows from its address for clients, so each replica knows it
+    A member's address for that API is derived from its client address, so each replica knows it
     for all members, including those that are added later.
 
     Attributes:
-        port: The port of every member. With 0, it is ETCD_PORT_OFFSET above the member's port for
-            clients, so that members can share a host.
+        port: The port of every member. With 0, it is ETCD_PORT_OFFSET above the member's client
+            port, so that members can share a host.
     """
 
     port: Annotated[int, msgspec.Meta(ge=0, le=65_535)] = 0
 
     def endpoint(self, client: str) -> str:
-        """The host:port for etcd's API of the member whose address for clients is `client`."""
+        """Return the host:port for etcd's API on the member with this client address."""
         host, _, port = client.rpartition(":")
         return f"{host}:{self.port or int(port) + ETCD_PORT_OFFSET}"
 
 
 class Listen(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The table [listen]: where the replica binds, if not at the addresses that others use.
+    """The table [listen]: the addresses to bind, if they differ from the advertised ones.
 
-    Each is a host, which keeps the port, or host:port. The host * stands for all interfaces.
+    Each is a host, which keeps the port, or host:port. The host * means all interfaces.
 
     Attributes:
         peer: For the other replicas.
         client: For clients.
-        http: For /metrics, /livez and /readyz, which are not served if it is empty. Its usual port
-            is HTTP_PORT_OFFSET above the one for clients.
-        etcd: For etcd's API, if [etcd] turns that on. Its usual host is that of `client`.
+        http: For /metrics, /livez and /readyz, which are not served if this is empty. The default
+            port is HTTP_PORT_OFFSET above the client port.
+        etcd: For etcd's API, if [etcd] enables it. The default host is that of `client`.
     """
 
     peer: str = ""
@@ -154,7 +154,7 @@ class Timing(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     Attributes:
         heartbeat_interval: The time between two heartbeats of the leader.
-        election_timeout: The least time without a heartbeat before a follower seeks election.
+        election_timeout: The minimum time without a heartbeat before a follower starts an election.
     """
 
     heartbeat_interval: Annotated[float, msgspec.Meta(ge=0.005, le=10)] = 0.05
@@ -165,16 +165,16 @@ class Timing(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         if self.election_timeout < least:
             raise ValueError(
                 f"election_timeout must be at least {HEARTBEATS_PER_ELECTION_MIN} times "
-                f"heartbeat_interval: {least:g} seconds"
+                f"heartbeat_interval ({least:g} seconds), got {self.election_timeout:g}"
             )
 
 
 class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The table [clocks] of PBFT, in seconds. It has to be the same on every replica.
+    """The table [clocks] of PBFT, in seconds. It must be the same on every replica.
 
     Attributes:
-        max_skew: The most by which the times of day on two correct replicas differ.
-        max_delay: The longest time that a message takes between two of them.
+        max_skew: The maximum difference between the wall clocks of two correct replicas.
+        max_delay: The maximum delay of a message between two correct replicas.
     """
 
     max_skew: Annotated[float, msgspec.Meta(ge=0.001, le=60)] = 0.25
@@ -182,11 +182,11 @@ class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Limits(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The table [limits]: what all clients together may cost this replica.
+    """The table [limits]: the resources that all clients together may use on this replica.
 
     Attributes:
-        connections: The most connections. The limit of open files may allow fewer.
-        buffered_bytes: The memory for incomplete requests, and for answers not yet read.
+        connections: The maximum number of connections. The open-file limit may allow fewer.
+        buffered_bytes: The memory for incomplete requests and unread responses.
         queued_write_bytes: The memory for writes that wait to be proposed.
     """
 
@@ -217,25 +217,25 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     replicas: dict[str, Replica]
 
     def clients(self) -> dict[str, str]:
-        """The address of each replica for clients."""
+        """Return the client address of each replica."""
         return {node: replica.client for node, replica in sorted(self.replicas.items())}
 
     @property
     def faults_max(self) -> int:
-        """How many replicas may lie: f of 3f + 1 with PBFT, and otherwise none."""
+        """How many Byzantine replicas are tolerated: f of 3f + 1 with PBFT, and otherwise 0."""
         return (len(self.replicas) - 1) // 3 if self.protocol == "pbft" else 0
 
     def public(self) -> Members:
-        """These fields alone, even if this is the configuration of a replica."""
+        """Return only the public fields, even if this is a replica's `Config`."""
         return Members(**{name: getattr(self, name) for name in Members.__struct_fields__})
 
     def of(self, node: str, secret: str) -> Config:
-        """The configuration of one replica, which keeps its data next to the file."""
+        """Return the configuration of one replica, whose data is stored next to its file."""
         public = msgspec.structs.asdict(self.public())
         return Config(node=node, secret=secret, directory=node, **public)
 
     def keys(self) -> dict[str, bytes]:
-        """The public key of each replica."""
+        """Return the public key of each replica."""
         return {node: bytes.fromhex(replica.key) for node, replica in self.replicas.items()}
 
     def validate(self) -> None:
@@ -266,53 +266,58 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
     def validate(self) -> None:
         super().validate()
         if self.node not in self.replicas:
-            raise UsageError(f"node {self.node!r} is not among the replicas")
+            names = ", ".join(sorted(self.replicas))
+            raise UsageError(f"node must be one of the replicas ({names}), got {self.node!r}")
         if not re.fullmatch("([0-9a-f]{64})?", self.first_state):
-            raise UsageError("first_state is not the digest that `quorate restore` wrote")
+            raise UsageError("first_state must be the digest that `quorate restore` wrote")
         if self.protocol == "pbft":
-            _check_key("the secret", self.secret)
+            _check_key("secret", self.secret)
             if self.auth is not None and not self.operator:
-                raise UsageError("[auth] needs `operator`: make the cluster with `quorate init`")
+                raise UsageError(
+                    "[auth] with pbft requires `operator`; create the cluster with `quorate init`"
+                )
             if self.timing != Timing():
-                raise UsageError("pbft has no heartbeats: remove the table [timing]")
+                raise UsageError("[timing] is not supported with pbft; remove that table")
             if self.etcd is not None:
-                raise UsageError("pbft does not serve etcd's API: remove the table [etcd]")
+                raise UsageError("[etcd] is not supported with pbft; remove that table")
         elif self.clocks != Clocks():
-            raise UsageError("only pbft compares clocks: remove the table [clocks]")
+            raise UsageError("[clocks] is supported only with pbft; remove that table")
         elif len(self.secret) < SECRET_MIN:
-            raise UsageError(f"the secret has fewer than {SECRET_MIN} characters")
+            raise UsageError(
+                f"secret must have at least {SECRET_MIN} characters, got {len(self.secret)}"
+            )
         if self.listen.etcd and self.etcd is None:
-            raise UsageError("[listen] has an address for etcd's API: add the table [etcd]")
+            raise UsageError("`etcd` in [listen] requires the table [etcd]; add that table")
 
     def peer_listener(self) -> Address:
-        """The address to bind for other replicas. The host "" stands for all interfaces."""
+        """Return the address to bind for other replicas. The host "" means all interfaces."""
         return _listener(self.listen.peer, address(self.replicas[self.node].peer))
 
     def client_listener(self) -> Address:
-        """The address to bind for clients, likewise."""
+        """Return the address to bind for clients."""
         return _listener(self.listen.client, client_address(self.replicas[self.node].client))
 
     def http_listener(self) -> Address | None:
-        """The address to bind for metrics and probes, likewise; None if they are not served."""
+        """Return the address to bind for metrics and probes; None if they are not served."""
         if not self.listen.http:
             return None
         host, port = self.client_listener()
         return _listener(self.listen.http, (host, port + HTTP_PORT_OFFSET))
 
     def etcd_listener(self) -> Address | None:
-        """The address to bind for etcd's API, likewise; None if it is not served."""
+        """Return the address to bind for etcd's API; None if it is not served."""
         if self.etcd is None:
             return None
         _, port = address(self.etcd.endpoint(self.replicas[self.node].client))
         return _listener(self.listen.etcd, (self.client_listener()[0], port))
 
     def etcd_url(self, client: str) -> str:
-        """The URL of etcd's API on the member whose address for clients is `client`."""
+        """Return the URL of etcd's API on the member with this client address."""
         scheme = "http" if self.tls is None else "https"
         return f"{scheme}://{(self.etcd or Etcd()).endpoint(client)}"
 
     def etcd_urls(self) -> list[str]:
-        """The URL of etcd's API on each configured replica; none if it is not served."""
+        """Return the URL of etcd's API on each configured replica; empty if it is not served."""
         return [] if self.etcd is None else [*map(self.etcd_url, self.clients().values())]
 
 
@@ -328,14 +333,14 @@ def _listener(setting: str, advertised: Address) -> Address:
 
 
 def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
-    """The configuration of a replica, with paths that are valid in the working directory.
+    """Load a replica's configuration, with paths that are valid in the working directory.
 
     Args:
         path: The TOML file. With None, all settings come from `environ`.
         environ: Environment variables, which override the file.
 
     Raises:
-        UsageError: Says what is wrong, and where.
+        UsageError: If the file cannot be read, or a setting is invalid.
     """
     config = read_config(path, environ)
 
@@ -352,7 +357,7 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
 
 
 def load_members(path: Path) -> Members:
-    """The public configuration in a `cluster.toml` or a replica's file. Raises UsageError."""
+    """Load the public configuration from `cluster.toml` or a replica's file. Raises UsageError."""
     return _read(path, Members)
 
 
@@ -365,7 +370,7 @@ def _read(
         fields = tomllib.loads(content.decode("utf-8-sig"))
         if environ:
             environment.override(fields, kind, environ)
-        if kind is Members:  # a replica's own file will do, too
+        if kind is Members:  # also accept a replica's own file
             fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
         config = msgspec.convert(fields, kind)
         config.validate()
@@ -380,7 +385,7 @@ def _check_key(what: str, text: str) -> None:
     except ValueError:
         is_valid = False
     if not is_valid:
-        raise UsageError(f"{what} is not {2 * KEY_BYTES} hexadecimal digits")
+        raise UsageError(f"{what} must be {2 * KEY_BYTES} hexadecimal digits")
 
 
 def save_config(members: Members, path: Path) -> None:
@@ -391,7 +396,7 @@ def save_config(members: Members, path: Path) -> None:
 
 
 def without_defaults(value: Any) -> Any:
-    """A configuration as nested dicts, without the fields that have their default."""
+    """Convert a configuration to nested dicts, omitting the fields that have their default."""
     if isinstance(value, dict):
         return {name: without_defaults(each) for name, each in value.items()}
     if not isinstance(value, msgspec.Struct):
@@ -404,7 +409,7 @@ def without_defaults(value: Any) -> Any:
 
 
 def _toml(table: dict[str, Any], path: tuple[str, ...]) -> Iterator[str]:
-    """The lines of a table. JSON writes strings, numbers and lists as TOML does."""
+    """Yield the lines of a table. JSON writes strings, numbers and lists as TOML does."""
     values = {name: value for name, value in table.items() if not isinstance(value, dict)}
     if path and (values or not table):
         yield f"\n[{'.'.join(map(_toml_key, path))}]"

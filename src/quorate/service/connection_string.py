@@ -2,7 +2,7 @@
 
     quorate://TOKEN@host1:7001,host2:7001/CLUSTER?ca=sha256:FINGERPRINT
 
-Each part but the hosts may be left out. The string for a Byzantine cluster also has
+Every part except the hosts is optional. The string for a PBFT cluster also has
 `operator=EPOCH:KEY`.
 """
 
@@ -22,8 +22,8 @@ from quorate.service.config import Members
 SCHEME = "quorate://"
 FILE_OPTIONS = "ca_file", "cert", "key"
 NO_CLIENT_CERTIFICATES = (
-    "a Byzantine cluster takes no client certificates, because the replica that has seen one "
-    "cannot prove that to the others: use a token"
+    "client certificates are not supported by a PBFT cluster, because a replica cannot prove to "
+    "the others that it has seen one; use a token instead"
 )
 
 _PARTS = re.compile(
@@ -35,18 +35,18 @@ _OPERATOR = re.compile(r"([0-9]{1,18}):([0-9a-f]{64})")
 
 
 class Credentials(Redacted, msgspec.Struct, frozen=True, kw_only=True):
-    """How a client and a cluster recognize each other.
+    """How a client and a cluster authenticate each other.
 
     Attributes:
-        token: Names the user. It is sent only after the replica has been verified.
-        ca: The fingerprints of the CAs from `quorate init` that are trusted.
-        ca_file: Instead of `ca`: a PEM file with the CAs that are trusted.
-        cert: A PEM file with a client certificate, which names the user.
-        key: The file with its key, unless that is in `cert`.
+        token: Identifies the user. It is sent only after the replica has been verified.
+        ca: The fingerprints of the trusted CAs from `quorate init`.
+        ca_file: Instead of `ca`: a PEM file with the trusted CAs.
+        cert: A PEM file with a client certificate, which identifies the user.
+        key: The file with the certificate's private key, unless that is in `cert`.
         insecure: Whether other hosts may be reached without TLS.
-        operator: For a Byzantine cluster, the public key that signs its roster. The token is then
-            never sent.
-        epoch: The earliest roster that is accepted.
+        operator: For a PBFT cluster, the public key that signs its configuration. The token is
+            then never sent.
+        epoch: The oldest version of that configuration that is accepted.
     """
 
     token: str = ""
@@ -82,7 +82,7 @@ class ConnectionString(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, members: Members) -> ConnectionString:
-        """The string for a cluster, as far as its public configuration tells: it has no token."""
+        """Build the string for a cluster from its public configuration. It has no token."""
         credentials = Credentials(
             insecure=members.insecure, operator=members.operator, epoch=members.epoch
         )
@@ -90,12 +90,12 @@ class ConnectionString(msgspec.Struct, frozen=True):
 
     @classmethod
     def parse(cls, text: str) -> ConnectionString:
-        """Parse a connection string. Raises UsageError, whose message never has the token."""
+        """Parse a connection string. Raises UsageError, whose message never contains the token."""
         parts = _PARTS.fullmatch(text)
         if parts is None:
             raise UsageError(
-                f"the connection string is malformed; write {SCHEME}TOKEN@host1:7001,host2:7001/"
-                "CLUSTER?ca=sha256:FINGERPRINT, as `quorate init` has printed it"
+                f"invalid connection string; expected {SCHEME}TOKEN@host1:7001,host2:7001/"
+                "CLUSTER?ca=sha256:FINGERPRINT, as printed by `quorate init`"
             )
         endpoints = tuple(host.strip() for host in parts["hosts"].split(","))
         for endpoint in endpoints:
@@ -142,7 +142,7 @@ def _credentials(token: str, query: str) -> Credentials:
             insecure = True
         else:
             raise UsageError(
-                f"the connection string has an invalid option {redact(name)!r}; there are "
+                f"invalid option {redact(name)!r} in the connection string; the options are "
                 "ca=sha256:… with 64 hexadecimal digits, ca_file=FILE, cert=FILE, key=FILE, "
                 "operator=EPOCH:KEY and insecure"
             )
@@ -150,7 +150,7 @@ def _credentials(token: str, query: str) -> Credentials:
         token=token, ca=tuple(pins), insecure=insecure, operator=operator, epoch=epoch, **files
     )
     if bool(pins) + bool(credentials.ca_file) + insecure > 1:
-        raise UsageError("a connection string takes only one of ca, ca_file and insecure")
+        raise UsageError("a connection string must have at most one of ca, ca_file and insecure")
     if (credentials.cert or credentials.key) and not (credentials.cert and credentials.uses_tls):
-        raise UsageError("a client certificate needs cert=FILE, and also ca or ca_file")
+        raise UsageError("a client certificate requires cert=FILE, and also ca or ca_file")
     return credentials

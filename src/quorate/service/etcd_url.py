@@ -2,7 +2,7 @@
 
     etcd://USER:PASSWORD@host1,host2:2379?ca=FILE&cert=FILE&key=FILE
 
-Each part but the hosts may be left out.
+Every part except the hosts is optional.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ FLAGS = "tls", "insecure"
 _PARTS = re.compile(rf"{SCHEME}(?:(?P<login>.*)@)?(?P<hosts>[^@/?]+)/?(?:\?(?P<options>[^@]*))?")
 _HOST = re.compile(r"(\[[0-9a-fA-F:.]+\]|[\w.-]+)(?P<port>:\d+)?")
 _MALFORMED = (
-    f"the URL of etcd is malformed; write {SCHEME}host1,host2:2379, or "
+    f"invalid etcd URL; expected {SCHEME}host1,host2:2379, or "
     f"{SCHEME}USER:PASSWORD@host1,host2?ca=FILE&cert=FILE&key=FILE"
 )
 
@@ -35,11 +35,11 @@ class EtcdUrl(Redacted, msgspec.Struct, frozen=True):
 
     Attributes:
         endpoints: The addresses of etcd's members, as host:port.
-        user: The name of a user of etcd.
-        password: Its password.
-        ca: A PEM file with the CAs that are trusted.
+        user: The name of an etcd user.
+        password: That user's password.
+        ca: A PEM file with the trusted CAs.
         cert: A PEM file with a client certificate.
-        key: The file with its key, unless that is in `cert`.
+        key: The file with the certificate's private key, unless that is in `cert`.
         tls: Whether to use TLS even without these files. The system's CAs are then trusted.
         insecure: Whether the password may be sent to other hosts without TLS.
     """
@@ -55,7 +55,7 @@ class EtcdUrl(Redacted, msgspec.Struct, frozen=True):
 
     @classmethod
     def parse(cls, text: str) -> EtcdUrl:
-        """Parse a URL. Raises UsageError, whose message has no part of the text."""
+        """Parse a URL. Raises UsageError, whose message never quotes the URL and its password."""
         parts = _PARTS.fullmatch(text)
         if parts is None:
             raise UsageError(_MALFORMED)
@@ -74,13 +74,15 @@ class EtcdUrl(Redacted, msgspec.Struct, frozen=True):
 
     def _validate(self) -> None:
         if bool(self.user) != bool(self.password):
-            raise UsageError(f"a user of etcd needs a password: write {SCHEME}USER:PASSWORD@host1")
+            raise UsageError(
+                f"an etcd URL must have both user and password, as in {SCHEME}USER:PASSWORD@host1"
+            )
         if self.key and not self.cert:
-            raise UsageError("key=FILE in the URL of etcd also needs cert=FILE")
+            raise UsageError("key=FILE in an etcd URL requires cert=FILE")
         is_exposed = any(needs_tls(address(at)[0], insecure=self.insecure) for at in self.endpoints)
         if self.password and is_exposed and not self.uses_tls:
             raise UsageError(
-                "the password for etcd would cross the network in plain text: append ?ca=FILE or "
+                "the etcd password would be sent in plaintext; append ?ca=FILE or "
                 "?tls to the URL, or ?insecure to allow that"
             )
 
@@ -101,6 +103,6 @@ def _option(name: str, value: str) -> str | bool:
     if name in FLAGS and value in ("", "1", "true"):
         return True
     raise UsageError(
-        "the URL of etcd has an invalid option; there are ca=FILE, cert=FILE, key=FILE, tls and "
+        "invalid option in the etcd URL; the options are ca=FILE, cert=FILE, key=FILE, tls and "
         "insecure"
     )

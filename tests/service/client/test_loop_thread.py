@@ -109,7 +109,7 @@ try:
     client.get("a")
 except quorate.Unavailable:
     pass
-keeper = client._async._store._backend.keeper
+keeper = client._async._store._backend.connections
 while not keeper.wanted._waiters:  # it has given up looking for a leader
     time.sleep(0.01)
 """

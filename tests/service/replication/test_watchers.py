@@ -98,7 +98,7 @@ class Client:
             case messages.Progress():
                 self.table.on_progress(message)
             case _:
-                self.table.on_refused(message)
+                self.table.on_error(message)
 
     def read(self) -> None:
         while self.unread:

@@ -13,7 +13,7 @@ from quorate.cli.service.doctor import doctor_command
 from quorate.cli.service.status import status_command
 from quorate.service.client.async_client import store_of
 from quorate.service.client.rpc.transport import ClientTransport
-from quorate.service.targets.base import StatusTable, Target
+from quorate.service.targets.base import StatusTable, StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
 from quorate.service.targets.folder import Folder
 from quorate.service.targets.kinds import URL_SCHEMES, find_target
@@ -28,13 +28,15 @@ URLS = {
 
 
 @pytest.mark.parametrize(("where", "kind"), [("./data", Folder), ("host1,host2", PaxosCluster)])
-def test_a_path_is_a_folder_and_addresses_are_a_cluster(where: str, kind: type[Target]) -> None:
+def test_a_path_is_a_folder_and_addresses_are_a_cluster(
+    where: str, kind: type[StoreTarget]
+) -> None:
     assert type(find_target(where)) is kind
 
 
 @pytest.mark.parametrize(("url", "kind"), URLS.items())
 def test_a_url_means_the_same_in_a_file_and_in_the_environment(
-    url: str, kind: type[Target], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    url: str, kind: type[StoreTarget], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "url").write_text(f"{url}\n")
     monkeypatch.setenv("QUORATE", url)
@@ -50,7 +52,7 @@ class Connected(Exception):
     """The client has asked the target for a transport."""
 
 
-class NewKind(Target):
+class NewKind(StoreTarget):
     """A kind with only the required methods."""
 
     def __init__(self, url: str, file: str | None) -> None:

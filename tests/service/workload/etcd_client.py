@@ -114,7 +114,7 @@ class EtcdClient:
                 yield stream
         except (NotSent, GrpcError, TimeoutError) as error:
             self.close()
-            if isinstance(error, GrpcError) and (refusal := errors.refusal(error)):
+            if isinstance(error, GrpcError) and (refusal := errors.permanent_error(error)):
                 raise refusal from error
             if method in (Method.RANGE, Method.WATCH) or _had_no_effect(error):
                 raise Unavailable(repr(error)) from error

@@ -11,7 +11,7 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.location import STRAY_CHARACTERS, default_location
-from quorate.service.targets.base import Target
+from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.kinds import find_target
 
 Endpoints = Annotated[
@@ -26,7 +26,7 @@ Endpoints = Annotated[
 Timeout = Annotated[float, time_option("How long to try.", least_s=0.1)]
 
 
-def require_store(endpoints: str, may_create: bool = False) -> Target:
+def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
     """Return the store that --endpoints names. Raise UsageError for a folder that has no store.
 
     With `may_create`, an empty or missing folder is accepted.

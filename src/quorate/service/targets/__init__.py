@@ -1,11 +1,11 @@
 """The kinds of store that a client can use: a folder, a Paxos or PBFT cluster, or etcd.
 
-`kinds.find_target` turns what the user wrote into a `base.Target`. Clients, commands and the
+`kinds.find_target` turns what the user wrote into a `base.StoreTarget`. Clients, commands and the
 dashboard call its methods, and never test which kind it is. `native` has what Quorate's own
 replicas share, and `folder`, `paxos`, `pbft` and `etcd` have one kind each.
 
 Every client imports this package. A target therefore imports protocols, optional libraries and
 administrative procedures only inside the methods that need them.
 
-To add a kind, subclass `Target` and enter its URL scheme in `kinds.URL_SCHEMES`.
+To add a kind, subclass `StoreTarget` and enter its URL scheme in `kinds.URL_SCHEMES`.
 """

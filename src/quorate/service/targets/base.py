@@ -41,7 +41,7 @@ class StatusTable(msgspec.Struct, frozen=True):
     is_available: bool
 
 
-class Target(ABC):
+class StoreTarget(ABC):
     """One store, and the operations whose implementation depends on its kind.
 
     Creating a target reads local files, but opens no connection. A kind must implement the

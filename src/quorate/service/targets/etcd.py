@@ -6,13 +6,13 @@ from quorate._util.sizes import format_size
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
-from quorate.service.targets.base import StatusTable, Target
+from quorate.service.targets.base import StatusTable, StoreTarget
 
 HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
 STATUS_TIMEOUT_S = 3.0
 
 
-class EtcdCluster(Target):
+class EtcdCluster(StoreTarget):
     """A store in etcd. Using it requires the extra ``quorate[etcd]``.
 
     Args:

@@ -18,20 +18,20 @@ from quorate.service.location import (
     read_location_file,
     resolve,
 )
-from quorate.service.targets.base import Target
+from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
 from quorate.service.targets.folder import Folder
 from quorate.service.targets.paxos import PaxosCluster
 from quorate.service.targets.pbft import PbftCluster
 
-URL_SCHEMES: dict[str, Callable[[str, str | None], Target]] = {
+URL_SCHEMES: dict[str, Callable[[str, str | None], StoreTarget]] = {
     "etcd://": EtcdCluster,
 }
 """The stores that Quorate's replicas do not serve. Each constructor takes the URL, and the absolute
 path of the file that contained it or None."""
 
 
-def find_target(where: Where | Members) -> Target:
+def find_target(where: Where | Members) -> StoreTarget:
     """Return the store that `where` names. This reads local files, but opens no connection.
 
     Args:
@@ -55,7 +55,7 @@ def find_target(where: Where | Members) -> Target:
     return _native(location, resolve(location), find_members(location))
 
 
-def _from_url(text: str | None, file: str | None) -> Target | None:
+def _from_url(text: str | None, file: str | None) -> StoreTarget | None:
     for scheme, kind in URL_SCHEMES.items():
         if text is not None and text.startswith(scheme):
             return kind(text, file)
@@ -64,7 +64,7 @@ def _from_url(text: str | None, file: str | None) -> Target | None:
 
 def _native(
     location: Location | Members, connection: ConnectionString, members: Members | None
-) -> Target:
+) -> StoreTarget:
     if connection.credentials.operator or (members is not None and members.protocol == "pbft"):
         return PbftCluster(location, connection, members)
     if len(connection.endpoints) == 1 and is_path(connection.endpoints[0]):

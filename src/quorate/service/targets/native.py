@@ -24,7 +24,7 @@ from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.config import Members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.location import Location
-from quorate.service.targets.base import StatusTable, Target
+from quorate.service.targets.base import StatusTable, StoreTarget
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 
 
-class NativeTarget(Target):
+class NativeTarget(StoreTarget):
     """A store that is served by Quorate's replicas. By default, each replica is trusted.
 
     Args:

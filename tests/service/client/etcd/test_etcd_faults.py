@@ -15,7 +15,7 @@ import quorate
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.async_client import store_of
 from quorate.service.client.etcd.connection import ResponseStream
-from quorate.service.client.etcd.watches import Follower
+from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd, Member
 from service.client.etcd.tools import connect, run
@@ -135,8 +135,8 @@ async def test_a_renewal_from_an_earlier_term_does_not_count(etcd: Etcd) -> None
 
 @contextlib.contextmanager
 def delaying_events() -> Iterator[None]:
-    held: list[tuple[Follower, Any]] = []
-    with mock.patch.object(Follower, "_take", lambda *both: held.append(both)):
+    held: list[tuple[WatchFeeder, Any]] = []
+    with mock.patch.object(WatchFeeder, "_take", lambda *both: held.append(both)):
         yield
     for follower, response in held:
         follower._take(response)

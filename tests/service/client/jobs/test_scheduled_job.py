@@ -94,7 +94,7 @@ async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: Wor
 
 @pytest.mark.parametrize(
     ("ttl_s", "busy_s", "outage_s", "known_s"),
-    [(1, 0, 3, session.FORGOTTEN_S), (1, 0, 3, 1), (6, 3.5, 9.7, session.FORGOTTEN_S)],
+    [(1, 0, 3, session.SESSION_IDLE_S), (1, 0, 3, 1), (6, 3.5, 9.7, session.SESSION_IDLE_S)],
 )
 @simulate(seeds=1)
 async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
@@ -113,7 +113,7 @@ async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
                 world.host(name).pause()
             await asyncio.sleep(busy_s)
 
-    monkeypatch.setattr(session, "FORGOTTEN_S", known_s)
+    monkeypatch.setattr(session, "SESSION_IDLE_S", known_s)
     office = Office(world, strikes)
     office.hire(*WORKERS, ttl=ttl_s)
     await eventually(lambda: office.started)

@@ -198,7 +198,7 @@ def test_a_call_continues_in_a_new_session_when_its_own_has_expired(
             call = asyncio.ensure_future(client.put("a", "1"))
             replica = await client.next_replica()
             former = await replica.asked.get()
-            monkeypatch.setattr(session, "FORGOTTEN_S", 0.0)
+            monkeypatch.setattr(session, "SESSION_IDLE_S", 0.0)
             replica.answer(ErrorResponse(RequestKind.WRITE, 1, Code.OVERLOADED, count=2))
             async with asyncio.timeout(2):
                 write = await replica.asked.get()

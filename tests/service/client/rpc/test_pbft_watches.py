@@ -28,7 +28,7 @@ def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
 
 
 def link_of(client: AsyncClient) -> quorum_connection.QuorumConnection:
-    current = store_of(client)._backend.keeper.link
+    current = store_of(client)._backend.connections.link
     assert isinstance(current, quorum_connection.QuorumConnection)
     return current
 
@@ -80,7 +80,7 @@ def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None
         group = group_of(4, False, 2, 4, 0, True)
         client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, lambda _: None)
         client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
-        client.on_answer(messages.Changes(1, 1, False, [], True, 0))
+        client.on_response(messages.Changes(1, 1, False, [], True, 0))
         subscription: Subscribe = sent["r1"]
         id = subscription.request.id
         overhead = len(frame(id, bytes(PUSH_BYTES))) - PUSH_BYTES

@@ -28,7 +28,7 @@ from quorate.service.api.messages import (
 )
 from quorate.service.client.rpc.session import (
     COMMANDS_PER_FRAME_MAX,
-    FORGOTTEN_S,
+    SESSION_IDLE_S,
     WINDOW_BYTES,
     ClientSession,
     PendingWrite,
@@ -94,7 +94,7 @@ async def test_a_frame_that_arrives_a_minute_late_is_refused(deadline: float) ->
     ask(session, A, deadline=deadline)
     (frame,) = session.new_frames(0.0, 1000)
     assert 1000 < frame.expires_ms < 1000 + CLOSED_MS
-    (again,) = session.repeated_frames(100.0, 101_000)
+    (again,) = session.retry_frames(100.0, 101_000)
     assert 101_000 < again.expires_ms < 101_000 + CLOSED_MS
 
 
@@ -128,9 +128,9 @@ async def test_a_cancelled_write_is_not_sent_again() -> None:
     """Otherwise, it might take effect after the next one."""
     session = ClientSession(0.0)
     first, second = sent(session, A, B)
-    session.on_refused(refused(1, 3, "late"))
+    session.on_not_executed(refused(1, 3, "late"))
     second.future.cancel()
-    (frame,) = session.repeated_frames(0.0, 0)
+    (frame,) = session.retry_frames(0.0, 0)
     assert frame.commands == [OpenSession(), first.command, NoOp()]
 
 
@@ -151,8 +151,8 @@ async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() ->
     a, b, c = sent(session, A, B, C)
     session.on_written(Written(session.id, 3, applied(7)), 0.0)
     assert b.future.result() == changed(7)
-    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
-    assert numbered(session.repeated_frames(0.0, 0, range(4, 5))) == [(4, [C])]
+    assert numbered(session.retry_frames(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
+    assert numbered(session.retry_frames(0.0, 0, range(4, 5))) == [(4, [C])]
     session.on_written(Written(session.id, 1, applied(0, 8, 7, 9)), 0.0)
     assert (a.future.result(), c.future.result()) == (changed(8), changed(9))
     assert not session
@@ -182,9 +182,9 @@ async def test_a_frame_expires_with_its_first_command_by_the_leaders_clock() -> 
     ask(session, B, deadline=3.0)
     assert [frame.expires_ms for frame in session.new_frames(1.0, 70_000)] == [72_000]
     session.expire(4.0, "late")
-    assert [frame.expires_ms for frame in session.repeated_frames(4.0, 73_000)] == [74_000]
+    assert [frame.expires_ms for frame in session.retry_frames(4.0, 73_000)] == [74_000]
     session.expire(6.0, "late")  # the rest has no effect, and may arrive at any time
-    assert [frame.expires_ms for frame in session.repeated_frames(6.0, 75_000)] == [0]
+    assert [frame.expires_ms for frame in session.retry_frames(6.0, 75_000)] == [0]
 
 
 # How calls end.
@@ -233,7 +233,7 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="still unknown"):
         await outcome_of(caught.value, 0)
-    assert numbered(session.repeated_frames(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
+    assert numbered(session.retry_frames(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
     session.on_written(Written(session.id, 1, [DONE, result]), 2.0)
     assert await outcome_of(caught.value, 5) == outcome
 
@@ -244,17 +244,15 @@ async def test_a_cancelled_call_is_given_up_too() -> None:
     a, _ = sent(session, A, B)
     a.future.cancel()
     session.expire(0.0, "cancelled")
-    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
+    assert numbered(session.retry_frames(0.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
 
 
 @on_a_loop
 async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> None:
     session = ClientSession(0.0)
     a, b = sent(session, A, B)
-    list(
-        session.repeated_frames(0.0, 0, range(3, 4))
-    )  # the second was sent twice, but refused once
-    session.on_refused(refused(1, 3))
+    list(session.retry_frames(0.0, 0, range(3, 4)))  # the second was sent twice, but refused once
+    session.on_not_executed(refused(1, 3))
     session.expire(6.0, "no answer")
     with pytest.raises(Unavailable):
         a.future.result()
@@ -270,7 +268,7 @@ async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() 
     with pytest.raises(StoreFull, match="the disk is full"):
         b.future.result()
     assert not a.future.done()
-    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), A, NoOp()])]
+    assert numbered(session.retry_frames(0.0, 0)) == [(1, [OpenSession(), A, NoOp()])]
 
 
 @on_a_loop
@@ -292,7 +290,7 @@ async def test_resending_one_call_does_not_scan_all_others() -> None:
     sent(session, *[A] * 500)
     session._sent = Looked(session._sent)
     for number in range(1, 501):
-        assert len(list(session.repeated_frames(0.0, 0, range(number, number + 1)))) == 1
+        assert len(list(session.retry_frames(0.0, 0, range(number, number + 1)))) == 1
     assert looks <= 500
 
 
@@ -311,7 +309,7 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
     (a,) = sent(session, A)
     (b,) = sent(session, B)
     old = session.id
-    session.on_refused(refused(3, 1, "session"))
+    session.on_not_executed(refused(3, 1, "session"))
     session.restart(0.0)
     with pytest.raises(OutcomeUnknown) as caught:
         a.future.result()
@@ -329,13 +327,13 @@ async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -
     sent(session, A)
     session.on_written(Written(session.id, 1, applied(0, 1)), 1.0)
     old = session.id
-    ask(session, B, deadline=FORGOTTEN_S * 3)
-    assert numbered(session.new_frames(FORGOTTEN_S + 2, 0)) == [(1, [OpenSession(), B])]
+    ask(session, B, deadline=SESSION_IDLE_S * 3)
+    assert numbered(session.new_frames(SESSION_IDLE_S + 2, 0)) == [(1, [OpenSession(), B])]
     assert session.id != old
     assert (
-        list(session.repeated_frames(FORGOTTEN_S * 2 + 3, 0)) == []
+        list(session.retry_frames(SESSION_IDLE_S * 2 + 3, 0)) == []
     )  # nothing is sent again in it either
-    assert numbered(session.new_frames(FORGOTTEN_S * 2 + 3, 0)) == []
+    assert numbered(session.new_frames(SESSION_IDLE_S * 2 + 3, 0)) == []
 
 
 @on_a_loop
@@ -394,7 +392,7 @@ async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
     first = list(session.new_frames(0.0, 0))
-    again = list(session.repeated_frames(0.0, 0))
+    again = list(session.retry_frames(0.0, 0))
     for frames in (first, again):
         assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
         for frame in frames:
@@ -427,7 +425,7 @@ class Meeting:
 
     def reconnect(self) -> None:
         self.earlier += self.link
-        self.link = [*self.session.repeated_frames(0.0, 0), *self.session.new_frames(0.0, 0)]
+        self.link = [*self.session.retry_frames(0.0, 0), *self.session.new_frames(0.0, 0)]
 
     def apply(self, frame: Write) -> list[Result] | None:
         """The results of a frame, or None if the store does not know its session."""
@@ -445,7 +443,7 @@ class Meeting:
         if not hears:
             self.reconnect()
         elif results is None:
-            self.session.on_refused(refused(frame.first, len(frame.commands)))
+            self.session.on_not_executed(refused(frame.first, len(frame.commands)))
             self.session.restart(0.0)
             self.reconnect()
         else:
@@ -454,7 +452,7 @@ class Meeting:
     def refuse(self) -> None:
         if self.link:
             frame = self.link.pop(0)
-            self.session.on_refused(refused(frame.first, len(frame.commands)))
+            self.session.on_not_executed(refused(frame.first, len(frame.commands)))
 
     def decide_earlier(self) -> None:
         if self.earlier:

@@ -1,7 +1,8 @@
-"""Calls to an etcd cluster, through whichever of its members answers.
+"""Makes calls to an etcd cluster, through any member that responds.
 
-Any member passes requests on to the leader, so the client stays with one until that fails, has no
-leader, or is silent. A call that could take effect twice is never sent twice.
+Every member forwards requests to the leader, so the client stays with one member until that member
+fails, loses its leader, or stops responding. A call that could take effect twice is never resent
+unless the first attempt is known to have had no effect.
 """
 
 from __future__ import annotations
@@ -35,42 +36,44 @@ from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
 ATTEMPT_S = 1.0
-"""The time for a first attempt to connect, or at a call that can be repeated. It doubles, because
-the cause may be slowness. A member does not report that a request was lost with the leader."""
+"""The timeout of the first attempt to connect, or to make an idempotent call. A timeout is needed
+because a member does not report that a request was lost with the leader. It doubles with each
+retry, in case the cluster is merely slow."""
 ATTEMPT_MAX_S = 30.0
-PAUSE_FIRST_S = 0.02
-PAUSE_MAX_S = 0.25
+BACKOFF_FIRST_S = 0.02
+BACKOFF_MAX_S = 0.25
 FRESH_S = 1.0
-"""A member that has not been heard for this long must answer a probe before it gets a write."""
+"""A member that has been silent for this long must respond to a probe before it is sent a write.
+A write to a dead member would have an unknown outcome, whereas a probe can be retried."""
 
 _PROBE = schema.RangeRequest(key=b"health", count_only=True)
-"""A read that needs a majority. HTTP/2's own ping would not, and etcd punishes frequent ones."""
+"""A read that needs a quorum. An HTTP/2 ping does not, and etcd disconnects frequent pingers."""
 _READS = Method.RANGE, Method.LEASE_TIME_TO_LIVE, Method.STATUS, Method.USER_GET, Method.ROLE_GET
 
 Exchange = Callable[[Method, Any], Awaitable[Any]]
-"""Makes one repeatable call on a certain connection."""
+"""Makes one idempotent call on a particular connection."""
 
 
 class Login:
-    """The token of a user, which is replaced when etcd no longer accepts it."""
+    """A user's auth token, which is replaced when etcd no longer accepts it."""
 
     def __init__(self, url: EtcdUrl) -> None:
         self.token = ""
         self._url = url
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
 
     @property
     def has_password(self) -> bool:
-        """Whether a token can be asked for."""
+        """Whether the URL has a password with which to request a token."""
         return bool(self._url.password)
 
-    async def renew(self, connection: GrpcConnection, refused: str) -> None:
-        """Replace the token `refused`, unless another call has.
+    async def renew(self, connection: GrpcConnection, rejected: str) -> None:
+        """Replace the token `rejected`, unless a concurrent call has already done so.
 
         Raises Unauthenticated, and GrpcError or NotSent in an outage.
         """
-        async with self._turn:
-            if self.token != refused:
+        async with self._lock:
+            if self.token != rejected:
                 return
             request = schema.AuthenticateRequest(name=self._url.user, password=self._url.password)
             with connection.begin(Method.AUTHENTICATE, request, "", is_repeatable=True) as stream:
@@ -78,12 +81,12 @@ class Login:
                     self.token = (await stream.receive()).token
                 except GrpcError as error:
                     if EtcdError.of(error) is not EtcdError.AUTHENTICATION_OFF:
-                        raise errors.refusal(error) or error from None
+                        raise errors.permanent_error(error) or error from None
                     self.token = ""
 
 
 class Channel:
-    """Keeps a connection to one member, and makes calls on it.
+    """Maintains a connection to one member, and makes calls on it.
 
     Deadlines are on the event loop's clock.
 
@@ -123,12 +126,12 @@ class Channel:
         return f"{TIMED_OUT}: {self._problem}" if self._problem else TIMED_OUT
 
     def stop(self, why: str) -> None:
-        """End all connections, and fail pending and later calls."""
+        """Close all connections, and fail pending and later calls."""
         self._stopped_because = self._stopped_because or why
         self.disconnect(why)
 
     def disconnect(self, why: str = "the event loop has ended") -> None:
-        """End all connections."""
+        """Close all connections."""
         for task in filter(None, (self._search, self._monitor)):
             task.cancel()
         for connection in self._connections:
@@ -142,28 +145,31 @@ class Channel:
     def reconnect(self) -> None:
         """Use a new connection for further calls."""
         if self.connection is not None:
-            self.connection.retire("the client connects anew")
+            self.connection.retire("the client is reconnecting")
 
     # Calls.
 
     async def call(
         self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
     ) -> Any:
-        """The response to a request.
+        """Send a request, retry it where that is safe, and return the response.
 
         Args:
-            method: The method.
-            request: Its request.
-            deadline: When to give up.
-            is_repeatable: Whether it does no harm if the request takes effect twice.
+            method: The gRPC method.
+            request: The request message.
+            deadline: When to stop retrying.
+            is_repeatable: Whether the request is idempotent.
 
         Raises:
-            RequestFailed: If etcd refuses it, or it was not sent in time.
-            OutcomeUnknown: If it is a write that was sent, and has no answer.
+            RequestFailed: If the request had no effect: etcd rejected it, or it timed out unsent.
+            OutcomeUnknown: If a write was sent and no response arrived.
         """
-        backoff = Backoff(PAUSE_FIRST_S, PAUSE_MAX_S)
+        backoff = Backoff(BACKOFF_FIRST_S, BACKOFF_MAX_S)
         attempt_s = ATTEMPT_S if is_repeatable else math.inf
         is_in_doubt = False
+        # Once an attempt may have reached etcd's log, only an idempotent request is retried.
+        # Suppose that a compare-and-set commits and the member crashes before responding. A retry
+        # would fail its comparison, and report that the write had not happened.
         while is_repeatable or not is_in_doubt:
             try:
                 connection = await self.connect(deadline, verified=not is_repeatable)
@@ -189,13 +195,13 @@ class Channel:
     def begin_watch(
         self, connection: GrpcConnection, request: schema.WatchCreateRequest
     ) -> ResponseStream:
-        """The stream of one watch. Raises NotSent."""
+        """Open the stream of one watch. Raises NotSent."""
         self._is_busy.set()
         message = schema.WatchRequest(create_request=request)
         return connection.begin(Method.WATCH, message, self._login.token, is_repeatable=True)
 
     def report(self, connection: GrpcConnection, error: GrpcError) -> None:
-        """Leave the member at which a call has failed, unless it is only busy."""
+        """Stop using the member at which a call failed, unless the member is merely busy."""
         if connection is self._connections[-1]:
             self._note(connection.endpoint, error.message)
         if not errors.is_busy(error):
@@ -204,9 +210,9 @@ class Channel:
     async def _exchange(
         self, connection: GrpcConnection, method: Method, request: Any, is_repeatable: bool = True
     ) -> Any:
-        """Make a call on one connection, with a new token if the old one is refused.
+        """Make a call on one connection, and log in again if the token is rejected.
 
-        Raises RequestFailed if etcd refuses the call, and GrpcError or NotSent in an outage.
+        Raises RequestFailed if etcd rejects the call, and GrpcError or NotSent in an outage.
         """
         self._is_busy.set()
         try:
@@ -222,12 +228,12 @@ class Channel:
                         raise
                 await self._login.renew(connection, token)
         except GrpcError as error:
-            raise errors.refusal(error) or error from None
+            raise errors.permanent_error(error) or error from None
 
     # The choice of a member.
 
     async def connect(self, deadline: float, *, verified: bool = False) -> GrpcConnection:
-        """The connection; with `verified`, one that has just been heard. Raises RequestFailed."""
+        """Return a connection; with `verified`, a recently active one. Raises RequestFailed."""
         while not self._stopped_because and self._loop.time() < deadline:
             connection = self.connection
             if connection is None:
@@ -250,24 +256,24 @@ class Channel:
             raise type(error)(str(error))
 
     async def _try_members(self) -> ServiceError | None:
-        """Try each member once. Returns the error if trying again cannot help."""
+        """Try each member once. Returns the error if a retry cannot help."""
         tls_errors = []
         was_slow = False
         for _ in self._url.endpoints:
             endpoint = next(self._endpoints)
             if not self._problem:
-                self._note(endpoint, "it has not answered")
+                self._note(endpoint, "no response")
             try:
                 async with asyncio.timeout(self._attempt_s):
                     self._adopt(await self._open(endpoint))
                 return None
             except TimeoutError:
                 was_slow = True
-                self._note(endpoint, "it is silent")
+                self._note(endpoint, "timed out")
             except GrpcError as error:
                 self._note(endpoint, error.message)
             except ConnectionRefusedError:
-                self._note(endpoint, "nothing listens there")
+                self._note(endpoint, "connection refused")
             except (*CONNECT_ERRORS, NotSent) as error:
                 self._note(endpoint, str(error))
             except TlsError as error:
@@ -279,17 +285,18 @@ class Channel:
             return tls_errors[0]
         if was_slow:
             self._attempt_s = min(2 * self._attempt_s, ATTEMPT_MAX_S)
-        await asyncio.sleep(random.uniform(PAUSE_FIRST_S, PAUSE_MAX_S))
+        await asyncio.sleep(random.uniform(BACKOFF_FIRST_S, BACKOFF_MAX_S))
         return None
 
     async def _open(self, endpoint: str) -> GrpcConnection:
         connection = await GrpcConnection.open(self._url, endpoint, self._attempt_s)
         try:
             if self._login.has_password and not self._login.token:
-                await self._login.renew(connection, "")  # or etcd would go by the certificate
+                # Log in first. Without a token, etcd would act as the certificate's user.
+                await self._login.renew(connection, "")
             await (self._greet or _probe)(partial(self._exchange, connection))
         except BaseException:
-            connection.abort("it has not answered")
+            connection.abort("no response")
             raise
         return connection
 
@@ -305,22 +312,22 @@ class Channel:
     def _note(self, endpoint: str, problem: str) -> None:
         self._problem = f"etcd at {endpoint}: {problem.removeprefix(PREFIX)}"
 
-    # Silence.
+    # Health checks.
 
     async def _keep_checking(self, connection: GrpcConnection) -> None:
-        """Probe the member whenever it is quiet although calls or watches wait for it."""
+        """Probe the member whenever it is silent while calls or watches are waiting."""
         while not connection.is_retired:
             if connection.is_idle:
                 self._is_busy.clear()
                 await self._is_busy.wait()
             await asyncio.sleep(PING_S)
-            factor = 1.0 if connection.owes_answers else WATCH_ONLY_FACTOR
+            factor = 1.0 if connection.has_pending_calls else WATCH_ONLY_FACTOR
             is_quiet = self._loop.time() >= connection.heard_at + PING_S * factor
             if is_quiet and not connection.is_idle:
                 await self._check(connection)
 
     async def _check(self, connection: GrpcConnection) -> None:
-        """Probe a member, and leave it if it says nothing at all, or is cut off."""
+        """Probe a member, and stop using it if it does not respond or has lost its leader."""
         heard_at = connection.heard_at
         try:
             async with asyncio.timeout(SILENCE_S):
@@ -329,19 +336,21 @@ class Channel:
             self.report(connection, error)
         except (TimeoutError, RequestFailed):
             if connection.heard_at == heard_at:
-                self._note(connection.endpoint, "it is silent")
-                connection.retire("it is silent")
+                self._note(connection.endpoint, "timed out")
+                connection.retire("timed out")
         except NotSent:
-            await asyncio.sleep(PAUSE_FIRST_S)
+            await asyncio.sleep(BACKOFF_FIRST_S)
 
 
 async def _probe(exchange: Exchange) -> None:
-    with contextlib.suppress(PermissionDenied):  # etcd asks the majority before it looks at rights
+    with contextlib.suppress(
+        PermissionDenied
+    ):  # etcd contacts a quorum before it checks permissions
         await exchange(Method.RANGE, _PROBE)
 
 
 def until(deadline: float) -> asyncio.Timeout:
-    """A timeout at a deadline, which may be infinite."""
+    """Return a timeout for a deadline, which may be infinite."""
     return asyncio.timeout_at(None if deadline == math.inf else deadline)
 
 
@@ -355,4 +364,4 @@ def changes_keys(txn: schema.TxnRequest) -> bool:
 
 
 async def _cannot_resolve(_: float | None) -> None:
-    raise OutcomeUnknown("etcd cannot tell what became of a write: read the keys to find out")
+    raise OutcomeUnknown("the outcome of a write cannot be resolved on etcd; read the keys instead")

@@ -1,4 +1,4 @@
-"""A connection to one member of etcd: gRPC's calls as streams of HTTP/2."""
+"""A connection to one member of etcd, which carries gRPC calls as HTTP/2 streams."""
 
 from __future__ import annotations
 
@@ -26,24 +26,24 @@ from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
 WINDOW_BYTES = 8 << 20
-"""How much a member may send before it hears that the data has arrived."""
+"""The HTTP/2 flow-control window: how much a member may send without an acknowledgement."""
 RETIRED_MAX_S = 15.0
-"""How long a connection stays open for its last writes after the client has left the member."""
+"""How long a retired connection stays open for the responses to its pending writes."""
 
 _STATUSES = {b"%d" % status: status for status in StatusCode}
 
 
 class NotSent(Exception):
-    """A call was not begun, because its connection takes no more."""
+    """A call was not started, because its connection accepts no more calls."""
 
 
 class ResponseStream:
-    """One call, which has sent its only request. Leaving its `with` block ends it.
+    """The responses to one call. Leaving the `with` block ends the call.
 
     Attributes:
-        method: The method that it calls.
-        is_repeatable: Whether it can be begun again on another connection.
-        unsent: The part of the request for which flow control has had no room yet.
+        method: The method that is called.
+        is_repeatable: Whether the call can be retried on another connection.
+        unsent: The part of the request that flow control has held back so far.
     """
 
     def __init__(
@@ -66,7 +66,7 @@ class ResponseStream:
         self._connection.end(self)
 
     async def receive(self) -> Any:
-        """The next response. Raises GrpcError if there will be none, or TlsError."""
+        """Return the next response. Raises GrpcError if there will be none, or TlsError."""
         while not self._responses:
             if self._error is not None:
                 raise self._error
@@ -75,22 +75,22 @@ class ResponseStream:
         return self.method.response.FromString(self._responses.popleft())
 
     def on_data(self, data: bytes) -> None:
-        """Take a part of the responses."""
+        """Handle the payload of a DATA frame."""
         self._responses += self._deframer.feed(data)
         self._wakeup.set()
 
     def on_headers(self, headers: dict[bytes, bytes]) -> None:
-        """Take the headers or the trailers."""
+        """Handle the headers or the trailers."""
         if (status := headers.get(b"grpc-status")) is not None:
             message = unquote(headers.get(b"grpc-message", b"").decode(errors="replace"))
             self.fail(
-                GrpcError(_STATUSES.get(status, StatusCode.UNKNOWN), message or "it has ended")
+                GrpcError(_STATUSES.get(status, StatusCode.UNKNOWN), message or "the call ended")
             )
         elif not headers.get(b"content-type", b"").startswith(b"application/grpc"):
-            self.fail(GrpcError(StatusCode.UNAVAILABLE, "its answer is not gRPC"))
+            self.fail(GrpcError(StatusCode.UNAVAILABLE, "the response is not gRPC"))
 
     def fail(self, error: Exception) -> None:
-        """Let `receive` raise `error` once all responses have been read."""
+        """Make `receive` raise `error` once all buffered responses have been read."""
         self._error = self._error or error
         self._wakeup.set()
 
@@ -101,7 +101,7 @@ class GrpcConnection(asyncio.Protocol):
     Attributes:
         endpoint: The member's address.
         heard_at: When the member last sent something, on the event loop's clock.
-        is_retired: Whether it takes no more calls.
+        is_retired: Whether the connection accepts no new calls.
     """
 
     def __init__(self, endpoint: str, uses_tls: bool) -> None:
@@ -116,7 +116,7 @@ class GrpcConnection(asyncio.Protocol):
         self._http = h2.connection.H2Connection(config)
         self._streams: dict[int, ResponseStream] = {}
         self._uploads: dict[int, ResponseStream] = {}
-        self._has_answered = False
+        self._has_responded = False
         self._abort_timer: asyncio.TimerHandle | None = None
 
     @classmethod
@@ -132,17 +132,17 @@ class GrpcConnection(asyncio.Protocol):
 
     @property
     def is_closed(self) -> bool:
-        """Whether it has ended."""
+        """Whether the connection is closed."""
         return self._transport.is_closing()
 
     @property
-    def owes_answers(self) -> bool:
+    def has_pending_calls(self) -> bool:
         """Whether a call other than a watch is pending."""
         return any(stream.method is not Method.WATCH for stream in self._streams.values())
 
     @property
     def is_idle(self) -> bool:
-        """Whether it has no calls."""
+        """Whether no call or watch is pending."""
         return not self._streams
 
     def begin(
@@ -160,7 +160,7 @@ class GrpcConnection(asyncio.Protocol):
             ("te", "trailers"),
         ]
         if method is not Method.STATUS:
-            headers.append(("hasleader", "true"))  # a member without a leader refuses at once
+            headers.append(("hasleader", "true"))  # a member without a leader then fails at once
         if token:
             headers.append(("token", token))
         try:
@@ -168,10 +168,10 @@ class GrpcConnection(asyncio.Protocol):
             stream = ResponseStream(self, id, method, request, is_repeatable)
             self._http.send_headers(id, headers)
         except h2.exceptions.TooManyStreamsError:
-            raise NotSent("it takes no more calls and watches at once") from None
+            raise NotSent("too many concurrent calls and watches") from None
         except h2.exceptions.NoAvailableStreamIDError:
-            self.retire("the connection is used up")
-            raise NotSent("the connection is used up") from None
+            self.retire("the connection has run out of stream ids")
+            raise NotSent("the connection has run out of stream ids") from None
         self._streams[id] = self._uploads[id] = stream
         self._flush()
         return stream
@@ -188,9 +188,9 @@ class GrpcConnection(asyncio.Protocol):
             self.abort("the connection has ended")
 
     def retire(self, why: str) -> None:
-        """Take no more calls, and fail those that can be repeated elsewhere.
+        """Accept no new calls, and fail the idempotent ones so that they are retried elsewhere.
 
-        The others keep waiting: if the member was only slow, their outcome is still learned.
+        Other calls keep waiting: if the member was merely slow, their outcome still arrives.
         """
         if self.is_retired:
             return
@@ -223,33 +223,36 @@ class GrpcConnection(asyncio.Protocol):
         self._flush()
 
     def connection_lost(self, error: Exception | None) -> None:
-        why = "it has closed the connection"
-        if not self._has_answered and self._scheme == "https":
-            why += " (if it does not use TLS, remove ca, cert and tls from the URL)"
-        elif not self._has_answered:
-            why += " (if it uses TLS, append ?ca=FILE or ?tls to the URL)"
+        why = "the member closed the connection"
+        if not self._has_responded and self._scheme == "https":
+            why += " (if etcd does not use TLS, remove ca, cert and tls from the URL)"
+        elif not self._has_responded:
+            why += " (if etcd uses TLS, append ?ca=FILE or ?tls to the URL)"
         self.abort(why)
 
     def data_received(self, data: bytes) -> None:
         self.heard_at = self._loop.time()
-        self._has_answered = True
+        self._has_responded = True
         try:
             for event in self._http.receive_data(data):
                 self._on_event(event)
         except (h2.exceptions.ProtocolError, GrpcError):
-            self.abort("its answer is not gRPC")
+            self.abort("the response is not gRPC")
         self._flush()
 
     def _on_tls(self, error: ssl.SSLError) -> None:
-        if self._has_answered:
-            return  # TlsError would claim that nothing was sent
+        # TlsError is a RequestFailed, which promises that the call had no effect. That is certain
+        # only during the handshake. A TLS error after a put was sent must leave its outcome
+        # unknown, so it is handled like any other lost connection.
+        if self._has_responded:
+            return
         for stream in self._streams.values():
             why = tls.describe(error)
-            stream.fail(TlsError(f"TLS with etcd at {self.endpoint} has failed: {why}"))
+            stream.fail(TlsError(f"the TLS handshake with etcd at {self.endpoint} failed: {why}"))
 
     def _on_event(self, event: h2.events.Event) -> None:
         if isinstance(event, h2.events.ConnectionTerminated):
-            return self.abort("it has closed the connection")
+            return self.abort("the member closed the connection")
         if isinstance(event, h2.events.DataReceived):
             self._http.acknowledge_received_data(event.flow_controlled_length, event.stream_id)
         stream = self._streams.get(getattr(event, "stream_id", 0))
@@ -262,7 +265,7 @@ class GrpcConnection(asyncio.Protocol):
                 stream.on_headers(dict(event.headers))
             case h2.events.StreamEnded() | h2.events.StreamReset():
                 self._uploads.pop(stream.id, None)
-                stream.fail(GrpcError(StatusCode.UNAVAILABLE, "it has ended the call"))
+                stream.fail(GrpcError(StatusCode.UNAVAILABLE, "the member ended the call"))
 
     def _flush(self) -> None:
         for stream in list(self._uploads.values()):
@@ -285,7 +288,7 @@ class GrpcConnection(asyncio.Protocol):
 
 
 def _context(url: EtcdUrl) -> ssl.SSLContext:
-    """A context for one connection, so that renewed files take effect. Raises TlsError."""
+    """Create a context for one connection, so that renewed files take effect. Raises TlsError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.minimum_version = ssl.TLSVersion.TLSv1_2  # etcd 3.4 has nothing newer
     context.set_alpn_protocols(["h2"])

@@ -1,4 +1,4 @@
-"""The meaning of etcd's errors for a client: whether to try again, and what to raise."""
+"""Classifies etcd's errors: whether to retry a call, and which exception to raise."""
 
 from __future__ import annotations
 
@@ -31,34 +31,34 @@ _CODES = {
 }
 _ADVICE = {
     EtcdError.TOO_MANY_OPERATIONS: (
-        "etcd allows 128 comparisons and 128 operations in a branch, one of which may be the "
-        "client's own: work in parts, or raise its --max-txn-ops"
+        "too many operations in a transaction: etcd allows 128 comparisons, and 128 operations per "
+        "branch, of which the client may use one; split the transaction, or raise --max-txn-ops"
     ),
-    EtcdError.DUPLICATE_KEY: "etcd lets a transaction change each key only once",
+    EtcdError.DUPLICATE_KEY: "on etcd, a transaction must not change a key more than once",
 }
 
 
 class LeaseExists(RequestFailed):
-    """A lease with the chosen id has been granted before."""
+    """A lease with the chosen id already exists."""
 
 
 def needs_login(error: GrpcError) -> bool:
-    """Whether a call was refused because its token is missing, has expired, or is out of date."""
+    """Whether a call was rejected because its token is missing, expired or outdated."""
     return EtcdError.of(error) in _STALE_TOKEN
 
 
 def is_busy(error: GrpcError) -> bool:
-    """Whether a call was refused because the member lags, and can be sent again."""
+    """Whether a call was rejected because the member is overloaded, and can be retried."""
     return EtcdError.of(error) is EtcdError.TOO_MANY_REQUESTS
 
 
 def had_no_effect(error: GrpcError) -> bool:
-    """Whether a call that has failed in an outage is known not to have entered etcd's log."""
+    """Whether a call that failed in an outage is known not to have entered etcd's log."""
     return EtcdError.of(error) in _NOT_PROPOSED
 
 
-def refusal(error: GrpcError) -> ServiceError | None:
-    """The exception for a call that etcd has refused for good; None for an outage."""
+def permanent_error(error: GrpcError) -> ServiceError | None:
+    """Return the exception for a call that etcd rejected permanently, or None for an outage."""
     known = EtcdError.of(error)
     text = error.message.removeprefix(PREFIX)
     if known in _NOT_PROPOSED:
@@ -68,21 +68,21 @@ def refusal(error: GrpcError) -> ServiceError | None:
     if known in _ADVICE:
         return InvalidArgument(_ADVICE[known])
     if known in (*_STALE_TOKEN, EtcdError.LOGIN_FAILED):
-        advice = "give a user of etcd and its password, as in etcd://USER:PASSWORD@host1"
-        return Unauthenticated(f"etcd has refused the login ({text}): {advice}")
+        advice = "pass an etcd user and password, as in etcd://USER:PASSWORD@host1"
+        return Unauthenticated(f"etcd rejected the login ({text}); {advice}")
     if known is EtcdError.PERMISSION_DENIED or error.status is StatusCode.PERMISSION_DENIED:
-        return PermissionDenied(f"etcd has refused the call ({text}): its user lacks a right")
+        return PermissionDenied(f"etcd denied the call ({text}); check the user's roles")
     if known is EtcdError.LEASE_EXISTS:
         return LeaseExists(text)
     if known is EtcdError.NO_SPACE:
-        return StoreFull("etcd is full: compact and defragment it, and then disarm its alarm")
+        return StoreFull("etcd is out of space; compact and defragment it, then disarm its alarm")
     if error.status is StatusCode.UNIMPLEMENTED:
-        return Unsupported(f"this etcd does not offer the call: {text}")
+        return Unsupported(f"this etcd does not implement the call: {text}")
     if error.status in (
         StatusCode.INVALID_ARGUMENT,
         StatusCode.OUT_OF_RANGE,
         StatusCode.FAILED_PRECONDITION,
         StatusCode.RESOURCE_EXHAUSTED,
     ):
-        return InvalidArgument(f"etcd has refused the call: {text}")
+        return InvalidArgument(f"etcd rejected the call: {text}")
     return None

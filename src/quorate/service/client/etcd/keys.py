@@ -19,7 +19,7 @@ from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
 PAGE_KEYS = 1000
-"""The most items in a page. etcd cannot limit their bytes."""
+"""The maximum number of items in a page. etcd cannot limit a page by bytes."""
 
 
 class EtcdKeys:
@@ -37,7 +37,7 @@ class EtcdKeys:
     async def call(
         self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
     ) -> Any:
-        """The response to a request; see `Channel.call`."""
+        """Send a request and return the response; see `Channel.call`."""
         response = await self.channel.call(method, request, deadline, is_repeatable=is_repeatable)
         if method in (Method.RANGE, Method.TXN):
             self.identity.observe(response.header)
@@ -63,9 +63,9 @@ class EtcdKeys:
         *,
         is_repeatable: bool = False,
     ) -> schema.TxnResponse:
-        """Run a transaction, in any store if `store_id` is 0. Raises WrongStore.
+        """Run a transaction in the store with this id (0: any store). Raises WrongStore.
 
-        The branch that ran may have more responses than it had steps.
+        The result may have more responses than the branch that ran had operations.
         """
         is_repeatable = is_repeatable or not changes_keys(txn)
         if not store_id:
@@ -74,7 +74,9 @@ class EtcdKeys:
 
         await self.channel.connect(deadline)  # the guard needs the id of the cluster
         guard = self.identity.guard(store_id)
-        # Nest no more than necessary: older versions of etcd do not check rights in nested steps.
+        # The id is checked inside the transaction, and its failure branch must not write to the
+        # wrong store either, so a branch that writes is nested under the same guard. Nest no more
+        # than that: older versions of etcd do not check permissions in nested operations.
         is_nested = not all(step.HasField("request_range") for step in txn.failure)
         failure = list(txn.failure)
         if is_nested:
@@ -86,7 +88,7 @@ class EtcdKeys:
         response = await self._run(request, deadline, is_repeatable)
         is_expected = response.succeeded or self.identity.matches(store_id, response.responses[-1])
         if is_expected != (store_id == self.identity.store_id):
-            self.channel.reconnect()  # which reads the id again
+            self.channel.reconnect()  # a new connection reloads the id
         if not is_expected:
             raise error_for(Code.WRONG_STORE)
         if is_nested and not response.succeeded:
@@ -102,7 +104,7 @@ class EtcdKeys:
         return response
 
     async def raise_tokens(self, above: int, deadline: float) -> None:
-        """Give the store an id whose tokens are above this one."""
+        """Give the store an id whose fencing tokens are greater than `above`."""
         await self.identity.change(
             lambda method, request: self.call(method, request, deadline),
             lambda store_id: store_ids.id_above(store_id, above),
@@ -111,7 +113,10 @@ class EtcdKeys:
 
 
 def _linearizable(txn: schema.TxnRequest) -> schema.TxnRequest:
-    """The transaction, with a read if it has no steps: a member would answer it on its own."""
+    """Add a read to a transaction that has only comparisons.
+
+    Otherwise a member evaluates them locally without a quorum, possibly on stale data.
+    """
     if txn.success or txn.failure or not txn.compare:
         return txn
     read = schema.RangeRequest(key=txn.compare[0].key, count_only=True)

@@ -1,4 +1,4 @@
-"""Leases on etcd. The client chooses their ids, so each of these calls can be repeated."""
+"""Leases on etcd. The client chooses their ids, which makes each of these calls idempotent."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from quorate.service.etcd.schema import Method
 
 
 def new_lease_id() -> int:
-    """An id that no other lease has."""
+    """Return a random lease id."""
     return 1 << 62 | secrets.randbits(62)
 
 
@@ -27,28 +27,28 @@ class EtcdLeases:
         self._ends_with: dict[int, bytes] = {}
 
     async def grant(self, lease: int, ttl_ms: int, deadline: float) -> None:
-        """Begin a lease that lasts at least `ttl_ms`, so that its holder can rely on that."""
+        """Grant a lease. etcd counts whole seconds, so round up: the holder relies on `ttl_ms`."""
         request = schema.LeaseGrantRequest(TTL=math.ceil(ttl_ms / 1000), ID=lease)
-        with contextlib.suppress(LeaseExists):  # by an attempt whose answer was lost
+        with contextlib.suppress(LeaseExists):  # granted by an attempt whose response was lost
             await self._keys.call(Method.LEASE_GRANT, request, deadline)
 
     async def grant_for_key(self, lease: int, ttl_ms: int, deadline: float) -> None:
-        """Begin the lease of a key that is yet to be written. Raises RequestFailed."""
+        """Grant the lease for a key that has not been written yet. Raises RequestFailed."""
         try:
             await self.grant(lease, ttl_ms, deadline)
         except OutcomeUnknown as error:
             raise Unavailable(str(error)) from None  # a lease without keys does no harm
 
     def end_with(self, lease: int, key: bytes) -> None:
-        """Treat a lease as ended once it has lost this key. etcd's leases outlive their keys."""
+        """Treat a lease as expired once this key is deleted. etcd's leases outlive their keys."""
         self._ends_with[lease] = key
 
     async def keep_alive(self, lease: int, deadline: float) -> bool:
-        """Renew a lease. Returns False if it has ended.
-
-        etcd's leader renews a lease without asking the others, even if they have replaced it. So a
-        renewal counts only if a linearizable read then finds the same term.
-        """
+        """Renew a lease. Returns False if it has expired or was revoked."""
+        # etcd's leader renews a lease locally, without a quorum. Suppose that leader A is
+        # partitioned and B is elected. A still confirms our renewals, while B lets the lease
+        # expire and hands the lock to the next waiter. So a renewal counts only if a linearizable
+        # read afterwards reports the same Raft term, which shows that A was still the leader.
         renewal = schema.LeaseKeepAliveRequest(ID=lease)
         key = self._ends_with.get(lease)
         read = schema.RangeRequest(key=key or store_id.KEY, keys_only=True)
@@ -61,20 +61,20 @@ class EtcdLeases:
             except PermissionDenied:
                 if key is not None:
                     raise
-                return True  # it is not a lock's lease, so nothing relies on the time it has left
+                return True  # this is not a lock's lease, so nothing relies on its remaining time
             if key is not None and not found.kvs:
                 return False
             if found.header.raft_term == renewed.header.raft_term:
                 return True
 
     async def time_to_live_ms(self, lease: int, deadline: float) -> int | None:
-        """The time that a lease has left, in whole seconds; None if it has ended."""
+        """Return a lease's remaining time, a multiple of 1000 ms; None if it has expired."""
         request = schema.LeaseTimeToLiveRequest(ID=lease)
         found = await self._keys.call(Method.LEASE_TIME_TO_LIVE, request, deadline)
         return None if found.TTL < 0 else 1000 * int(found.TTL)
 
     async def revoke(self, lease: int, deadline: float) -> bool:
-        """End a lease. Returns False if it had ended, perhaps by an attempt without an answer."""
+        """Revoke a lease. Returns False if it was gone, perhaps through an earlier attempt."""
         self._ends_with.pop(lease, None)
         try:
             await self._keys.call(

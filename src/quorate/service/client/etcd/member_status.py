@@ -43,8 +43,8 @@ class MemberStatus(msgspec.Struct, frozen=True):
 async def survey(url: EtcdUrl, timeout_s: float) -> dict[str, MemberStatus | ServiceError]:
     """The status of the member at each address, or why there is none."""
     members = [msgspec.structs.replace(url, endpoints=(at,)) for at in url.endpoints]
-    answers = await asyncio.gather(*(_ask(member, timeout_s) for member in members))
-    return dict(zip(url.endpoints, answers, strict=True))
+    responses = await asyncio.gather(*(_ask(member, timeout_s) for member in members))
+    return dict(zip(url.endpoints, responses, strict=True))
 
 
 async def _ask(member: EtcdUrl, timeout_s: float) -> MemberStatus | ServiceError:

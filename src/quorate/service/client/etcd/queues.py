@@ -1,8 +1,8 @@
 """The queues of locks and groups on etcd.
 
-etcd cannot put the revision into a key. So a key is named for its lease, and the order of a queue
-is that of the revisions that created its keys. Since the client knows the name beforehand, it can
-repeat a request whose answer was lost without joining twice.
+etcd cannot put the revision into a key's name. So each key is named after its lease, and a queue is
+ordered by the revisions that created its keys. Because the client knows the name in advance, it can
+retry a request whose response was lost without joining the queue twice.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder,
 
 
 def queue_key(prefix: bytes, lease: int) -> bytes:
-    """The key with which the holder of a lease is in a queue."""
+    """Return the key that represents the holder of a lease in a queue."""
     return messages.sequential_key(prefix, lease)
 
 
 class Queues:
-    """Joins and reads queues. Each request checks the id of the store, which is part of tokens."""
+    """Joins and reads queues. Each request checks the store id, on which fencing tokens depend."""
 
     def __init__(self, keys: EtcdKeys, leases: EtcdLeases) -> None:
         self._keys = keys
@@ -41,7 +41,7 @@ class Queues:
             lease = new_lease_id()
             await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
             try:
-                with contextlib.suppress(LeaseExpired):  # in an outage
+                with contextlib.suppress(LeaseExpired):  # it expired during an outage: start over
                     return await self._create(put, lease, deadline)
             except OutcomeUnknown as error:
                 raise OutcomeUnknown(str(error), partial(self._withdraw, lease)) from None
@@ -71,14 +71,18 @@ class Queues:
         return WriteResult(True, revision, store_id, lease, position=position)
 
     async def _withdraw(self, lease: int, timeout_s: float | None) -> None:
-        """Make sure that a key whose creation is in doubt neither exists nor appears later."""
+        """Make sure that a key whose creation is in doubt neither exists nor appears later.
+
+        Revoking the lease deletes the key if it was created, and makes a delayed put fail.
+        Otherwise a waiter that has timed out could still acquire the lock, and block all others.
+        """
         now = asyncio.get_running_loop().time()
         await self._leases.revoke(lease, math.inf if timeout_s is None else now + timeout_s)
 
     async def read(
         self, prefix: bytes, count: int, back_from: int | None, deadline: float
     ) -> RangeResult:
-        """The first keys of a queue, or the last ones that were created up to `back_from`."""
+        """Read the first keys of a queue, or the last ones that were created up to `back_from`."""
         request = schema.RangeRequest(
             **translation.span(prefix, prefix_end(prefix)),
             limit=count,
@@ -94,11 +98,11 @@ class Queues:
     async def _transact(
         self, txn: schema.TxnRequest, deadline: float
     ) -> tuple[schema.TxnResponse, int]:
-        """Run a repeatable transaction, and learn for certain in which store it ran."""
+        """Run an idempotent transaction. Returns the response and the store's id."""
         keys = self._keys
         while True:
             await keys.channel.connect(deadline)
-            if not keys.identity.store_id:  # the obstacle may be gone by now
+            if not keys.identity.store_id:  # the permission or space may be available by now
                 keys.channel.reconnect()
                 await keys.channel.connect(deadline)
             store_id = keys.identity.require()

@@ -1,7 +1,8 @@
-"""The id of the store in an etcd cluster, from which fencing tokens follow.
+"""The id of the store in an etcd cluster, on which fencing tokens are based.
 
-etcd's own cluster id will not do: a cluster that is rebuilt with the same settings has the same
-one. So the first client stores an id in a key, and later ones read it whenever they connect.
+etcd's own cluster id is not enough: a cluster that is rebuilt with the same settings gets the same
+id, but its revisions start again at 1. So the first client stores an id in a key, and every client
+reads that key when it connects.
 """
 
 from __future__ import annotations
@@ -17,9 +18,9 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.schema import CompareResult, CompareTarget, Method
 
 KEY = b"quorate/store"
-"""Its value is the id of the store and that of the cluster, in hexadecimal."""
+"""The key whose value is the store id and etcd's cluster id, in hexadecimal."""
 READ = schema.RequestOp(request_range=schema.RangeRequest(key=KEY))
-"""The step of a transaction that reads the key."""
+"""The transaction operation that reads KEY."""
 
 
 class StoreIdentity:
@@ -36,20 +37,20 @@ class StoreIdentity:
         self._problem = ""
 
     def observe(self, header: schema.ResponseHeader) -> None:
-        """Note the revision in a response, to recognize a store that has gone back in time."""
+        """Record the revision in a response, to detect a store that was restored from a backup."""
         self._revision = max(self._revision, header.revision)
 
     def require(self) -> int:
-        """The id. Raises PermissionDenied if the client has none."""
+        """Return the id. Raises PermissionDenied if the client could not obtain one."""
         if not self.store_id:
             raise PermissionDenied(
-                f"locks, groups and jobs on etcd need the key {KEY.decode()}, which this client "
+                f"locks, groups and jobs on etcd require the key {KEY.decode()}, which this client "
                 f"cannot read or create: {self._problem}"
             )
         return self.store_id
 
     def guard(self, store_id: int) -> schema.Compare:
-        """The condition that the store has this id."""
+        """Return a comparison that holds if the store has this id."""
         value = self._value(store_id)
         return schema.Compare(
             result=CompareResult.EQUAL, target=CompareTarget.VALUE, key=KEY, value=value
@@ -68,13 +69,18 @@ class StoreIdentity:
             self._problem = str(error)
 
     async def change(self, exchange: Exchange, function: Callable[[int], int]) -> None:
-        """Replace the id by what an idempotent function makes of it."""
+        """Apply an idempotent function to the stored id, by compare-and-set."""
         while True:
             seen = self._revision
             found = await exchange(Method.RANGE, READ.request_range)
             header = found.header
             self._cluster_id = header.cluster_id
             stored, cluster_id = _parse(found.kvs[0].value if found.kvs else b"")
+            # A restored snapshot still contains the old id, but its revisions are lower. Suppose
+            # that a holder got a token at revision 900, and etcd is then restored to revision 500.
+            # With the same id, the next holder would get a lower token, and resources would reject
+            # it while still accepting the old holder. So a changed cluster id, or a revision below
+            # one that this client has seen, gives the store a new id with higher tokens.
             went_back = stored == self.store_id and header.revision < seen
             is_valid = stored and cluster_id == header.cluster_id and not went_back
             wanted = function(stored if is_valid else _successor(stored, header.revision))
@@ -107,6 +113,6 @@ def _parse(value: bytes) -> tuple[int, int]:
 
 
 def _successor(store_id: int, revision: int) -> int:
-    """An id whose tokens go on from the present time, and are above those of `store_id`."""
+    """Return an id whose tokens start at the current time, and exceed those of `store_id`."""
     origin = store_ids.new_id(int(1000 * time.time()), secrets.randbits(store_ids.RANDOM_BITS))
     return store_ids.id_of_copy(store_id, revision, origin)

@@ -1,4 +1,4 @@
-"""Our commands as etcd's requests, and its responses as our results."""
+"""Translates Quorate's commands into etcd's requests, and etcd's responses into results."""
 
 from __future__ import annotations
 
@@ -34,9 +34,9 @@ LeaseOf = Callable[[messages.Put], int]
 
 
 def span(start: bytes, end: bytes | None) -> dict[str, Any]:
-    """The fields `key` and `range_end` for a range, or for one key if `end` is None.
+    """Return the fields `key` and `range_end` for a range, or for one key if `end` is None.
 
-    etcd has no empty key, and takes a zero byte for "no end".
+    etcd has no empty key, and uses a zero byte to mean "no upper bound".
     """
     if end is None and start:
         return {"key": start}
@@ -46,7 +46,7 @@ def span(start: bytes, end: bytes | None) -> dict[str, Any]:
 
 
 def range_request(query: messages.Range) -> schema.RangeRequest:
-    """The request for a range."""
+    """Translate a range query."""
     return schema.RangeRequest(
         **span(query.start, query.end),
         limit=query.limit,
@@ -57,13 +57,13 @@ def range_request(query: messages.Range) -> schema.RangeRequest:
 
 
 def comparison(compare: messages.Compare) -> schema.Compare:
-    """The same condition for etcd, which has neither <= nor >=. Raises Unsupported."""
+    """Translate a comparison for etcd, which has neither <= nor >=. Raises Unsupported."""
     operand = compare.operand
     if compare.relation is Relation.LESS_OR_EQUAL:
         operand = operand + b"\0" if isinstance(operand, bytes) else operand + 1
     elif compare.relation is Relation.GREATER_OR_EQUAL:
         if isinstance(operand, bytes):
-            raise Unsupported("etcd cannot compare a value with >=: use > or ==")
+            raise Unsupported("etcd cannot compare a value with >=; use > or ==")
         operand -= 1
     target, field = _TARGETS[compare.target]
     fields = span(compare.key, compare.end) | {field: operand}
@@ -71,7 +71,7 @@ def comparison(compare: messages.Compare) -> schema.Compare:
 
 
 def txn_request(txn: messages.Txn, lease_of: LeaseOf) -> schema.TxnRequest:
-    """The request for a transaction. Raises Unsupported."""
+    """Translate a transaction. Raises Unsupported."""
     return schema.TxnRequest(
         compare=[comparison(each) for each in txn.compares],
         success=[_step(each, lease_of) for each in txn.success],
@@ -92,7 +92,7 @@ def _step(operation: messages.Operation, lease_of: LeaseOf) -> schema.RequestOp:
             return schema.RequestOp(request_put=put)
         case messages.Delete():
             if operation.limit:
-                raise Unsupported("etcd cannot delete with a limit: name a narrower range")
+                raise Unsupported("etcd cannot delete with a limit; use a narrower range")
             keys = span(operation.key, operation.end)
             delete = schema.DeleteRangeRequest(**keys, prev_kv=operation.previous)
             return schema.RequestOp(request_delete_range=delete)
@@ -103,14 +103,14 @@ def _step(operation: messages.Operation, lease_of: LeaseOf) -> schema.RequestOp:
 
 
 def item(kv: schema.KeyValue) -> Item:
-    """A key with its value."""
+    """Translate a key and its value."""
     return Item(kv.key, kv.value, kv.create_revision, kv.mod_revision, kv.version, kv.lease)
 
 
 def range_result(
     query: messages.Range, response: schema.RangeResponse, revision: int, store_id: int
 ) -> RangeResult:
-    """The result of a range that was read while the store was at `revision`."""
+    """Translate the response to a range query that ran while the store was at `revision`."""
     read_at = revision if query.revision is None else query.revision
     if query.count_only:
         return RangeResult((), False, response.count, read_at, store_id)
@@ -128,7 +128,7 @@ class ResultReader:
         self._granted = 0
 
     def read(self, txn: messages.Txn, response: schema.TxnResponse) -> WriteResult:
-        """The result of `txn`. Steps that the client has appended to a branch are left out."""
+        """Return the result of `txn`, without the operations that the client has appended."""
         branch = txn.success if response.succeeded else txn.failure
         results = tuple(map(self._step, branch, response.responses))
         return self._result(response.succeeded, lease=self._granted, results=results)

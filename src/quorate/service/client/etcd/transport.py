@@ -1,4 +1,4 @@
-"""The requests of a client on one event loop, carried out on etcd."""
+"""Executes a client's requests on etcd."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.keys import EtcdKeys
 from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
 from quorate.service.client.etcd.queues import Queues, queue_key
-from quorate.service.client.etcd.watches import Follower
+from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
@@ -30,12 +30,12 @@ from quorate.service.etcd_url import EtcdUrl
 
 T = TypeVar("T")
 
-NO_USERS = "etcd has users of its own: manage them with etcdctl"
-NO_LIMITS = "etcd has limits of its own: `quorate status` shows its size and revision"
+NO_USERS = "users are not supported on etcd; manage etcd's own users with etcdctl"
+NO_LIMITS = "limits are not supported on etcd; `quorate status` shows its size and revision"
 
 
 class EtcdTransport:
-    """The `rpc.backend.Backend` for an etcd cluster."""
+    """The `ClientTransport` for an etcd cluster, on one event loop."""
 
     def __init__(self, url: EtcdUrl) -> None:
         self.loop = asyncio.get_running_loop()
@@ -44,7 +44,7 @@ class EtcdTransport:
         self._keys = EtcdKeys(url)
         self._leases = EtcdLeases(self._keys)
         self._queues = Queues(self._keys, self._leases)
-        self._followers: dict[WatchBuffer, tuple[Follower, asyncio.Task[None]]] = {}
+        self._feeders: dict[WatchBuffer, tuple[WatchFeeder, asyncio.Task[None]]] = {}
         self._tasks: set[asyncio.Task[Any]] = set()
         self._lifetime = self._spawn(self._live())
 
@@ -55,7 +55,7 @@ class EtcdTransport:
 
     @property
     def is_connected(self) -> bool:
-        """Whether requests are on their way, and not waiting for a connection."""
+        """Whether there is a connection over which requests can be sent."""
         return self._keys.channel.connection is not None
 
     @property
@@ -64,14 +64,14 @@ class EtcdTransport:
         return self._keys.channel.timeout_message
 
     def when_closed(self) -> asyncio.Future[None]:
-        """A future that is done after `stop`."""
+        """Return a future that is done after `stop`."""
         return self._lifetime
 
     def stop(self, why: str) -> None:
-        """End the connections, and fail everything that is pending."""
+        """Close the connections, and fail everything that is pending."""
         self._lifetime.cancel()
         self._keys.channel.stop(why)
-        for watch in list(self._followers):
+        for watch in list(self._feeders):
             self.end_watch(watch)
             watch.fail(Unavailable(why))
 
@@ -102,7 +102,7 @@ class EtcdTransport:
     # Writes.
 
     def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """The result of a command."""
+        """Send a command, and return the future of its result."""
         return self._spawn(self._write(command, self._deadline(timeout_s)))
 
     async def _write(self, command: messages.Command, deadline: float) -> WriteResult:
@@ -156,7 +156,7 @@ class EtcdTransport:
     # Reads.
 
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
-        """The answer to a read."""
+        """Send a read, and return the future of its response."""
         return self._spawn(self._read(request, self._deadline(timeout_s)))
 
     async def _read(self, request: messages.Read, deadline: float) -> Any:
@@ -169,38 +169,38 @@ class EtcdTransport:
         raise Unsupported(NO_LIMITS if isinstance(request, messages.Info) else NO_USERS)
 
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
-        """The prefixes, beginning with this one, that the roles of the client's user may read."""
-        if not self._user:  # a certificate names it
-            raise PermissionDenied(f"etcd's user needs the right to read {prefix.decode()}")
+        """Return the prefixes that start with `prefix` and that the user's roles may read."""
+        if not self._user:  # the user is named by a certificate, so its roles cannot be looked up
+            raise PermissionDenied(f"the etcd user needs permission to read {prefix.decode()}")
         deadline = self._deadline(timeout_s)
         call = self._keys.call
         user = await call(Method.USER_GET, schema.AuthUserGetRequest(name=self._user), deadline)
-        rights: list[schema.Permission] = []
+        permissions: list[schema.Permission] = []
         for role in user.roles:
             request = schema.AuthRoleGetRequest(role=role)
-            rights += (await call(Method.ROLE_GET, request, deadline)).perm
+            permissions += (await call(Method.ROLE_GET, request, deadline)).perm
         return [
-            right.key
-            for right in rights
-            if right.permType != schema.PermissionType.WRITE
-            and right.key.startswith(prefix)
-            and right.range_end == prefix_end(right.key)
+            permission.key
+            for permission in permissions
+            if permission.permType != schema.PermissionType.WRITE
+            and permission.key.startswith(prefix)
+            and permission.range_end == prefix_end(permission.key)
         ]
 
     # Queues.
 
     def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """The result of a sequential Put with a time to live."""
+        """Send a sequential Put with a TTL, and return the future of its result."""
         return self._spawn(self._queues.join(put, self._deadline(timeout_s)))
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
-        """The key that `enqueue` has created."""
+        """Return the key that `enqueue` created."""
         return queue_key(prefix, queued.lease)
 
     async def read_queue(
         self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
     ) -> RangeResult:
-        """Some keys of a queue, in the order of their creation or its reverse."""
+        """Read keys of a queue, in the order of their creation or in reverse."""
         return await self._queues.read(prefix, count, back_from, self._deadline(timeout_s))
 
     # Watches.
@@ -208,21 +208,23 @@ class EtcdTransport:
     def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
         """Begin a watch."""
         if spec.end and spec.end <= max(spec.start, b"\0"):
-            raise InvalidArgument("etcd cannot watch an empty range: its end must follow its start")
+            raise InvalidArgument(
+                "etcd cannot watch an empty range; end must be greater than start"
+            )
         watch = WatchBuffer(0, spec)
-        follower = Follower(self._keys, watch)
-        self._followers[watch] = follower, self._spawn(follower.run())
+        feeder = WatchFeeder(self._keys, watch)
+        self._feeders[watch] = feeder, self._spawn(feeder.run())
         return watch
 
     def end_watch(self, watch: WatchBuffer) -> None:
-        """End a watch, unless it has ended or belongs to another backend."""
-        if watch in self._followers:
-            _, task = self._followers.pop(watch)
+        """End a watch, unless it has ended or belongs to another transport."""
+        if watch in self._feeders:
+            _, task = self._feeders.pop(watch)
             task.cancel()
 
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
-        """Wait until a watch that began with a snapshot shows the present."""
-        if watch not in self._followers:
+        """Wait until a watch that began with a snapshot is up to date."""
+        if watch not in self._feeders:
             raise Unavailable("the watch has ended", retryable=False)
-        follower, _ = self._followers[watch]
-        await follower.catch_up(self._deadline(timeout_s))
+        feeder, _ = self._feeders[watch]
+        await feeder.catch_up(self._deadline(timeout_s))

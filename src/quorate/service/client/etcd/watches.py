@@ -13,7 +13,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, ServiceError, Unavailable, error_for
 from quorate.service.api.messages import NO_REVISION, Relation, Target
 from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.channel import PAUSE_FIRST_S, PAUSE_MAX_S, until
+from quorate.service.client.etcd.channel import BACKOFF_FIRST_S, BACKOFF_MAX_S, until
 from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.client.etcd.keys import EtcdKeys
 from quorate.service.client.rpc.watch import Position, WatchBuffer
@@ -22,11 +22,11 @@ from quorate.service.etcd.grpc import GrpcError
 
 
 class _Cancelled(Exception):
-    """etcd has ended a watch, for another reason than compaction."""
+    """etcd cancelled a watch for a reason other than compaction."""
 
 
-class Follower:
-    """Feeds one watch, and resumes it at its position whenever its stream ends."""
+class WatchFeeder:
+    """Feeds one watch from an etcd stream, and resumes from its position when the stream ends."""
 
     def __init__(self, keys: EtcdKeys, watch: WatchBuffer) -> None:
         self._keys = keys
@@ -35,7 +35,7 @@ class Follower:
         self._needs_snapshot = watch.spec.since == NO_REVISION
         self._key_count = 0  # at the watch's position, if it has begun with a snapshot
         self._advanced = asyncio.Event()
-        self._backoff = Backoff(PAUSE_FIRST_S, PAUSE_MAX_S)
+        self._backoff = Backoff(BACKOFF_FIRST_S, BACKOFF_MAX_S)
 
     async def run(self) -> None:
         """Follow the keys until the watch fails."""
@@ -55,7 +55,7 @@ class Follower:
 
     @property
     def _deadline(self) -> float:
-        return math.inf if self._watch.is_answered else self._watch.deadline
+        return math.inf if self._watch.is_established else self._watch.deadline
 
     async def _wait_for_reader(self) -> None:
         watch = self._watch
@@ -82,15 +82,15 @@ class Follower:
         except NotSent:
             pass
         except _Cancelled:
-            # The reason is vague. A read renews the token, or raises if a right is missing.
+            # etcd's reason is vague. A read renews the token, or raises PermissionDenied.
             await self._keys.page(replace(self._range, limit=1), self._deadline)
 
     async def _check_position(self) -> None:
-        """Raise Compacted if the watch cannot go on from its position."""
+        """Raise Compacted if the watch cannot resume from its position."""
         page = await self._keys.page(replace(self._range, limit=1), self._deadline)
         revision, store_id = self._watch.position
         if store_id not in (0, page.store_id) or revision > page.revision:
-            raise Compacted(f"revision {revision} is of another store than this one")
+            raise Compacted(f"revision {revision} belongs to a store that was replaced or restored")
 
     def _begin(self, connection: GrpcConnection) -> ResponseStream:
         spec = self._watch.spec
@@ -106,8 +106,9 @@ class Follower:
         return self._keys.channel.begin_watch(connection, request)
 
     async def _start(self, stream: ResponseStream, connection: GrpcConnection) -> None:
-        """Wait until etcd has created the watch. The snapshot is read after that, so no change
-        falls between them."""
+        """Wait until etcd has created the watch, and then read the snapshot if one is needed."""
+        # The order matters. If we read the snapshot at revision 10 first and the watch then began
+        # at revision 12, the change at revision 11 would be in neither.
         store_id = self._keys.identity.store_id
         await self._receive(stream)
         if self._needs_snapshot:
@@ -116,7 +117,7 @@ class Follower:
             self._deliver(Position(self._watch.position.revision, store_id), [])
         else:
             raise Compacted("the store was replaced or restored")
-        if connection.is_retired:  # the snapshot may be of another store than the stream
+        if connection.is_retired:  # the snapshot may come from another store than the stream
             raise NotSent("the connection has ended")
         self._backoff.reset()
 
@@ -143,7 +144,7 @@ class Follower:
         self._needs_snapshot = False
 
     def _take(self, response: schema.WatchResponse) -> None:
-        """Pass on the revisions after the position. A response has only whole ones."""
+        """Deliver the revisions after the position. A response contains only whole revisions."""
         revision, store_id = self._watch.position
         # A response without events is etcd's periodic notice that the watch is up to date.
         last = response.events[-1].kv if response.events else None
@@ -166,10 +167,10 @@ class Follower:
         self._advanced = asyncio.Event()
 
     async def catch_up(self, deadline: float) -> None:
-        """Wait until a watch that began with a snapshot has the keys as they are now, or later.
+        """Wait until a watch that began with a snapshot has at least the current state of its keys.
 
-        etcd's answers to requests for progress can overtake events. So this asks whether any key
-        is newer than the watch's position, and counts the keys to notice deletions.
+        etcd's responses to progress requests can overtake events. So this instead checks whether
+        any key is newer than the watch's position, and counts the keys to detect deletions.
         """
         keys = self._keys
         count = translation.range_request(replace(self._range, count_only=True))

@@ -1,1 +1,22 @@
-"""The way from a client to the replicas: connections, sessions, requests and watches."""
+"""The client side of Quorate's native protocol.
+
+A request passes through these modules:
+
+- `transport` defines the interface that the rest of the client uses, for every kind of store.
+- `dispatcher` implements it: it batches requests, retries them and times them out.
+- `session` numbers the writes, and `watch` buffers the changes of each watch.
+- `leader` finds the leader and reconnects. For a PBFT cluster, `pbft` takes its place.
+- `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
+  For a folder, `folder_launcher` first starts the process that serves it.
+
+`admin` sends the requests that need no session, such as status queries.
+
+Invariants:
+
+- A write takes effect at most once, however often it is resent.
+- A write raises RequestFailed only if it has had no effect and never will. If the client cannot
+  prove that, the write raises OutcomeUnknown.
+- A watch delivers whole revisions in order. After a reconnect it resumes without a gap, or else
+  starts again from a snapshot or raises an error.
+- A client never switches to another cluster unless the file that it was given names that cluster.
+"""

@@ -1,4 +1,4 @@
-"""Keeps a client with one cluster, although another may come to answer at the same addresses."""
+"""Binds a client to one cluster, even if another cluster later listens at the same addresses."""
 
 from __future__ import annotations
 
@@ -13,12 +13,14 @@ class WrongCluster(UsageError):
     """A replica belongs to another cluster than the one that was expected."""
 
     def __init__(self, endpoint: str, found: str, expected: str) -> None:
-        super().__init__(f"another cluster answers at {endpoint}: {found}, not {expected}")
+        super().__init__(f"expected cluster {expected} at {endpoint}, got {found}")
 
 
 class ClusterPin:
-    """The cluster that a client belongs to: the one that its location names, or else the first one
-    that it reaches.
+    """The cluster that a client is bound to: the one that its location names, or the first reached.
+
+    Without the pin, a client that holds a lock in one cluster could reconnect to a new cluster on
+    the same ports, in which its lease ids and revisions refer to something else.
 
     A `cluster.toml` is read again at each check, so a client follows its file to a new cluster.
 
@@ -36,8 +38,8 @@ class ClusterPin:
         self._credentials = NO_CREDENTIALS
 
     def credentials(self) -> Credentials:
-        """The credentials of the location. A file is read again, so its token can be replaced."""
-        with contextlib.suppress(UsageError):  # it is being replaced right now
+        """Return the location's credentials. A file is reread, so that its token can be rotated."""
+        with contextlib.suppress(UsageError):  # the file is being replaced
             self._credentials = resolve(self._location).credentials
         return self._credentials
 

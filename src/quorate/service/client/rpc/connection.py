@@ -27,23 +27,23 @@ from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 from quorate.service.location import resolve
 
-ANSWER_BYTES_MAX = 64 << 20
+RESPONSE_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
 """The errors of a failed attempt to connect. A host name that cannot be encoded raises
 UnicodeError, and a lookup raises RuntimeError if no thread can be started for it."""
 NOT_A_REPLICA = "the program that listens there is not a replica"
 
-_answers = msgspec.msgpack.Decoder(messages.FromServer)
+_responses = msgspec.msgpack.Decoder(messages.FromServer)
 
 
 class Link(Protocol):
-    """A way to send requests. Times are on the event loop's clock.
+    """A connection to a replica or to a quorum of replicas. Times are on the event loop's clock.
 
     Attributes:
         lost: Set when the link can no longer be used.
-        hello: The replica's greeting, with the latest reading of its clock.
+        hello: The replica's Hello message, with the latest reading of its clock.
         hello_at: When that reading arrived.
-        heard_at: When any data last arrived.
+        heard_at: When data last arrived.
     """
 
     lost: asyncio.Event
@@ -55,10 +55,10 @@ class Link(Protocol):
         """Send a message."""
 
     def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
 
     def abort(self) -> None:
-        """End the connection without sending what is still buffered."""
+        """Close the connection without sending buffered data."""
 
 
 Receiver = Callable[[Link, Any], None]
@@ -68,11 +68,11 @@ Receiver = Callable[[Link, Any], None]
 class ReplicaConnection(asyncio.Protocol):
     """A Link over a socket to one replica.
 
-    A replica that connects for one of its own clients names that client with a `voucher`.
+    A replica that connects on behalf of one of its own clients passes that client's `identity`.
 
     Attributes:
-        tls_error: Why TLS has failed, if it has.
-        roster: The roster that a replica of a Byzantine cluster has shown, once it is verified.
+        tls_error: Why TLS failed, if it did.
+        members: The signed configuration that a PBFT replica presented, once it is verified.
     """
 
     def __init__(
@@ -80,15 +80,15 @@ class ReplicaConnection(asyncio.Protocol):
         receiver: Receiver,
         credentials: Credentials = NO_CREDENTIALS,
         address: Address = ("", 0),
-        voucher: messages.ForwardedIdentity | None = None,
+        identity: messages.ForwardedIdentity | None = None,
     ) -> None:
         self.tls_error: TlsError | None = None
-        self.roster: Members | None = None
+        self.members: Members | None = None
         self._credentials = credentials
         self._address = address
-        self._voucher = voucher
+        self._identity = identity
         self._receiver = receiver
-        self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
+        self._frames = messages.FrameReader(RESPONSE_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
         self._transport: asyncio.Transport | None = None
         self._process = this_process()
@@ -109,32 +109,37 @@ class ReplicaConnection(asyncio.Protocol):
                 self.tls_error = error
                 return self._transport.abort()
         credentials = self._credentials
+        # Never send the token to a PBFT replica: a faulty one could use it to act as this user
+        # towards the others. `authenticate` proves possession of the token instead.
         token = "" if credentials.operator else credentials.token
-        self.write(messages.Hello(token=token, voucher=self._voucher))
+        self.write(messages.Hello(token=token, voucher=self._identity))
 
     def authenticate(self) -> None:
-        """Verify the greeting of a Byzantine cluster's replica, and log in. Raises TlsError."""
+        """Verify a PBFT replica's Hello, and log in. Raises TlsError."""
         credentials = self._credentials
         binding = b"" if self._transport is None else channel_binding(self._transport)
         try:
-            self.roster = signed_config.roster_in(
+            self.members = signed_config.roster_in(
                 self.hello, credentials.operator, credentials.epoch, binding
             )
             if credentials.token:
-                self._check_address(self.roster)
+                self._check_address(self.members)
                 self.write(signed_config.login(credentials.token, self.hello, binding))
         except BadMessage as error:
             host, port = self._address
             raise TlsError(f"the replica at {host}:{port} is not trusted: {error}") from error
 
     def _check_address(self, members: Members) -> None:
-        """Refuse the greeting of another replica: a faulty one may pass it on to get the proof."""
+        """Reject a Hello that belongs to a replica with another address.
+
+        Faulty n1 could relay the Hello of n2, obtain this client's login for n2, and use it there.
+        """
         endpoint = members.replicas[self.hello.node].client
         if client_address(endpoint) != self._address:
-            raise BadMessage(f"it greets as {self.hello.node}, whose address is {endpoint}")
+            raise BadMessage(f"it identifies as {self.hello.node}, whose address is {endpoint}")
 
     def secured(self, address: Address) -> asyncio.Protocol:
-        """The protocol for a transport that leads to `address`: this one, over TLS if needed."""
+        """Return the asyncio protocol for a socket to `address`: self, wrapped in TLS if needed."""
         if not self._credentials.uses_tls:
             return self
         host, port = address
@@ -148,7 +153,7 @@ class ReplicaConnection(asyncio.Protocol):
         )
 
     def _greet_leader(self) -> None:
-        """Begin anew, now that the replica relays. With TLS, it cannot read what it passes on."""
+        """Repeat the handshake with the leader. With TLS, the relay cannot read the traffic."""
         if self._transport is not None:
             protocol = self.secured(client_address(self.hello.leader))
             self._transport.set_protocol(protocol)
@@ -158,7 +163,7 @@ class ReplicaConnection(asyncio.Protocol):
         self.heard_at = self._loop.time()
         try:
             for body in self._frames.feed(data):
-                message = _answers.decode(body)
+                message = _responses.decode(body)
                 if type(message) is not messages.Hello:
                     self._receiver(self, message)
                 elif message.relay and self.hello.leader:
@@ -177,10 +182,10 @@ class ReplicaConnection(asyncio.Protocol):
             self.greeted.set_result(False)
 
     async def request_relay(self, timeout_s: float) -> bool:
-        """Ask the replica to relay this connection to the leader. Returns whether that answers."""
-        cluster = self.hello.cluster  # the leader's address may belong to another one by now
+        """Ask the replica to relay this connection. Returns whether the leader responded."""
+        cluster = self.hello.cluster  # another cluster may have taken over the leader's address
         if self.hello.version != messages.VERSION:
-            return False  # the replica accepts nothing from this client
+            return False  # the replica accepts no requests from this client
         self.greeted = self._loop.create_future()
         self.write(messages.Hello(relay=True))
         try:
@@ -194,8 +199,10 @@ class ReplicaConnection(asyncio.Protocol):
 
     @property
     def _usable(self) -> asyncio.Transport | None:
-        """The transport, or None if the connection is lost. A forked child must not use that of its
-        parent, even when its event loop ends."""
+        """The transport; None if the connection is lost or belongs to a parent process.
+
+        A forked child must not write to or close its parent's socket, even when its loop ends.
+        """
         return None if self._process.is_known_ancestor else self._transport
 
     def write(self, message: Any) -> None:
@@ -210,7 +217,7 @@ class ReplicaConnection(asyncio.Protocol):
         self.lost.set()
 
     def abort(self) -> None:
-        """Abort the connection, because the other side is silent."""
+        """Close the connection without sending buffered data."""
         if (transport := self._usable) is not None:
             transport.abort()
         self.lost.set()
@@ -224,19 +231,19 @@ async def connect(
     pin: ClusterPin | None = None,
     credentials: Credentials = NO_CREDENTIALS,
 ) -> ReplicaConnection:
-    """Connect to a replica, and wait for its greeting.
+    """Connect to a replica, and wait for its Hello.
 
     Args:
-        receiver: Gets all later messages.
-        address: The replica. If it is a folder that no process serves, one is started, which may
+        receiver: Called with each later message.
+        address: The replica. For a folder that no process serves, a process is started, which may
             take longer than `timeout_s`.
-        timeout_s: The time limit for connection and greeting.
-        was_silent: Whether a process seems to serve the folder, but has stopped answering.
+        timeout_s: The timeout for connecting and for the handshake.
+        was_silent: Whether a process seems to serve the folder, but has stopped responding.
         pin: The cluster to which the replica must belong. None accepts any.
         credentials: How the replica is verified, and how the client logs in.
 
     Raises:
-        OSError: If it fails, or another of CONNECT_ERRORS.
+        OSError: If the connection fails. See CONNECT_ERRORS for the other possible types.
         WrongCluster: If the replica belongs to another cluster.
         TlsError: If the connection cannot be secured.
     """
@@ -277,7 +284,7 @@ async def connect(
 
 
 async def _fetch_authorities(credentials: Credentials, address: Address, timeout_s: float) -> None:
-    """Ask a replica for its CAs, over a connection in plain text that carries no token."""
+    """Fetch a replica's CA certificates over a plaintext connection, without sending the token."""
     probe = ReplicaConnection(lambda *_: None, Credentials(insecure=True), address)
     try:
         async with lenient_timeout(timeout_s):
@@ -290,7 +297,7 @@ async def _fetch_authorities(credentials: Credentials, address: Address, timeout
 
 
 def describe_failure(error: Exception, address: Address) -> str | None:
-    """Why an address could not be reached; None if a replica is merely down."""
+    """Return why an address could not be reached, or None if a replica is merely down."""
     host, port = address
     if isinstance(error, socket.gaierror | UnicodeError):  # there is no such host
         advice = "" if "." in host else f" (a folder would be ./{host})"
@@ -301,17 +308,17 @@ def describe_failure(error: Exception, address: Address) -> str | None:
 
 
 def version_mismatch(hello: messages.Hello, address: Address) -> IncompatibleVersion | None:
-    """The error for a replica with another version of the protocol, or None."""
+    """Return the error for a replica with another protocol version, or None if they match."""
     if hello.version == messages.VERSION:
         return None
     host, port = address
     peer = f"the replica at {host}:{port}" if port else f"the process that serves {host}"
     age = "a newer" if hello.version > messages.VERSION else "an older"
     if hello.version > messages.VERSION:
-        advice = "upgrade this one"
+        advice = "upgrade Quorate in this program"
     elif port:
-        advice = "upgrade the replicas first, or use the older one here"
+        advice = "upgrade the replicas first, or use the older version here"
     else:
-        advice = "stop all programs that use it, and start them 15 seconds later"
+        advice = "stop all programs that use the folder, and start them again after 15 seconds"
     problem = f"{peer} has {age} version of Quorate than this program ({__version__})"
     return IncompatibleVersion(problem, advice)

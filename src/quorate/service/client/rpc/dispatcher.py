@@ -1,6 +1,6 @@
-"""The pending requests of a client: it sends them, retries them, and times them out.
+"""Sends a client's requests, retries them, and times them out.
 
-Concurrent requests are batched: those of one turn of the event loop travel in one frame.
+Concurrent requests are batched: those made in one iteration of the event loop share a frame.
 """
 
 from __future__ import annotations
@@ -34,18 +34,18 @@ from quorate.service.client.rpc.session import ClientSession
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec, WatchTable
 
 TICK_S = 0.01
-"""The shortest time between two checks of pending calls."""
+"""The minimum interval between two checks of the pending calls."""
 PING_S = 0.25
-"""How long a replica that owes an answer may be silent before it is pinged."""
+"""How long a replica that owes a response may be silent before the client pings it."""
 SILENCE_S = 0.75
-"""How long it may be silent before the client turns to another one."""
+"""How long that replica may be silent before the client switches to another one."""
 WATCH_ONLY_FACTOR = 4.0
-"""A client that only watches allows this many times as much silence."""
+"""The factor by which both limits grow while a client has only watches."""
 CLOCK_READING_MAX_S = 1.0
-"""The greatest age of a reading of the replica's clock. Clocks drift apart: with an old reading,
-all writes would eventually seem late to the replica."""
+"""The maximum age of a reading of the replica's clock. Frames expire by that clock, and clocks
+drift apart: with an old reading, the replica would eventually reject every write as expired."""
 READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
-TIMED_OUT = "no answer in time"
+TIMED_OUT = "timed out waiting for a response"
 
 
 class _Read(msgspec.Struct, eq=False):
@@ -59,7 +59,7 @@ class _Read(msgspec.Struct, eq=False):
 
 
 class _PendingReads:
-    """The reads that wait for an answer. They have no effect, so they can always be sent again."""
+    """The reads that await a response. A read has no effect, so resending it is always safe."""
 
     def __init__(self, ids: Iterator[int]) -> None:
         self.unsent: list[_Read] = []
@@ -84,28 +84,28 @@ class _PendingReads:
         link.write(messages.Query(query_id, [read.request for read in reads]))
 
     def requeue(self) -> None:
-        """Forget what was sent over a link that is gone."""
+        """Queue the pending reads again, because their link was lost."""
         self.unsent = [read for read in self._all() if not read.future.done()]
         self._queries = {}
 
-    def on_answer(self, answer: messages.ReadResponse) -> None:
-        reads = self._queries.pop(answer.id, [])
-        if answer.first + len(answer.results) < len(reads):
-            self._queries[answer.id] = reads  # more will come
-        for read, result in zip(reads[answer.first :], answer.results, strict=False):
+    def on_response(self, response: messages.ReadResponse) -> None:
+        reads = self._queries.pop(response.id, [])
+        if response.first + len(response.results) < len(reads):
+            self._queries[response.id] = reads  # more results will follow
+        for read, result in zip(reads[response.first :], response.results, strict=False):
             if isinstance(result, int):
                 read.fail(error_for(Code(result)))
             elif not read.future.done():
                 read.future.set_result(result)
 
-    def on_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
-        reads = self._queries.pop(refusal.id, [])
+    def on_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        reads = self._queries.pop(response.id, [])
         for read in reads:
-            # One read of a batch may be the cause, so each gets a chance of its own.
-            if len(reads) > 1 or refusal.code is Code.OVERLOADED:
+            # A single read may have caused the error, so retry each one separately.
+            if len(reads) > 1 or response.code is Code.OVERLOADED:
                 self._send_query(link, [read])
             else:
-                read.fail(refusal.error())
+                read.fail(response.error())
 
     def expire(self, now: float, why: str) -> float:
         """Fail the reads that have timed out. Returns the next deadline."""
@@ -126,13 +126,13 @@ class _PendingReads:
 class Dispatcher:
     """Carries the writes, reads and watches of one client on one event loop.
 
-    A single timer serves all deadlines, and also notices a leader that has gone silent.
+    A single timer enforces all deadlines, and also detects a leader that has stopped responding.
 
     Attributes:
         loop: The event loop.
-        process: The process in which it runs.
-        store_id: The id of the store that answered the latest read.
-        keeper: Keeps a link to the leader while requests are pending.
+        process: The process in which the loop runs.
+        store_id: The id of the store that served the latest read.
+        connections: Maintains a link to the leader while requests are pending.
     """
 
     def __init__(self, connector: Connector) -> None:
@@ -148,8 +148,8 @@ class Dispatcher:
         self._flush_is_scheduled = False
         self._timer: asyncio.TimerHandle | None = None
         self._next_check = math.inf  # of pending writes and reads; infinite if there are none
-        self._waiting_since = 0.0  # silence counts from here
-        self.keeper = ConnectionManager(connector, self)
+        self._waiting_since = 0.0  # the replica's silence is measured from this time
+        self.connections = ConnectionManager(connector, self)
 
     @property
     def timeout_message(self) -> str:
@@ -159,16 +159,16 @@ class Dispatcher:
 
     @property
     def is_connected(self) -> bool:
-        """Whether requests are on their way to a leader, and not waiting for one to be found."""
-        return self.keeper.link is not None
+        """Whether there is a link to a leader."""
+        return self.connections.link is not None
 
     def when_closed(self) -> asyncio.Future[None]:
-        """A future that is done after `stop`."""
-        return self.keeper.task
+        """Return a future that is done after `stop`."""
+        return self.connections.task
 
     def stop(self, why: str) -> None:
         """End the session and the connection, and fail everything that is pending."""
-        self.keeper.stop()
+        self.connections.stop()
         self._session.fail_all(why)
         self._reads.fail_all(Unavailable, why)
         self._watches.fail_all(why)
@@ -178,9 +178,9 @@ class Dispatcher:
     async def close(self) -> None:
         """Stop, and wait until no task is left."""
         self.stop("the client was closed")
-        await self.keeper.wait_stopped()
+        await self.connections.wait_stopped()
 
-    # Requests wait in order, and are sent together at the end of a turn of the event loop.
+    # Requests are queued in order, and sent together in the event loop's next iteration.
 
     def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
         """Queue a write, and return the future of its result."""
@@ -188,7 +188,7 @@ class Dispatcher:
         return self._session.submit(command, self.loop.create_future(), deadline)
 
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
-        """Queue a read, and return the future of its answer."""
+        """Queue a read, and return the future of its response."""
         read = _Read(request, self.loop.create_future(), self._schedule(timeout_s))
         self._reads.unsent.append(read)
         return read.future
@@ -205,11 +205,11 @@ class Dispatcher:
         self._watches.end(watch)
 
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
-        """Wait until a watch shows the present: a read is answered after all earlier changes."""
+        """Wait until a watch is up to date. A read's response follows all earlier changes."""
         await self.read(messages.Get(watch.spec.start), timeout_s)
 
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
-        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
+        """Return the prefixes that start with `prefix` and that the client's user may read."""
         me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), Identity)
         named = (each for name in me.lock for each in messages.lock_right_prefixes(name))
         return [each for each in (*me.read, *named) if each.startswith(prefix)]
@@ -219,30 +219,30 @@ class Dispatcher:
         return self.write(put, timeout_s)
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
-        """The key that `enqueue` has created."""
+        """Return the key that `enqueue` created."""
         return messages.sequential_key(prefix, queued.revision)
 
     async def read_queue(
         self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
     ) -> RangeResult:
-        """The first keys of a queue, or the last ones up to the revision `back_from`."""
+        """Read the first keys of a queue, or the last ones up to the revision `back_from`."""
         query = messages.Range(prefix, prefix_end(prefix))
         if back_from is not None:
             end = messages.sequential_key(prefix, back_from) + b"\0"
             query = messages.Range(prefix, end, reverse=True)
         items: list[Item] = []
-        # New keys appear only at the end, so several pages need not be of one revision.
+        # New keys appear only at the end, so the pages may be read at different revisions.
         while True:
-            answer = await self.read(replace(query, limit=count - len(items)), timeout_s)
-            page = msgspec.convert(answer, RangeResult)
+            response = await self.read(replace(query, limit=count - len(items)), timeout_s)
+            page = msgspec.convert(response, RangeResult)
             items += page.items
             if not page.more or len(items) >= count:
                 return RangeResult(tuple(items), False, len(items), page.revision, page.store_id)
             query = query.after(items[-1].key)
 
     def _send_if_linked(self, message: Any) -> None:
-        if self.keeper.link is not None:
-            self.keeper.link.write(message)
+        if self.connections.link is not None:
+            self.connections.link.write(message)
 
     def _schedule(self, timeout_s: float) -> float:
         """Make sure that a new request is sent and checked in time. Returns its deadline."""
@@ -256,7 +256,7 @@ class Dispatcher:
 
     def _flush(self) -> None:
         self._flush_is_scheduled = False
-        link = self.keeper.link
+        link = self.connections.link
         if link is None:
             return
         if self._session.waiting:
@@ -265,15 +265,15 @@ class Dispatcher:
             self._reads.send(link)
 
     def _resend(self, link: Link, numbers: Iterable[int] | None = None) -> None:
-        if link is self.keeper.link:
-            self._session.send(link, self._session.repeated_frames(*self._clocks(link), numbers))
+        if link is self.connections.link:
+            self._session.send(link, self._session.retry_frames(*self._clocks(link), numbers))
 
     def _clocks(self, link: Link) -> tuple[float, int]:
-        """The time on this event loop, and the earliest that the replica's clock can show."""
+        """Return the event loop's time, and an estimate of the replica's clock that errs early."""
         now = self._time()
         return now, link.hello.now_ms + int((now - link.hello_at) * 1000)
 
-    # Events from the keeper.
+    # Events from the connection manager.
 
     def on_connected(self, link: Link) -> None:
         """Send everything that is pending over a new link."""
@@ -288,7 +288,7 @@ class Dispatcher:
         self._session.leave(link)
 
     def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
-        """Fail pending calls at once. Watches that had an answer wait for another leader."""
+        """Fail pending calls at once. Established watches wait for another leader."""
         why = str(error)
         self._session.expire(math.inf, why, type(error))
         self._reads.fail_all(type(error), why)
@@ -296,7 +296,7 @@ class Dispatcher:
 
     def on_message(self, link: Link, message: Any) -> None:
         """Handle a message that came over `link`."""
-        if link is not self.keeper.link:
+        if link is not self.connections.link:
             return
         now = self._waiting_since = self._time()
         kind = type(message)
@@ -307,52 +307,58 @@ class Dispatcher:
                 self._flush()  # the window has room again
         elif kind is messages.ReadResponse:
             self.store_id = message.store_id
-            self._reads.on_answer(message)
+            self._reads.on_response(message)
         elif kind is messages.Changes:
             self._watches.on_changes(message)
         elif kind is messages.Progress:
             self._watches.on_progress(message)
         elif kind is messages.ErrorResponse:
-            self._on_refused(link, message)
+            self._on_error(link, message)
         elif kind is messages.Pong:
             link.hello = replace(link.hello, now_ms=message.now_ms)
             link.hello_at = now
 
-    def _on_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
-        code = refusal.code
-        is_write = refusal.kind is messages.RequestKind.WRITE
+    def _on_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        code = response.code
+        is_write = response.kind is messages.RequestKind.WRITE
         if code in (Code.NOT_LEADER, Code.OUTCOME_UNKNOWN):
+            # Only NOT_LEADER proves that the frame had no effect. After OUTCOME_UNKNOWN, the old
+            # leader may have proposed the frame, and the next leader can still commit it.
             if is_write and code is Code.NOT_LEADER:
-                self._session.on_refused(refusal)
-            self._connector.redirect(refusal.leader)
+                self._session.on_not_executed(response)
+            self._connector.redirect(response.leader)
             link.close()
+        # While OpenSession is pending, SESSION_EXPIRED means only that a later frame got ahead of
+        # it, for example because the first frame was rejected. Both frames are then resent.
         elif code is Code.SESSION_EXPIRED and not self._session.is_opening:
-            self._session.on_refused(refusal)
+            self._session.on_not_executed(response)
             self._session.restart(self._time())
             self._connector.stay()
-            link.close()  # its other answers belong to the former session
+            # An ErrorResponse names numbers but no session. Another one on this link would be
+            # applied to the new session's commands, and mark them as not executed.
+            link.close()
         elif is_write:
-            self._on_write_refused(link, refusal)
-        elif refusal.kind is messages.RequestKind.WATCH:
-            self._watches.on_refused(refusal)
+            self._on_write_error(link, response)
+        elif response.kind is messages.RequestKind.WATCH:
+            self._watches.on_error(response)
         else:
-            self._reads.on_refused(link, refusal)
+            self._reads.on_error(link, response)
 
-    def _on_write_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
-        numbers = range(refusal.id, refusal.id + refusal.count)
-        if refusal.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
-            self._session.on_refused(refusal)
+    def _on_write_error(self, link: Link, response: messages.ErrorResponse) -> None:
+        numbers = range(response.id, response.id + response.count)
+        if response.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
+            self._session.on_not_executed(response)
             self.loop.call_later(RETRY_S, self._resend, link, numbers)
-        elif refusal.code is Code.UNAUTHENTICATED:
-            self._session.on_unauthenticated(refusal)
+        elif response.code is Code.UNAUTHENTICATED:
+            self._session.on_unauthenticated(response)
             self._flush()  # the window has room again
-        elif refusal.count > 1:  # one of them may be the cause: send each alone
-            self._session.on_refused(refusal)
+        elif response.count > 1:  # a single command may be the cause, so resend each separately
+            self._session.on_not_executed(response)
             for number in numbers:
                 self._resend(link, range(number, number + 1))
         else:
-            self._session.on_rejected(refusal)
-            self.loop.call_later(RETRY_S, self._resend, link, numbers)  # now as a no-op
+            self._session.on_rejected(response)
+            self.loop.call_later(RETRY_S, self._resend, link, numbers)  # as NoOp, if the call ended
 
     # The timer.
 
@@ -361,7 +367,7 @@ class Dispatcher:
         now = self._time()
         if self._next_check == math.inf:
             self._waiting_since = now
-            self.keeper.wanted.set()
+            self.connections.wanted.set()
         due = max(min(deadline, now + PING_S), now + TICK_S)
         self._next_check = min(self._next_check, due)
         self._set_timer(self._next_check)
@@ -373,25 +379,25 @@ class Dispatcher:
 
     def _on_timer(self, due: float, is_deferred: bool) -> None:
         now = self._time()
-        # While this event loop was blocked, the replica could not be heard: that is not silence.
+        # Time during which this event loop was blocked does not count as the replica's silence.
         self._waiting_since = min(self._waiting_since + now - due, now)
         if is_deferred or now <= due + TICK_S:
             self._check()
-        else:  # first read the answers that have arrived meanwhile
+        else:  # before timing calls out, read the responses that arrived in the meantime
             self._set_timer(now + TICK_S, is_deferred=True)
 
     def _check(self) -> None:
-        """Fail the calls that have timed out, leave a silent replica, and set the timer again."""
+        """Fail the calls that timed out, disconnect from a silent replica, and reset the timer."""
         now = self._time()
         why = self.timeout_message
-        self.keeper.revive()
+        self.connections.revive()
         due = min(self._session.expire(now, why), self._reads.expire(now, why))
         self._watches.expire(now, why, Unavailable)
 
         has_calls = bool(self._session or self._reads)
         due = min(due, self._check_silence(now, 1.0 if has_calls else WATCH_ONLY_FACTOR))
-        if self._session.has_given_up:
-            due = min(due, now + self._connector.check_given_up())
+        if self._session.has_abandoned:
+            due = min(due, now + self._connector.check_abandoned())
 
         if has_calls or self._watches:
             due = max(due, now + TICK_S)
@@ -400,11 +406,11 @@ class Dispatcher:
         else:
             self._timer = None
             self._next_check = math.inf
-            self.keeper.wanted.clear()
+            self.connections.wanted.clear()
 
     def _check_silence(self, now: float, factor: float) -> float:
-        """Ping or leave a replica that is silent. Returns when to look again."""
-        link = self.keeper.link
+        """Ping a silent replica, or disconnect from it. Returns the time of the next check."""
+        link = self.connections.link
         if link is None:
             return now + PING_S * factor
         silent_since = max(self._waiting_since, link.heard_at) + self._session.upload_s
@@ -416,5 +422,5 @@ class Dispatcher:
             link.write(messages.Ping())
             return silent_since + SILENCE_S * factor
         elif link.hello.now_ms and now > link.hello_at + CLOCK_READING_MAX_S:
-            link.write(messages.Ping())  # the answer has a new reading
+            link.write(messages.Ping())  # the Pong carries a new reading of the clock
         return silent_since + PING_S * factor

@@ -1,8 +1,8 @@
-"""A local folder instead of a cluster: how clients reach the process that serves it.
+"""Connects to the process that serves a folder, and starts that process if necessary.
 
-If no process serves the folder, or it hangs, a client starts `python -m
-quorate.service.server.folder_daemon FOLDER`. This prints nothing and serves the folder, unless
-another process does.
+If no process serves the folder, or the process hangs, a client starts `python -m
+quorate.service.server.folder_daemon FOLDER`. That command prints nothing and serves the folder,
+unless another process already does.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, lock_directory
 
 NAME_BYTES_MAX = 96
-"""The longest path of a folder. With SOCKET, the address of a Unix socket has at most 103 bytes on
-macOS."""
+"""The maximum length of a folder's path in a socket address. Together with SOCKET, it must fit in
+the 103 bytes that macOS allows."""
 FD_DIRECTORY = "/proc/self/fd"
 """The directory in which Linux lists the open files of this process."""
 ATTEMPTS = 3
-"""How often a client tries to connect: a killed process may be replaced within moments."""
+"""How many times to connect before starting a process: a killed one may be replaced at once."""
 RETRY_S = 0.02
 POLL_S = 3.0
 """The interval at which a client that has started a process checks whether it serves the folder."""
@@ -39,13 +39,13 @@ def check_can_launch(folder: str) -> None:
     if getattr(sys, "frozen", False) or "__compiled__" in globals():  # the latter is Nuitka's mark
         raise UsageError(
             "a frozen program, such as one built with PyInstaller, cannot start the Python "
-            f"process that serves the folder {folder}: run `quorate up` beside the program, and "
-            "give its addresses to the client or set QUORATE to them"
+            f"process that serves the folder {folder}; run `quorate up` separately, and "
+            "pass its addresses to the client or set QUORATE to them"
         )
 
 
 async def ensure_server(folder: str, was_silent: bool = False) -> None:
-    """Return when a process serves the folder. Raises OSError that says why none does.
+    """Return when a process serves the folder. Raises OSError if none can be started.
 
     With `was_silent`, a new process is started even if the socket accepts connections.
     """
@@ -55,14 +55,14 @@ async def ensure_server(folder: str, was_silent: bool = False) -> None:
         except OSError as error:
             if error.errno == errno.EAFNOSUPPORT:  # Windows, and simulated hosts
                 raise OSError(
-                    "a folder needs Unix sockets, which this system does not have"
+                    "a folder requires Unix sockets, which this system does not support"
                 ) from error
         await asyncio.sleep(RETRY_S)
     await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
 
 
 def open_socket(folder: str) -> socket.socket:
-    """A connection to the process that serves the folder. Raises OSError if there is none."""
+    """Connect to the process that serves the folder. Raises OSError if there is none."""
     if not hasattr(socket, "AF_UNIX"):
         raise OSError(errno.EAFNOSUPPORT, os.strerror(errno.EAFNOSUPPORT))
     sock = socket.socket(socket.AF_UNIX)
@@ -81,7 +81,7 @@ def open_socket(folder: str) -> socket.socket:
 
 @contextlib.contextmanager
 def _short_path(folder: str) -> Iterator[str]:
-    """A short path for a folder, valid within the `with` block."""
+    """Yield a short alias for a folder's path, valid within the `with` block."""
     if not os.path.isdir(FD_DIRECTORY):  # as on macOS
         import tempfile
 
@@ -129,7 +129,7 @@ def start_server(folder: str) -> None:
         raise OSError(f"cannot start a process that serves {folder}: {error}") from error
     with started:
         output = _wait_for_output(started, folder).strip()
-    if output:  # it prints nothing unless it fails, and then the reason comes last
+    if output:  # the process prints only if it fails, and the last line is the reason
         raise OSError(output.rpartition("\n")[2])
 
 
@@ -141,12 +141,12 @@ def _wait_for_output(started: subprocess.Popen[str], folder: str) -> str:
         except subprocess.TimeoutExpired:  # a fork of this process may keep the pipe open
             with contextlib.suppress(OSError), open_socket(folder) as sock:
                 sock.settimeout(POLL_S)
-                if sock.recv(1):  # a process that hangs greets nobody
+                if sock.recv(1):  # a process that hangs sends no Hello
                     return ""
 
 
 def _python() -> str:
-    """The path of the Python interpreter, even if an application server embeds it."""
+    """Return the path of the Python interpreter, even if an application server embeds it."""
     if "python" in Path(sys.executable or "").name:
         return sys.executable
     return f"{sys.exec_prefix}/bin/python3"

@@ -1,4 +1,4 @@
-"""Finding the leader, and staying connected to it."""
+"""Finds the leader, and keeps the client connected to it."""
 
 from __future__ import annotations
 
@@ -27,27 +27,27 @@ from quorate.service.client.rpc.folder_launcher import check_can_launch
 
 CONNECT_S = 0.5
 CONNECT_MAX_S = 1.5
-"""The timeout for connecting doubles up to this after each timeout; otherwise, none of a crowd of
-clients might ever get through."""
+"""The connect timeout doubles up to this value after each timeout. Otherwise, when many clients
+connect at once, all of them could time out forever."""
 RETRY_S = 0.05
 RETRY_MAX_S = 0.5
-"""The longest pause between attempts to find a leader: replicas without one are busy."""
+"""The maximum delay between attempts to find a leader. Replicas without a leader are busy."""
 RETRY_FACTOR = 1.05
-"""Pauses grow slowly, so that they are still short when an ordinary election ends."""
+"""The delay grows slowly, so that it is still short when a normal election ends."""
 STABLE_S = 1.0
-"""A link that ends sooner counts as a failed attempt: the replica may have too many clients."""
+"""A link that closes sooner counts as a failed attempt: the replica may have too many clients."""
 AVOID_S = 1.0
-"""How long a silent replica is tried last."""
+"""For how long a replica that timed out is tried last."""
 RELAY_S = 10.0
-"""How long other replicas are asked to relay to a leader that has refused the connection."""
+"""For how long the client asks other replicas to relay to a leader that it cannot connect to."""
 
 
 class Connector:
-    """A way to reach one kind of cluster. Only `connect` is required.
+    """Opens links to one kind of cluster. Subclasses must override only `connect`.
 
     Attributes:
-        problem: Why the latest attempts failed, if that is worth telling the user.
-        hint: The address to try next, without a pause.
+        problem: Why the latest attempts failed, if that would help the user.
+        hint: The address to try next, without a delay.
     """
 
     problem: str | None = None
@@ -58,16 +58,16 @@ class Connector:
         raise NotImplementedError
 
     def redirect(self, leader: str) -> None:
-        """Note that the replica does not lead. `leader` is the address that it names, if any."""
+        """Record that the replica is not the leader. `leader` is the address it named, or ""."""
 
     def stay(self) -> None:
         """Try the same replica first after the link has been closed."""
 
     def avoid(self) -> None:
-        """Note that the replica has gone silent."""
+        """Record that the replica has stopped responding."""
 
-    def check_given_up(self) -> float:
-        """Called while a write that was given up is pending. Returns seconds to the next call."""
+    def check_abandoned(self) -> float:
+        """Called while an abandoned write is unresolved. Returns the seconds to the next call."""
         return math.inf
 
     async def close(self) -> None:
@@ -75,11 +75,11 @@ class Connector:
 
 
 class LeaderSearch(Connector):
-    """Asks the replicas of a folder or a Paxos cluster in turn, and follows their hints."""
+    """Tries the replicas of a folder or Paxos cluster one by one, and follows their redirects."""
 
     def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
         for host, port in addresses:
-            if not port:  # at once, because no later attempt would fare better
+            if not port:  # a folder: fail now, because no retry could succeed
                 check_can_launch(host)
         self._addresses = addresses
         self._pin = pin
@@ -101,7 +101,7 @@ class LeaderSearch(Connector):
         self._unreachable_until[self._current] = until
 
     async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
-        """Ask the next replica. Returns the connection if it leads or relays to the leader."""
+        """Try the next replica. Returns the connection if that is the leader or relays to it."""
         loop = asyncio.get_running_loop()
         now = loop.time()
         hint = None if self.hint is None or self._is_avoided(self.hint, now) else self.hint
@@ -140,7 +140,7 @@ class LeaderSearch(Connector):
         leader = client_address(link.hello.leader) if link.hello.leader else address
         needs_relay = self._unreachable_until.get(leader, 0.0) > now
         leads = link.hello.leads or (needs_relay and await link.request_relay(self._timeout_s))
-        # A follower of another version does no harm: it only names the leader.
+        # A follower with another version is harmless, because it only redirects the client.
         mismatch = version_mismatch(link.hello, address) if leads or needs_relay else None
         self.problem = None if mismatch is None else str(mismatch)
         if leads and mismatch is None:
@@ -158,19 +158,19 @@ class LeaderSearch(Connector):
 
 
 class LinkListener(Protocol):
-    """The user of a LinkKeeper."""
+    """Receives the events of a ConnectionManager."""
 
     def on_connected(self, link: Link) -> None:
-        """There is a new link."""
+        """Handle a new link."""
 
     def on_message(self, link: Link, message: Any) -> None:
-        """A message has arrived."""
+        """Handle a message from the cluster."""
 
     def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
-        """The leader has another version, or TLS fails with most replicas."""
+        """Handle a leader with another protocol version, or TLS failing with most replicas."""
 
     def on_leaving(self, link: Link) -> None:
-        """The keeper stops: say goodbye, and close the link."""
+        """Send any final messages and close the link, because the manager is stopping."""
 
 
 class ConnectionManager:
@@ -192,7 +192,7 @@ class ConnectionManager:
         self.task = self._start()
 
     def revive(self) -> None:
-        """Start anew if the program has cancelled all tasks, but goes on using its client."""
+        """Restart the task if the program has cancelled all tasks but still uses its client."""
         if self.task.done() and (self.link is None or self.link.lost.is_set()):
             self.link = None
             self.task = self._start()
@@ -210,17 +210,17 @@ class ConnectionManager:
             await self._finalizer.aclose()
 
     def _start(self) -> asyncio.Task[None]:
-        # An empty context, because the caller's context variables might keep the client alive.
+        # Use an empty context, because the caller's context variables could keep the client alive.
         task = Context().run(asyncio.create_task, self._run())
-        # It may be garbage-collected together with a client that was never closed.
+        # Do not warn if the task is garbage-collected with a client that was never closed.
         task._log_destroy_pending = False  # type: ignore[attr-defined]
         return task
 
     async def _stop_with_loop(self) -> AsyncGenerator[None, None]:
         """Stop when the event loop ends.
 
-        A loop closes its generators only after its tasks have ended, so these can still use the
-        link to release their locks.
+        An event loop closes asynchronous generators only after its tasks have ended. So cancelled
+        tasks can still use the link to release their locks.
         """
         try:
             yield

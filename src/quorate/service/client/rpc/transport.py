@@ -1,7 +1,7 @@
-"""The part of a client that knows which kind of service it talks to.
+"""The interface between a client and its store.
 
-`dispatcher.Dispatcher` implements it for Quorate's own replicas, and `etcd.backend.EtcdBackend` for
-etcd. Everything above it is the same for both.
+`dispatcher.Dispatcher` implements it for Quorate's own replicas, and `etcd.transport.EtcdTransport`
+for etcd. A `StoreTarget` creates the right one; all code above this interface is the same for both.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 class ClientTransport(Protocol):
     """Carries the requests of one client on one event loop, after they have been validated.
 
-    `Store` describes the members that have the same names there.
+    `ClientCore` documents the methods of the same names in more detail.
 
     Attributes:
         loop: The event loop.
-        process: The process in which it runs.
+        process: The process in which the loop runs.
     """
 
     loop: asyncio.AbstractEventLoop
@@ -30,50 +30,50 @@ class ClientTransport(Protocol):
 
     @property
     def store_id(self) -> int:
-        """The id of the store that answered the latest read."""
+        """The id of the store that served the latest read."""
 
     @property
     def is_connected(self) -> bool:
-        """Whether requests are on their way, and not waiting for a connection."""
+        """Whether there is a connection over which requests can be sent."""
 
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
 
     def when_closed(self) -> asyncio.Future[None]:
-        """A future that is done after `stop`."""
+        """Return a future that is done after `stop`."""
 
     def stop(self, why: str) -> None:
-        """End the connection, and fail everything that is pending."""
+        """Close the connection, and fail everything that is pending."""
 
     async def close(self) -> None:
         """Stop, and wait until no task is left."""
 
     def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """The result of a command."""
+        """Send a command, and return the future of its result."""
 
     def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
-        """The answer to a read."""
+        """Send a read, and return the future of its response."""
 
     def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
-        """The result of a sequential Put with a time to live."""
+        """Send a sequential Put with a TTL, and return the future of its result."""
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
-        """The key that `enqueue` has created."""
+        """Return the key that `enqueue` created."""
 
     async def read_queue(
         self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
     ) -> RangeResult:
-        """Some keys of a queue, in the order of their creation or its reverse."""
+        """Read keys of a queue, in the order of their creation or in reverse."""
 
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
-        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
+        """Return the prefixes that start with `prefix` and that the client's user may read."""
 
     def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
         """Begin a watch."""
 
     def end_watch(self, watch: WatchBuffer) -> None:
-        """End a watch, unless it has ended or belongs to another backend."""
+        """End a watch, unless it has ended or belongs to another transport."""
 
     async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
-        """Wait until a watch shows the present."""
+        """Wait until a watch is up to date."""

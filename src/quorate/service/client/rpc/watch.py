@@ -1,4 +1,4 @@
-"""Watches of keys: whole revisions in order, resumed without a gap after a connection breaks."""
+"""Watches, which deliver whole revisions in order and resume without a gap after a reconnect."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from quorate.service.api.items import Change, Event, Item
 from quorate.service.api.messages import NO_REVISION
 
 UNREAD_BYTES_MAX = 64 << 20
-"""A watch is suspended while its unread changes take more memory than this."""
+"""A watch is suspended while its unread changes use more memory than this."""
 EVENT_BYTES = 500
-"""About the memory that an event takes without its key and values."""
+"""The approximate memory of an event, excluding its key and values."""
 
 
 class WatchSpec(msgspec.Struct, frozen=True):
@@ -31,8 +31,8 @@ class WatchSpec(msgspec.Struct, frozen=True):
         since: The revision after which to begin; NO_REVISION to begin with a snapshot.
         store_id: The store to which `since` refers; 0 for any.
         previous: Whether events include the items that they replace.
-        resync: Whether a new snapshot takes the place of changes that are gone. Otherwise the
-            watch ends with Compacted.
+        resync: Whether to continue from a new snapshot if the changes have been compacted.
+            Otherwise the watch raises Compacted.
     """
 
     start: bytes
@@ -60,20 +60,20 @@ class WatchBuffer:
     """The unread changes of one watch, and the revision from which it resumes.
 
     Attributes:
-        id: The number by which messages refer to it.
-        spec: What it watches.
+        id: The number that identifies the watch in messages.
+        spec: What is watched.
         changes: The unread changes.
-        is_answered: Whether a replica has answered.
-        deadline: It fails unless a replica has answered by then, on the event loop's clock.
-        is_catching_up: Whether earlier changes may still be on their way.
-        resume: Set while the watch is suspended. It is called once all changes have been read.
+        is_established: Whether a replica has responded to the watch.
+        deadline: When the watch fails unless it is established, on the event loop's clock.
+        is_catching_up: Whether earlier changes may still be in flight.
+        resume: Set while the watch is suspended, and called once all changes have been read.
     """
 
     def __init__(self, id: int, spec: WatchSpec) -> None:
         self.id = id
         self.spec = spec
         self.changes: deque[Change] = deque()
-        self.is_answered = False
+        self.is_established = False
         self.deadline = math.inf
         self.is_catching_up = True
         self.resume: Callable[[WatchBuffer], None] | None = None
@@ -87,6 +87,10 @@ class WatchBuffer:
     @property
     def position(self) -> Position:
         """The point up to which all changes have arrived."""
+        # A Progress message covers all watches on the link, except those with a backlog. Suppose
+        # that this watch has received revisions up to 10 of a backlog that runs to 50, and
+        # Progress(50) arrives. If we adopted 50 and the link then broke, the watch would resume
+        # after 50 and silently skip revisions 11 to 50.
         reported = self._progress.position
         if self.is_catching_up or reported.revision <= self._position.revision:
             return self._position
@@ -94,17 +98,17 @@ class WatchBuffer:
 
     @property
     def is_full(self) -> bool:
-        """Whether too much is unread. A single change may be of any size."""
+        """Whether the unread changes exceed the limit. A single change may have any size."""
         return self._unread_bytes > UNREAD_BYTES_MAX and len(self.changes) > 1
 
     def interrupt(self) -> None:
-        """Note that no more messages will come for the latest request."""
+        """Freeze the position and discard incomplete revisions, before a new request is sent."""
         self._position = self.position
         self.is_catching_up = True
         self._fragments = []
 
     def request(self, progress: LinkProgress, *, snapshot: bool = False) -> messages.Watch:
-        """The request that resumes the watch from here, or from a new snapshot."""
+        """Return the request that resumes the watch from its position, or from a new snapshot."""
         self.interrupt()
         self._progress = progress
         spec = self.spec
@@ -112,7 +116,7 @@ class WatchBuffer:
         return messages.Watch(self.id, spec.start, spec.end, since, store_id, spec.previous)
 
     def take(self, message: messages.Changes) -> None:
-        """Take a page. The reader gets only revisions and snapshots that are complete."""
+        """Add a page of events. The reader sees only complete revisions and snapshots."""
         events = self._fragments
         events += message.events
         if message.is_snapshot:
@@ -128,7 +132,7 @@ class WatchBuffer:
                 else:
                     self._fragments += group
         self._position = Position(message.revision, message.store_id)
-        self.is_answered = True
+        self.is_established = True
         # A backlog may end before the revision of a Progress that has overtaken it.
         self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
@@ -138,7 +142,7 @@ class WatchBuffer:
         self._wakeup.set()
 
     def fail(self, error: Exception) -> None:
-        """Let `next` raise `error` once all changes have been read."""
+        """Make `next` raise `error` once all buffered changes have been read."""
         self._error = error
         self._wakeup.set()
 
@@ -172,7 +176,7 @@ def _size_bytes(change: Change) -> int:
 
 
 class WatchTable:
-    """The watches of one client on one event loop. An idle watch costs no time.
+    """The watches of one client on one event loop. An idle watch uses no processor time.
 
     Args:
         ids: The source of ids for requests.
@@ -183,7 +187,7 @@ class WatchTable:
         self._ids = ids
         self._send = send
         self._watches: dict[int, WatchBuffer] = {}
-        self._unanswered: dict[WatchBuffer, None] = {}
+        self._unestablished: dict[WatchBuffer, None] = {}
         self._progress = LinkProgress()
 
     def __bool__(self) -> bool:
@@ -193,7 +197,7 @@ class WatchTable:
         """Begin a watch, which is resumed on each new link."""
         watch = WatchBuffer(next(self._ids), spec)
         self._watches[watch.id] = watch
-        self._unanswered[watch] = None
+        self._unestablished[watch] = None
         self._send(watch.request(self._progress))
         return watch
 
@@ -201,7 +205,7 @@ class WatchTable:
         """End a watch, unless it has ended or belongs to another table."""
         if self._watches.get(watch.id) is watch:
             del self._watches[watch.id]
-            self._unanswered.pop(watch, None)
+            self._unestablished.pop(watch, None)
             watch.interrupt()
             watch.resume = None
             self._send(messages.Unwatch(watch.id))
@@ -214,15 +218,15 @@ class WatchTable:
                 self._send(watch.request(self._progress))
 
     def on_changes(self, message: messages.Changes) -> None:
-        """Pass a page to its watch, and suspend that if its reader has fallen far behind."""
+        """Pass a page to its watch, and suspend the watch if its reader has fallen far behind."""
         watch = self._watches.get(message.id)
         if watch is None:
             return
-        self._unanswered.pop(watch, None)
+        self._unestablished.pop(watch, None)
         watch.take(message)
         if watch.is_full:
             self.end(watch)
-            watch.id = next(self._ids)  # pages for the old id may still be on their way
+            watch.id = next(self._ids)  # pages for the old id may still be in flight
             watch.resume = self._resume
             self._watches[watch.id] = watch
 
@@ -234,25 +238,25 @@ class WatchTable:
         """Advance all watches that are not catching up."""
         self._progress.position = Position(message.revision, message.store_id)
 
-    def on_refused(self, refusal: messages.ErrorResponse) -> None:
-        """End a watch with the replica's error, or let it resynchronize."""
-        watch = self._watches.get(refusal.id)
+    def on_error(self, response: messages.ErrorResponse) -> None:
+        """End a watch with the replica's error, or restart it from a snapshot."""
+        watch = self._watches.get(response.id)
         if watch is None:
             return
-        if refusal.code is Code.COMPACTED and watch.spec.resync:
+        if response.code is Code.COMPACTED and watch.spec.resync:
             self._send(watch.request(self._progress, snapshot=True))
         else:
             self.end(watch)
-            watch.fail(refusal.error())
+            watch.fail(response.error())
 
     def expire(self, now: float, why: str, failure: Callable[[str], ServiceError]) -> None:
-        """End the watches that no replica has answered by their deadline."""
-        for watch in [watch for watch in self._unanswered if watch.deadline <= now]:
+        """Fail the watches that were not established by their deadline."""
+        for watch in [watch for watch in self._unestablished if watch.deadline <= now]:
             self.end(watch)
             watch.fail(failure(why))
 
     def fail_all(self, why: str) -> None:
-        """End every watch: the client is closed."""
+        """Fail every watch, because the client is closed."""
         for watch in self._watches.values():
             watch.fail(Unavailable(why))
 
@@ -263,8 +267,8 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
     Created by `AsyncClient.watch`.
 
     The watch begins when the first change is awaited, and ends with `aclose`, at the end of an
-    `async with` block, or when the stream is garbage-collected. Unlike a generator, the stream can
-    be used again after a wait was cancelled, for example by a timeout.
+    `async with` block, or when the stream is garbage-collected. Unlike a generator, the stream
+    remains usable after a wait was cancelled, for example by a timeout.
 
     Example:
         >>> async with client.watch("config/") as changes:
@@ -287,7 +291,7 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
     def revision(self) -> int | None:
         """The revision up to which all changes have been read; None until that is known.
 
-        It also advances while only other keys change. So it is the best `since` for a later watch.
+        This also advances when only other keys change, so it is the best `since` for a later watch.
         """
         revision = self._position().revision
         return None if revision == NO_REVISION else revision
@@ -299,7 +303,7 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
 
     def _position(self) -> Position:
         watch = self._watch
-        if watch is None or not watch.is_answered or watch.changes:
+        if watch is None or not watch.is_established or watch.changes:
             return self._last_read
         return watch.position
 
@@ -318,13 +322,17 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
             self._watch = self._begin()
             self._loop = asyncio.get_running_loop()
         elif self._loop is not asyncio.get_running_loop():
-            advice = "begin a new one here, with `since` as the revision of the latest change"
-            raise Unavailable(f"this watch belongs to another event loop: {advice}")
+            raise Unavailable(
+                "a watch must be read on the event loop that started it; start a new watch here, "
+                "with since= the revision of the last change"
+            )
         watch = self._watch
         try:
             change = await watch.next()
         except RequestFailed:
-            if watch is self._watch and not watch.is_answered:  # the next call begins anew
+            if (
+                watch is self._watch and not watch.is_established
+            ):  # the next call starts a new watch
                 self._end(watch)
                 self._watch = None
             raise

@@ -90,7 +90,7 @@ class LeaderProxy(Connector):
         if not (leader := self._handler.leader_address()):
             return None
         link = ReplicaConnection(
-            receiver, voucher=self._principal.to_forwarded(self._backend.config.secret)
+            receiver, identity=self._principal.to_forwarded(self._backend.config.secret)
         )
         is_usable = False
         try:

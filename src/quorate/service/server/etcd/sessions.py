@@ -128,7 +128,7 @@ class ProxySessions:
     def _close(self, principal: Principal) -> None:
         dispatcher = self._sessions.pop(principal).dispatcher
         dispatcher.stop("the session was idle")
-        self._closing.spawn(dispatcher.keeper.wait_stopped())
+        self._closing.spawn(dispatcher.connections.wait_stopped())
 
     def _schedule_sweep(self) -> None:
         if self._sessions and self._sweep is None:

@@ -1,4 +1,4 @@
-"""How a client and the replicas of a Byzantine cluster recognize each other."""
+"""Mutual authentication between a client and the replicas of a PBFT cluster."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from quorate.service.connection_string import NO_CREDENTIALS
 
 
 class ClientAuth:
-    """A client's credentials, and the latest roster that it knows. It outlives links.
+    """A client's credentials and the latest known cluster configuration, kept across links.
 
     Args:
-        members: The roster from a file. With None, it is fetched from `endpoints`.
-        endpoints: The addresses of replicas for clients.
+        members: The configuration from a file. If None, it is fetched from `endpoints`.
+        endpoints: The client addresses of the replicas.
         pin: The cluster and the credentials.
     """
 
@@ -38,7 +38,7 @@ class ClientAuth:
 
     @property
     def members(self) -> Members:
-        """The latest roster, once there is one."""
+        """The latest known configuration. Call `renew` first if none was given."""
         assert self._members is not None
         return self._members
 
@@ -48,15 +48,15 @@ class ClientAuth:
         return {node: address(replica.peer) for node, replica in self.members.replicas.items()}
 
     async def renew(self) -> None:
-        """Read the credentials again, and fetch the roster and the CA if they are missing.
+        """Reread the credentials, and fetch the configuration and the CA if they are missing.
 
-        A roster that is out of date does no harm: a link needs all replicas but f, and any correct
-        one among them shows a later roster in its handshake.
+        An outdated configuration is harmless: a link needs all but f replicas, and any correct
+        one among them presents the newer configuration in its handshake.
 
         Raises:
             TlsError: If the replicas do not match the credentials.
-            Unavailable: If none answers.
-            WrongCluster: If the cluster has another name than the one that is expected.
+            Unavailable: If no replica responds.
+            WrongCluster: If the cluster's name is not the expected one.
         """
         credentials = self._credentials = self._pin.credentials()
         known = self._members
@@ -65,18 +65,18 @@ class ClientAuth:
             if tls_verification.lacks_authority(credentials):
                 await fetch_config(self._endpoints, replace(credentials, epoch=0))
             return
-        roster = await fetch_config(self._endpoints, credentials)
-        self._pin.check(self._endpoints[0], roster.cluster)
-        self._members = roster
+        members = await fetch_config(self._endpoints, credentials)
+        self._pin.check(self._endpoints[0], members.cluster)
+        self._members = members
 
     def name(self, private_key: bytes) -> NodeId:
-        """The name under which the client with this key acts for the token."""
+        """Return the name under which the client with this key acts as the token's user."""
         return client_name(private_key, self.members.cluster, self._credentials.token)
 
     def secure(
         self, protocol: asyncio.Protocol, dialled: str | None, reject: Callable[[str], None]
     ) -> asyncio.Protocol:
-        """Put TLS under a link to a replica, if the cluster has TLS."""
+        """Wrap a connection to a replica in TLS, if the cluster uses TLS."""
         credentials = self._credentials
         if not credentials.uses_tls:
             return protocol
@@ -88,10 +88,10 @@ class ClientAuth:
         )
 
     def follow(self, transport: Transport, on_change: Callable[[], object]) -> None:
-        """Keep each later roster that a replica shows on these links, and call `on_change`."""
+        """Adopt each newer configuration that a replica presents, and then call `on_change`."""
 
-        def keep(roster: Members) -> None:
-            self._members = roster
+        def keep(members: Members) -> None:
+            self._members = members
             on_change()
 
         Keyring(self.members, transport, keep)

@@ -1,4 +1,4 @@
-"""Asks the replicas of a Byzantine cluster for its roster, which the operator has signed."""
+"""Fetches the configuration of a PBFT cluster, which the operator has signed, from its replicas."""
 
 from __future__ import annotations
 
@@ -20,36 +20,36 @@ TIMEOUT_S = 2.0
 async def fetch_config(
     endpoints: Sequence[str], credentials: Credentials, *, ask_all: bool = False
 ) -> Members:
-    """Return the first roster that a replica shows, or with `ask_all`, the latest of all.
+    """Return the first configuration that a replica presents, or with `ask_all`, the latest.
 
-    It is genuine, but may be out of date.
+    The operator's signature is verified, but the configuration may be outdated.
 
     Raises:
         TlsError: If most replicas do not match the credentials.
-        Unavailable: If there is no roster for another reason.
+        Unavailable: If no configuration was received for another reason.
     """
     anonymous = replace(credentials, token="")
     tasks = [asyncio.create_task(_ask(endpoint, anonymous)) for endpoint in endpoints]
-    rosters: list[Members] = []
+    configs: list[Members] = []
     errors: list[Exception] = []
     try:
         for task in asyncio.as_completed(tasks):
-            answer = await task
-            if isinstance(answer, Exception):
-                errors.append(answer)
+            response = await task
+            if isinstance(response, Exception):
+                errors.append(response)
                 continue
-            rosters.append(answer)
+            configs.append(response)
             if not ask_all:
                 break
     finally:
         for each in tasks:
             each.cancel()
-    if rosters:
-        return max(rosters, key=lambda roster: roster.epoch)
-    refusals = [error for error in errors if isinstance(error, TlsError)]
-    if 2 * len(refusals) > len(endpoints):
-        raise refusals[0]
-    raise Unavailable(f"none of {', '.join(endpoints)} answers as a replica of this cluster")
+    if configs:
+        return max(configs, key=lambda members: members.epoch)
+    tls_errors = [error for error in errors if isinstance(error, TlsError)]
+    if 2 * len(tls_errors) > len(endpoints):
+        raise tls_errors[0]
+    raise Unavailable(f"no replica of this cluster responded at {', '.join(endpoints)}")
 
 
 async def _ask(endpoint: str, credentials: Credentials) -> Members | Exception:
@@ -59,5 +59,5 @@ async def _ask(endpoint: str, credentials: Credentials) -> Members | Exception:
     except (*CONNECT_ERRORS, TlsError, UsageError) as error:
         return error
     link.abort()
-    assert link.roster is not None
-    return link.roster
+    assert link.members is not None
+    return link.members

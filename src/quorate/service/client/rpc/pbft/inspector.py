@@ -1,4 +1,4 @@
-"""A client for operators, which shows what each replica answers and believes none of them."""
+"""A PBFT client for operators, which returns each replica's own result without voting."""
 
 from __future__ import annotations
 
@@ -25,28 +25,28 @@ POLL_S = 0.05
 
 
 class Inspector:
-    """Links to all replicas, open during an `async with` block. The passport must be renewed."""
+    """Connections to all replicas, open during an `async with` block. Renew `auth` first."""
 
-    def __init__(self, passport: ClientAuth) -> None:
-        members = passport.members
+    def __init__(self, auth: ClientAuth) -> None:
+        members = auth.members
         private_key = secrets.token_bytes(KEY_BYTES)
         self.group = replica_group(members)
-        self._name = passport.name(private_key)
+        self._name = auth.name(private_key)
         self._timestamp = 0
         self._results: dict[NodeId, bytes] = {}
-        self._has_news = asyncio.Event()
+        self._has_result = asyncio.Event()
         cluster, authenticator = node_credentials(self._name, private_key, members)
         self._transport = Transport(
             self._name,
             cluster,
-            passport.peers,
+            auth.peers,
             None,
             messages=messages_of((pbft.Client(self._name, self.group, 0),)),
             receive=self._on_frame,
             authenticator=authenticator,
-            secure=passport.secure,
+            secure=auth.secure,
         )
-        passport.follow(self._transport, lambda: None)
+        auth.follow(self._transport, lambda: None)
 
     async def __aenter__(self) -> Self:
         await self._transport.start()
@@ -56,9 +56,9 @@ class Inspector:
         await self._transport.stop()
 
     async def wait_for_links(self, nodes: set[NodeId], timeout_s: float) -> set[NodeId]:
-        """Wait until these replicas have proved their keys. Returns those that have not.
+        """Wait until these replicas have authenticated. Returns those that have not.
 
-        A correct replica that is linked has adopted the probe's roster, or a later one.
+        A connected correct replica has adopted the inspector's configuration or a later one.
         """
         deadline = time.monotonic() + timeout_s
         while nodes - self._transport.linked and time.monotonic() < deadline:
@@ -68,14 +68,14 @@ class Inspector:
     async def ask(
         self, requests: Requests, enough: Callable[[set[NodeId]], bool], timeout_s: float
     ) -> dict[NodeId, bytes]:
-        """Have an operation ordered, and return the result that each replica gives.
+        """Submit an operation for ordering, and return the result from each replica.
 
-        This returns when the replicas that have answered are `enough`, or the time is up.
+        This returns when the set of replicas that have responded is `enough`, or on timeout.
         """
         self._timestamp += 1
         self._results = {}
         operation = Operation(self._name, self._timestamp, messages.encode_body(requests))
-        # Backups replace a primary that is down only for a request that is signed.
+        # Sign the request: only then do the backups replace a primary that is down.
         request = Request(Signed(self._name, operation))
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(timeout_s):
@@ -90,11 +90,11 @@ class Inspector:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(RESEND_S):
                 while not enough(set(self._results)):
-                    self._has_news.clear()
-                    await self._has_news.wait()
+                    self._has_result.clear()
+                    await self._has_result.wait()
 
     def _on_frame(self, replica: NodeId, envelopes: list[Envelope]) -> None:
         for _, _, message in envelopes:
             if type(message) is Reply and message.timestamp == self._timestamp:
                 self._results.setdefault(replica, message.result)
-                self._has_news.set()
+                self._has_result.set()

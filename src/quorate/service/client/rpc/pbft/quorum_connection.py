@@ -1,7 +1,8 @@
-"""The link to a Byzantine cluster, which believes an answer only if enough replicas agree.
+"""The link to a PBFT cluster, which accepts a response only if enough replicas agree on it.
 
-It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
-that it generates. It trusts only the public keys in the cluster's roster; see `ClientAuth`.
+The link runs PBFT's client role over connections to all replicas. The client is identified by a
+key pair that it generates, and trusts only the public keys in the cluster's configuration; see
+`ClientAuth`.
 """
 
 from __future__ import annotations
@@ -46,14 +47,14 @@ POLL_S = 0.002
 IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
-_answers = msgspec.msgpack.Decoder(Answers)
-_read_answers = msgspec.msgpack.Decoder(list[messages.ReadResponse])
+_responses = msgspec.msgpack.Decoder(Answers)
+_read_responses = msgspec.msgpack.Decoder(list[messages.ReadResponse])
 
 
 class _Identity:
     """A client's key and the number of its latest operation.
 
-    Each new link takes them over, because the client's session belongs to them.
+    Each new link inherits both, because the store ties the client's session to this identity.
     """
 
     def __init__(self) -> None:
@@ -63,14 +64,14 @@ class _Identity:
 
 
 class QuorumConnection:
-    """A link to all replicas, which passes on an answer once enough of them have given it.
+    """A link to all replicas, which delivers a response once enough of them have sent it.
 
-    One operation is in flight at a time. Messages that are written meanwhile form the next one.
+    One operation is in flight at a time. Messages written in the meantime form the next one.
     """
 
-    def __init__(self, passport: ClientAuth, identity: _Identity, receiver: Receiver) -> None:
-        members = passport.members
-        identity.name = passport.name(identity.private_key)
+    def __init__(self, auth: ClientAuth, identity: _Identity, receiver: Receiver) -> None:
+        members = auth.members
+        identity.name = auth.name(identity.private_key)
         self.lost = asyncio.Event()
         self.hello = messages.Hello()
         self.hello_at = 0.0
@@ -89,22 +90,22 @@ class QuorumConnection:
             directory=None,
             cluster=cluster,
             authenticator=authenticator,
-            peers=passport.peers,
+            peers=auth.peers,
             listen=None,
             on_output=self._on_output,
             on_stop=lambda _: self.lost.set(),
             host_messages=(Push, FeedLost, Pieces),
             on_message=self._on_message,
-            secure=passport.secure,
+            secure=auth.secure,
         )
         self.watches = QuorumWatches(
             self.group, self._order, self._node.tell, partial(receiver, self)
         )
-        passport.follow(self._node.transport, self.abort)  # the settings may have changed, too
+        auth.follow(self._node.transport, self.abort)  # the settings may have changed, too
 
     @property
     def is_busy(self) -> bool:
-        """Whether an operation waits for its answer."""
+        """Whether an operation waits for its response."""
         return self._submitted_at is not None
 
     @property
@@ -113,7 +114,7 @@ class QuorumConnection:
         return self._submitted_at is not None and time.monotonic() > self._submitted_at + SILENCE_S
 
     async def start(self) -> None:
-        """Connect to all replicas but f: the correct ones among them are enough for an answer."""
+        """Connect to all but f replicas. Waiting for more could block forever on faulty ones."""
         await self._node.start()
         enough = len(self.group.nodes) - self.group.strong.faults
         while len(self._node.transport.linked) < enough and not self.lost.is_set():
@@ -134,7 +135,7 @@ class QuorumConnection:
             self.watches.begin(message)
         elif kind is messages.Unwatch:
             self.watches.end(message.id)
-        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas answer
+        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas response
             self._order(message)
 
     def _order(self, message: Any) -> None:
@@ -143,12 +144,12 @@ class QuorumConnection:
             self._submit()
 
     def fetch_pieces(self, replica: NodeId, request: FetchPieces) -> None:
-        """Ask one replica for pieces of the store. Its answer goes to `on_pieces`."""
+        """Ask one replica for pieces of the store. Its response goes to `on_pieces`."""
         self._fetched_at = time.monotonic()
         self._node.tell(replica, request)
 
     def close(self) -> None:
-        """Stop using the link. Its connector then calls `stop`."""
+        """Stop using the link. The connector then calls `stop`."""
         self.lost.set()
 
     def abort(self) -> None:
@@ -158,7 +159,7 @@ class QuorumConnection:
         self.lost.set()
 
     def _read_clock(self) -> None:
-        """Let writes expire by the time of day, which is the agreed clock of the replicas."""
+        """Let writes expire by wall-clock time, which the replicas' agreed clock follows."""
         self.hello = messages.Hello(now_ms=int(1000 * time.time()))
         self.hello_at = asyncio.get_running_loop().time()
 
@@ -179,7 +180,7 @@ class QuorumConnection:
             requests.append(self._unsent.popleft())
             encoded.append(msgspec.Raw(messages.encode_body(requests[-1])))
             size += len(encoded[-1])
-        # Beside a write, reads are ordered at no further cost.
+        # Reads take the read-only fast path, unless the batch must be ordered anyway for a write.
         read_only = all(type(request) is messages.Query for request in requests)
         self._queries = requests if read_only else []
         needs_version = bool(self.watches) or any(map(shows_revision, self._queries))
@@ -197,46 +198,49 @@ class QuorumConnection:
 
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:
-            self._pass_on(_answers.decode(output.result))
+            self._pass_on(_responses.decode(output.result))
         elif type(output) is ReadAccepted:
-            pairs = zip(self._queries, _read_answers.decode(output.result), strict=True)
+            pairs = zip(self._queries, _read_responses.decode(output.result), strict=True)
             self._pass_on([with_revision(query, it, output.version) for query, it in pairs])
 
-    def _pass_on(self, answers: Answers) -> None:
+    def _pass_on(self, responses: Answers) -> None:
         self._submitted_at = None
-        for answer in answers:
-            self.watches.on_answer(answer)
+        for response in responses:
+            self.watches.on_response(response)
         if self._unsent and not self.is_busy:  # the receiver may have submitted them
             self._submit()
 
 
 class PbftConnector(Connector):
-    """Reaches a Byzantine cluster, in which no single replica can deceive the client."""
+    """Opens links to a PBFT cluster."""
 
     def __init__(
         self, members: Members | None, endpoints: Sequence[str] = (), pin: ClusterPin | None = None
     ) -> None:
-        self._passport = ClientAuth(members, endpoints, pin)
+        self._auth = ClientAuth(members, endpoints, pin)
         self._identity = _Identity()
         self._link: QuorumConnection | None = None
 
     async def connect(self, receiver: Receiver) -> Link | None:
         await self.close()
         try:
-            await self._passport.renew()
+            await self._auth.renew()
         except TlsError:
             raise
         except (Unavailable, UsageError) as error:
             self.problem = str(error)
             return None
         self.problem = None
-        self._link = QuorumConnection(self._passport, self._identity, receiver)
+        self._link = QuorumConnection(self._auth, self._identity, receiver)
         await self._link.start()
         return self._link
 
-    def check_given_up(self) -> float:
+    def check_abandoned(self) -> float:
+        # PBFT's client retransmits an operation until it is executed. Suppose that a put times
+        # out while the replicas are down, and they return an hour later: the put would be applied
+        # then. Aborting the link drops the operation, and the session resends it as NoOp.
         if self._link is not None and self._link.is_stuck:
-            self._link.abort()  # otherwise it would repeat the write until the replicas are back
+            self._link.abort()
         return SILENCE_S
 
     async def close(self) -> None:

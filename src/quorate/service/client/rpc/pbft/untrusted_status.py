@@ -1,7 +1,7 @@
-"""Makes the reports of a Byzantine cluster's replicas safe to show, although some may be lies.
+"""Sanitizes the status reports of a PBFT cluster, some of which may come from faulty replicas.
 
-A report counts only as a statement of its replica about itself. The members come from the roster,
-and a replica leads only if a correct one says so.
+A report is taken only as its replica's claim about itself. The membership comes from the signed
+configuration, and a replica counts as the leader only if at least one correct replica agrees.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ from quorate.service.config import Members
 
 TEXT_LENGTH_MAX = 300
 EVENTS_MAX = 25
-"""The most events of one replica, so that it cannot crowd out those of the others."""
+"""The maximum number of events per replica, so that one cannot crowd out those of the others."""
 FILES_MAX = 3
 ENTRIES_MAX = 64
-"""The most checkpoints of one replica, and the most kinds of messages."""
+"""The maximum number of checkpoints, and of message types, per replica."""
 SECONDS_MAX = 1e10
 
 
@@ -37,7 +37,7 @@ def printable(text: str) -> str:
     return "".join(each if each.isprintable() else "?" for each in text[:TEXT_LENGTH_MAX])
 
 
-def sanitized(report: Report, roster: Members) -> Report:
+def sanitized(report: Report, members: Members) -> Report:
     """Return the report of a member, without anything that could break or fool a display."""
     transfer = report.catching_up
     if transfer is not None:
@@ -47,12 +47,12 @@ def sanitized(report: Report, roster: Members) -> Report:
         transfer = replace(transfer, source=source, copied_bytes=copied, total_bytes=total)
     return replace(
         report,
-        cluster=roster.cluster,
-        endpoints=roster.clients(),
-        peers={node: replica.peer for node, replica in roster.replicas.items()},
-        members=dict.fromkeys(sorted(roster.replicas), MemberRole.VOTER),
-        leader=report.leader if report.leader in roster.replicas else "",
-        linked=sorted(roster.replicas.keys() & report.linked),
+        cluster=members.cluster,
+        endpoints=members.clients(),
+        peers={node: replica.peer for node, replica in members.replicas.items()},
+        members=dict.fromkeys(sorted(members.replicas), MemberRole.VOTER),
+        leader=report.leader if report.leader in members.replicas else "",
+        linked=sorted(members.replicas.keys() & report.linked),
         ballot=printable(report.ballot)[:20],
         version=printable(report.version)[:20],
         warning=report.warning and f"{report.node} says: {printable(report.warning)}",
@@ -70,18 +70,18 @@ def sanitized(report: Report, roster: Members) -> Report:
             for event in report.events[-EVENTS_MAX:]
         ],
         catching_up=transfer,
-        max_skew=roster.clocks.max_skew,
+        max_skew=members.clocks.max_skew,
         sent={printable(kind): it for kind, it in islice(report.sent.items(), ENTRIES_MAX)},
         checkpoints={
             node: {seq: printable(it) for seq, it in islice(digests.items(), ENTRIES_MAX)}
             for node, digests in report.checkpoints.items()
-            if node in roster.replicas
+            if node in members.replicas
         },
     )
 
 
 def with_confirmed_role(report: Report, reports: Sequence[Report], faults_max: int) -> Report:
-    """Return a report in which a claim to lead stands only if enough replicas name that leader."""
+    """Return the report, with a claim to lead removed unless f + 1 replicas name that leader."""
     followers = sum(other.leader == report.node for other in reports)
     if report.leads and followers <= faults_max:
         return replace(report, role=ReplicaRole.CANDIDATE)
@@ -89,7 +89,7 @@ def with_confirmed_role(report: Report, reports: Sequence[Report], faults_max: i
 
 
 def reached_by_a_correct_one(counts: Sequence[int], faults_max: int) -> int:
-    """Return the highest of the replicas' counts that liars cannot have raised, or 0."""
+    """Return the highest count that at least one correct replica must have reached, or 0."""
     return max(sorted(counts)[: max(len(counts) - faults_max, 0)], default=0)
 
 

@@ -1,6 +1,6 @@
-"""Compares what the replicas tell about one watch, and keeps what f + 1 of them agree on.
+"""Compares the events that the replicas report for one watch, and keeps those on which f + 1 agree.
 
-Correct replicas tell the same events in the same order, but at different times and in different
+Correct replicas report the same events in the same order, but at different times and in different
 pages. So events are compared one by one, each at its place in that order.
 """
 
@@ -20,41 +20,41 @@ Place = tuple[int, int]
 """The revision of an event or of its snapshot, and how many events of that revision precede it."""
 
 
-class Told(NamedTuple):
-    """An event, as one replica has told it."""
+class ReportedEvent(NamedTuple):
+    """An event, as one replica reported it."""
 
     place: Place
     event: messages.WatchEvent
     size_bytes: int
 
 
-class Account:
-    """What one replica has told about a watch, beyond what is agreed.
+class ReplicaEvents:
+    """What one replica has reported for a watch, beyond what is already agreed.
 
     Attributes:
-        events: The events that too few others have told so far.
-        size_bytes: About the memory that they take.
-        store_id: The store that its latest page has named.
-        is_in_sync: Whether its Progress applies to the watch.
-        is_refused: Whether it has ended the watch.
+        events: The events that too few other replicas have confirmed so far.
+        size_bytes: The approximate memory of those events.
+        store_id: The store that the replica's latest page named.
+        is_in_sync: Whether the replica's Progress messages apply to the watch.
+        has_failed: Whether the replica has ended the watch with an error.
     """
 
     def __init__(self) -> None:
-        self.events: deque[Told] = deque()
+        self.events: deque[ReportedEvent] = deque()
         self.size_bytes = 0
         self.store_id = 0
         self.is_in_sync = False
-        self.is_refused = False
+        self.has_failed = False
         self._complete = messages.NO_REVISION
         self._last: Place = (messages.NO_REVISION, 0)
 
     @property
     def revision(self) -> int:
-        """The revision up to which, if this replica is right, no event is missing."""
+        """The revision up to which, according to this replica, all its events have been agreed."""
         return self.events[0].place[0] - 1 if self.events else self._complete
 
     def add(self, page: messages.Changes) -> int:
-        """Take a page, and return by how much `size_bytes` has grown."""
+        """Add a page, and return by how much `size_bytes` has grown."""
         before = self.size_bytes
         for event in page.events:
             key, item, revision, previous = event
@@ -62,7 +62,7 @@ class Account:
             self._last = revision, self._last[1] + 1 if revision == self._last[0] else 0
             size = EVENT_BYTES + len(key)
             size += (len(item[0]) if item else 0) + (len(previous[0]) if previous else 0)
-            self.events.append(Told(self._last, event, size))
+            self.events.append(ReportedEvent(self._last, event, size))
             self.size_bytes += size
         self._complete = page.revision - 1 if page.is_snapshot and page.more else page.revision
         self.is_in_sync = not page.more
@@ -70,7 +70,7 @@ class Account:
         return self.size_bytes - before
 
     def advance(self, progress: messages.Progress) -> None:
-        """Take the news that nothing else has happened up to a revision."""
+        """Record the replica's claim that there are no further events up to a revision."""
         if self.is_in_sync:
             self._complete = progress.revision
             self.store_id = progress.store_id
@@ -82,19 +82,19 @@ class Account:
 
 
 class WatchQuorum:
-    """The accounts that the replicas give of one watch, and how far they agree.
+    """The reports of all replicas for one watch, and how far they agree.
 
     Args:
-        request: The watch, as the client has asked for it.
-        start: The revision and the store at which the replicas have admitted it.
+        request: The watch, as the client requested it.
+        start: The revision and the store at which the replicas admitted the watch.
         replicas: The names of the replicas.
-        faults: How many of them may lie.
+        faults: How many of them may be faulty.
 
     Attributes:
         revision: All events up to this revision are agreed.
-        store_id: The store to which it refers.
-        target: The watch is catching up until it has reached this revision.
-        is_in_sync: Whether it has.
+        store_id: The store to which `revision` refers.
+        target: The revision that the watch must reach to have caught up.
+        is_in_sync: Whether the watch has caught up.
     """
 
     def __init__(
@@ -105,7 +105,7 @@ class WatchQuorum:
         faults: int,
     ) -> None:
         self.request = request
-        self.accounts = {replica: Account() for replica in replicas}
+        self.by_replica = {replica: ReplicaEvents() for replica in replicas}
         has_snapshot = request.since == messages.NO_REVISION
         self.revision = start.revision - 1 if has_snapshot else request.since
         self.target = start.revision
@@ -121,58 +121,60 @@ class WatchQuorum:
         return self._snapshot_at is not None
 
     def remainder(self, id: int) -> messages.Watch:
-        """The request, with this id, for all that is not agreed yet."""
+        """Return a request, with this id, for everything that is not agreed yet."""
         since = self.revision if self._snapshot_at is None else self._snapshot_at
         return replace(self.request, id=id, since=since, store_id=self.store_id)
 
     def is_agreed(self, replicas: int) -> bool:
-        """Whether an event is true if this many replicas tell it: one of them is correct."""
+        """Whether a claim by this many replicas is true, because at least one is correct."""
         return replicas > self._faults
 
     def agreed_revision(self, claims: list[int]) -> int:
-        """The highest revision that f + 1 replicas claim. Liars can neither raise it beyond all
-        correct replicas, nor keep it below them."""
+        """Return the highest revision that f + 1 replicas claim to have reached."""
+        # If we took the maximum, faulty n4 could claim that nothing happened up to revision 100,
+        # and the watch would skip a put at revision 50. If we took the minimum, n4 could stall the
+        # watch by staying silent. The (f + 1)-th highest claim lies within the correct ones.
         return sorted(claims, reverse=True)[self._faults]
 
-    def is_behind(self, news: messages.ReadResponse | messages.Progress) -> bool:
-        """Whether a message tells of a later state than the watch has reached."""
-        return self.revision < news.revision or self.store_id < news.store_id
+    def is_behind(self, message: messages.ReadResponse | messages.Progress) -> bool:
+        """Whether a message refers to a later state than the watch has reached."""
+        return self.revision < message.revision or self.store_id < message.store_id
 
     def count(self) -> list[messages.Changes]:
-        """The pages with all that has been agreed since the last call."""
+        """Return pages with everything that has been agreed since the last call."""
         agreed = []
-        while (told := self._next_agreed()) is not None:
-            self._place = told.place
-            agreed.append(told)
+        while (reported := self._next_agreed()) is not None:
+            self._place = reported.place
+            agreed.append(reported)
         before = self.revision, self.store_id, self.is_in_sync
-        claims = [account.revision for account in self.accounts.values()]
+        claims = [source.revision for source in self.by_replica.values()]
         self.revision = max(self.revision, self.agreed_revision(claims))
         self.is_in_sync = self.is_in_sync or self.revision >= self.target
-        stores = [account.store_id for account in self.accounts.values()]
+        stores = [source.store_id for source in self.by_replica.values()]
         confirmed = (store for store in stores if self.is_agreed(stores.count(store)))
         self.store_id = max(self.store_id, max(confirmed, default=0))  # ids only rise
         if not agreed and before == (self.revision, self.store_id, self.is_in_sync):
             return []
         return self._pages(agreed)
 
-    def _next_agreed(self) -> Told | None:
+    def _next_agreed(self) -> ReportedEvent | None:
         heads = []
-        for account in self.accounts.values():
-            account.drop_through(self._place)
-            if account.events:
-                heads.append(account.events[0])
-        return next((told for told in heads if self.is_agreed(heads.count(told))), None)
+        for source in self.by_replica.values():
+            source.drop_through(self._place)
+            if source.events:
+                heads.append(source.events[0])
+        return next((reported for reported in heads if self.is_agreed(heads.count(reported))), None)
 
-    def _pages(self, agreed: list[Told]) -> list[messages.Changes]:
+    def _pages(self, agreed: list[ReportedEvent]) -> list[messages.Changes]:
         id = self.request.id
         pages = []
         if (at := self._snapshot_at) is not None:
-            items = [told.event for told in agreed if told.place[0] == at]
+            items = [reported.event for reported in agreed if reported.place[0] == at]
             agreed = agreed[len(items) :]
             pages.append(messages.Changes(id, at, True, items, self.revision < at, self.store_id))
             if self.revision < at:
                 return pages
             self._snapshot_at = None
-        events = [told.event for told in agreed]
+        events = [reported.event for reported in agreed]
         more = not self.is_in_sync
         return [*pages, messages.Changes(id, self.revision, False, events, more, self.store_id)]

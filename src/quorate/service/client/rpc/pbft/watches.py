@@ -1,8 +1,8 @@
-"""The watches of a client of a Byzantine cluster.
+"""The watches of a PBFT client.
 
-A watch begins with an ordered request, which gives it an agreed revision to start from. Then each
-replica tells its changes over a feed, and a Tally compares them. Only an ordered answer ends a
-watch: a replica that refuses may be lying, or merely behind.
+A watch begins with an ordered request, which gives it an agreed start revision. Each replica then
+streams its changes over a *feed*, and a `WatchQuorum` compares them. Only an ordered response ends
+a watch: a replica that reports an error may be faulty, or merely lagging.
 """
 
 from __future__ import annotations
@@ -31,13 +31,13 @@ from quorate.service.api.pbft.watch_messages import (
     Received,
     Subscribe,
 )
-from quorate.service.client.rpc.pbft.watch_quorum import Account, WatchQuorum
+from quorate.service.client.rpc.pbft.watch_quorum import ReplicaEvents, WatchQuorum
 
 CHECK_S = 1.0
-"""How often a client that watches looks for lost messages, and asks again where it was refused."""
+"""How often a client with watches checks for lost messages, and resubscribes after errors."""
 UNCONFIRMED_BYTES_MAX = 32 << 20
-"""The most memory for the events that one replica has told, and too few others. Beyond it, they are
-dropped, and the replica is asked again later."""
+"""The maximum memory for one replica's unconfirmed events. Beyond it they are discarded, and the
+client resubscribes later. Otherwise a faulty replica could fill the memory with invented events."""
 
 _Item = tuple[bytes, int, int, int, int] | None
 _Events = list[tuple[bytes, _Item, int, _Item]]
@@ -45,7 +45,7 @@ _frames = msgspec.msgpack.Decoder(messages.Changes | messages.Progress | message
 
 
 class _Feed:
-    """The client's end of the stream from one replica; see `api.pbft.feeds`."""
+    """The client's end of the stream from one replica; see `api.pbft.watch_messages`."""
 
     def __init__(self, replica: NodeId, tell: Callable[[NodeId, Message], None]) -> None:
         self.replica = replica
@@ -67,14 +67,17 @@ class _Feed:
         self._tell(self.replica, Received(self.id, self._requests, self._offset))
 
     def ask_for_more(self) -> None:
-        """Keep the replica sending, unless it is far ahead. Then it gets one window for each check,
-        because the others may be just as far ahead with other watches."""
+        """Acknowledge data so that the replica keeps sending, unless it is far ahead.
+
+        A replica that is far ahead still gets one window per check. The others may be just as far
+        ahead on other watches, and stopping all of them would be a deadlock.
+        """
         is_ahead = self.unconfirmed_bytes > UNCONFIRMED_BYTES_MAX // 4
         if self._offset - self._acknowledged > WINDOW_BYTES // 2 and not is_ahead:
             self.acknowledge()
 
     def read(self, push: Push) -> list[Any]:
-        """The frames that a push completes. Raises BadMessage after a gap, or if one is invalid."""
+        """Return the frames that a push completes. Raises BadMessage for a gap or invalid data."""
         if push.offset != self._offset:
             raise BadMessage("a gap in a feed")
         if len(push.data) > PUSH_BYTES:  # all its frames would be in memory at once
@@ -94,13 +97,13 @@ def _decode(body: bytes) -> Any:
 
 
 class QuorumWatches:
-    """The watches on one link, which look to the client as if one correct leader served them.
+    """The watches on one link, presented to the client as if one correct leader served them.
 
     Args:
         group: The replicas.
-        order: Has all replicas execute a request. Its answer must go to `on_answer`.
+        order: Submits a request for ordering. The response must be passed to `on_response`.
         tell: Sends a message to one replica.
-        deliver: Passes a message on to the client.
+        deliver: Passes a message to the client.
     """
 
     def __init__(
@@ -115,14 +118,14 @@ class QuorumWatches:
         self._tell = tell
         self._deliver = deliver
         # Each request gets a new id for the replicas. The client reuses its own id when it restarts
-        # a watch, while pages for the earlier request may still be on their way.
+        # a watch, while pages for the earlier request may still be in flight.
         self._new_ids = count(1)
         self._ids: dict[int, int] = {}  # by the client's id
         self._requests: dict[int, messages.Watch] = {}
         self._awaiting_order: set[int] = set()  # the watches whose request is being ordered
-        self._tallies: dict[int, WatchQuorum] = {}  # those that were admitted
+        self._quorums: dict[int, WatchQuorum] = {}  # those that were admitted
         self._feeds: dict[NodeId, _Feed] = {}
-        self._answers: deque[messages.ReadResponse] = deque()  # that wait for the watches
+        self._responses: deque[messages.ReadResponse] = deque()  # that wait for the watches
         self._timer: asyncio.TimerHandle | None = None
 
     def __bool__(self) -> bool:
@@ -130,7 +133,7 @@ class QuorumWatches:
 
     @property
     def unconfirmed_bytes(self) -> int:
-        """About the memory of the events that too few replicas have told."""
+        """The approximate memory of the events that too few replicas have confirmed."""
         return sum(feed.unconfirmed_bytes for feed in self._feeds.values())
 
     def stop(self) -> None:
@@ -138,7 +141,7 @@ class QuorumWatches:
         if self._timer is not None:
             self._timer.cancel()
 
-    # Requests of the client, and ordered answers.
+    # Requests of the client, and ordered responses.
 
     def begin(self, request: messages.Watch) -> None:
         """Begin a watch, in place of any other with the same id."""
@@ -152,38 +155,40 @@ class QuorumWatches:
         id = self._ids.pop(client_id, 0)
         self._requests.pop(id, None)
         self._awaiting_order.discard(id)
-        tally = self._tallies.pop(id, None)
-        if tally is not None:
+        quorum = self._quorums.pop(id, None)
+        if quorum is not None:
             for replica, feed in self._feeds.items():
-                feed.unconfirmed_bytes -= tally.accounts[replica].size_bytes
+                feed.unconfirmed_bytes -= quorum.by_replica[replica].size_bytes
                 feed.send(messages.Unwatch(id))
-            self._release_answers()
+            self._release_responses()
 
     def _ask(self, request: messages.Watch) -> None:
         if request.id not in self._awaiting_order:
             self._awaiting_order.add(request.id)
             self._order(request)
 
-    def on_answer(self, answer: Any) -> None:
-        """Handle an answer on which enough replicas have agreed, or pass it on."""
-        if type(answer) is messages.ReadResponse and self._ids:
-            self._hold(answer)
-        elif type(answer) is messages.Changes:
-            self._on_admitted(answer)
-        elif type(answer) is messages.ErrorResponse and answer.kind is messages.RequestKind.WATCH:
-            self._on_refused(answer)
+    def on_response(self, response: Any) -> None:
+        """Handle a response on which enough replicas agree, or pass it to the client."""
+        if type(response) is messages.ReadResponse and self._ids:
+            self._hold(response)
+        elif type(response) is messages.Changes:
+            self._on_admitted(response)
+        elif (
+            type(response) is messages.ErrorResponse and response.kind is messages.RequestKind.WATCH
+        ):
+            self._on_error(response)
         else:
-            self._deliver(answer)
+            self._deliver(response)
 
     def _on_admitted(self, start: messages.Changes) -> None:
         id = start.id
         self._awaiting_order.discard(id)
-        if id not in self._requests or id in self._tallies:
+        if id not in self._requests or id in self._quorums:
             return
-        if not self._tallies:
+        if not self._quorums:
             self._feeds = {}  # they were not checked while there was no watch, and may be lost
         group = self._group
-        self._tallies[id] = WatchQuorum(self._requests[id], start, group.nodes, group.strong.faults)
+        self._quorums[id] = WatchQuorum(self._requests[id], start, group.nodes, group.strong.faults)
         for replica in group.nodes:
             if replica in self._feeds:
                 self._subscribe(self._feeds[replica], id)
@@ -191,61 +196,63 @@ class QuorumWatches:
                 self._open(replica)
         self._schedule_check()
 
-    def _on_refused(self, refusal: messages.ErrorResponse) -> None:
-        id = refusal.id
+    def _on_error(self, response: messages.ErrorResponse) -> None:
+        id = response.id
         self._awaiting_order.discard(id)
         request = self._requests.get(id)
         if request is None:
             return
-        tally = self._tallies.get(id)
-        if refusal.code is Code.OVERLOADED:  # its operation had no room left
-            self._ask(replace(request, id=id) if tally is None else tally.remainder(id))
+        quorum = self._quorums.get(id)
+        if response.code is Code.OVERLOADED:  # its operation had no room left
+            self._ask(replace(request, id=id) if quorum is None else quorum.remainder(id))
             return
         # Tell the client first. If it restarts the watch, that must happen before `end` releases
-        # the answers that were held for it.
-        self._deliver(replace(refusal, id=request.id))
+        # the responses that were held for it.
+        self._deliver(replace(response, id=request.id))
         if self._ids.get(request.id) == id:
             self.end(request.id)
 
-    # A read is answered after the watches have got all earlier changes.
+    # The response to a read is held back until the watches have all earlier changes. Otherwise a
+    # client could read revision 20 and conclude that its watches are up to date, as `catch_up`
+    # does, while the events of revision 19 still await their f + 1 confirmations.
 
-    def _hold(self, answer: messages.ReadResponse) -> None:
-        for tally in self._tallies.values():
-            tally.target = max(tally.target, answer.revision)
-        self._answers.append(answer)
-        self._release_answers()
+    def _hold(self, response: messages.ReadResponse) -> None:
+        for quorum in self._quorums.values():
+            quorum.target = max(quorum.target, response.revision)
+        self._responses.append(response)
+        self._release_responses()
 
-    def must_wait(self, answer: messages.ReadResponse) -> bool:
-        """Whether a watch that the client takes to be in sync lacks changes before an answer."""
-        return any(it.is_in_sync and it.is_behind(answer) for it in self._tallies.values())
+    def must_wait(self, response: messages.ReadResponse) -> bool:
+        """Whether a watch that is reported as caught up lacks changes that precede a response."""
+        return any(it.is_in_sync and it.is_behind(response) for it in self._quorums.values())
 
-    def _release_answers(self) -> None:
-        while self._answers and not self.must_wait(self._answers[0]):
-            self._deliver(self._answers.popleft())
+    def _release_responses(self) -> None:
+        while self._responses and not self.must_wait(self._responses[0]):
+            self._deliver(self._responses.popleft())
 
     # Feeds.
 
     def _open(self, replica: NodeId) -> None:
         feed = self._feeds[replica] = _Feed(replica, self._tell)
-        for id in self._tallies:
+        for id in self._quorums:
             self._subscribe(feed, id)
 
     def _subscribe(self, feed: _Feed, id: int) -> None:
-        tally = self._tallies[id]
-        feed.unconfirmed_bytes -= tally.accounts[feed.replica].size_bytes
-        tally.accounts[feed.replica] = Account()
-        feed.send(tally.remainder(id), tally.needs_snapshot)
+        quorum = self._quorums[id]
+        feed.unconfirmed_bytes -= quorum.by_replica[feed.replica].size_bytes
+        quorum.by_replica[feed.replica] = ReplicaEvents()
+        feed.send(quorum.remainder(id), quorum.needs_snapshot)
 
-    def _give_up(self, feed: _Feed) -> None:
-        """Forget a feed and all that it has told. Open another, at most once in CHECK_S."""
+    def _discard(self, feed: _Feed) -> None:
+        """Discard a feed and its unconfirmed events. Open a new one, at most once per CHECK_S."""
         del self._feeds[feed.replica]
-        for tally in self._tallies.values():
-            tally.accounts[feed.replica] = Account()
-        if self._tallies and asyncio.get_running_loop().time() > feed.opened_at + CHECK_S:
+        for quorum in self._quorums.values():
+            quorum.by_replica[feed.replica] = ReplicaEvents()
+        if self._quorums and asyncio.get_running_loop().time() > feed.opened_at + CHECK_S:
             self._open(feed.replica)
 
     def on_message(self, replica: NodeId, message: Message) -> None:
-        """Handle a message from one replica, which may be lying."""
+        """Handle a message from one replica, which may be faulty."""
         feed = self._feeds.get(replica)
         if feed is None or not isinstance(message, Push | FeedLost) or message.feed != feed.id:
             return
@@ -257,10 +264,10 @@ class QuorumWatches:
                 if self.is_flooding(feed):
                     raise BadMessage("too many events that nobody confirms")
         except BadMessage:
-            self._give_up(feed)
+            self._discard(feed)
         for each in self._feeds.values():
             each.ask_for_more()
-        self._release_answers()
+        self._release_responses()
 
     def is_flooding(self, feed: _Feed) -> bool:
         """Whether a replica is too far ahead of the others, or invents events."""
@@ -268,52 +275,52 @@ class QuorumWatches:
 
     def _on_frame(self, feed: _Feed, frame: Any) -> None:
         if type(frame) is messages.Progress:
-            for tally in list(self._tallies.values()):
-                tally.accounts[feed.replica].advance(frame)
-                if tally.is_behind(frame):
-                    self._count(tally)
-        elif frame.id not in self._tallies:
+            for quorum in list(self._quorums.values()):
+                quorum.by_replica[feed.replica].advance(frame)
+                if quorum.is_behind(frame):
+                    self._count(quorum)
+        elif frame.id not in self._quorums:
             return
         elif type(frame) is messages.Changes:
-            tally = self._tallies[frame.id]
-            feed.unconfirmed_bytes += tally.accounts[feed.replica].add(frame)
-            self._count(tally)
+            quorum = self._quorums[frame.id]
+            feed.unconfirmed_bytes += quorum.by_replica[feed.replica].add(frame)
+            self._count(quorum)
         else:
-            self.on_refusal_by(feed.replica, frame)
+            self.on_error_from(feed.replica, frame)
 
-    def _count(self, tally: WatchQuorum) -> None:
-        """Pass on what is agreed, now that an account has got a page or has advanced."""
+    def _count(self, quorum: WatchQuorum) -> None:
+        """Deliver what is newly agreed, after one replica has sent a page or reported progress."""
         for replica, feed in self._feeds.items():
-            feed.unconfirmed_bytes -= tally.accounts[replica].size_bytes
-        pages = tally.count()
+            feed.unconfirmed_bytes -= quorum.by_replica[replica].size_bytes
+        pages = quorum.count()
         for replica, feed in self._feeds.items():
-            feed.unconfirmed_bytes += tally.accounts[replica].size_bytes
+            feed.unconfirmed_bytes += quorum.by_replica[replica].size_bytes
         for page in pages:
             self._deliver(page)
 
-    def on_refusal_by(self, replica: NodeId, refusal: messages.ErrorResponse) -> None:
-        """Note that one replica has ended a watch. If f + 1 have, ask all whether it can go on."""
-        tally = self._tallies[refusal.id]
-        account = tally.accounts[replica]
-        if not account.is_refused:
-            account.is_refused = True
-            account.is_in_sync = False
-            if tally.is_agreed(sum(each.is_refused for each in tally.accounts.values())):
-                self._ask(tally.remainder(refusal.id))
+    def on_error_from(self, replica: NodeId, response: messages.ErrorResponse) -> None:
+        """Record one replica's error. After f + 1, send an ordered request to settle the matter."""
+        quorum = self._quorums[response.id]
+        source = quorum.by_replica[replica]
+        if not source.has_failed:
+            source.has_failed = True
+            source.is_in_sync = False
+            if quorum.is_agreed(sum(each.has_failed for each in quorum.by_replica.values())):
+                self._ask(quorum.remainder(response.id))
 
     def _schedule_check(self) -> None:
-        if self._tallies and self._timer is None:
+        if self._quorums and self._timer is None:
             self._timer = asyncio.get_running_loop().call_later(CHECK_S, self._check)
 
     def _check(self) -> None:
         self._timer = None
-        for replica in self._group.nodes if self._tallies else ():
+        for replica in self._group.nodes if self._quorums else ():
             feed = self._feeds.get(replica)
             if feed is None:
                 self._open(replica)
                 continue
-            for id, tally in self._tallies.items():
-                if tally.accounts[replica].is_refused:
+            for id, quorum in self._quorums.items():
+                if quorum.by_replica[replica].has_failed:
                     self._subscribe(feed, id)
             feed.acknowledge()
         self._schedule_check()
