@@ -36,7 +36,7 @@ def test_a_member_with_an_invalid_address_is_refused() -> None:
             request = Reconfigure(MemberAction.ADD, "n4", "host 4:7101", "host:7001")
             answer = await send_request(f"{leader}:7001", request, 10)
             assert isinstance(answer, ErrorResponse)
-            assert "is not an address" in answer.message
+            assert "host:port" in answer.message
             return await client.put("key", "2")
 
     async def scenario(world: World) -> None:

@@ -43,7 +43,7 @@ def test_replicas_and_a_user_with_certificates_from_openssl(tmp_path: Path) -> N
         async with AsyncClient(f"quorate://{pinned.credentials.token}@{hosts}") as client:
             assert await client.get("key") is not None
         async with AsyncClient(pinned) as client:
-            with pytest.raises(TlsError, match="another CA"):
+            with pytest.raises(TlsError, match=r"CA .*quorate init"):
                 await client.get("key")
 
     async def scenario(world: World) -> None:

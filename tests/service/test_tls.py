@@ -96,7 +96,7 @@ def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_p
     expired.write_bytes(Authority.load(cluster.directory).issue_client("root", lifetime=EXPIRED))
     mistakes: dict[str, dict[str, Any]] = {
         "requires TLS": {"ca": ()},
-        "has another CA": {"ca": (other.fingerprint,)},
+        "CA .*quorate init": {"ca": (other.fingerprint,)},
         "its certificate is not valid": {"ca": (), "ca_file": str(tmp_path / "ca.pem")},
         "certificate expired": {"cert": str(expired)},
     }
@@ -196,7 +196,7 @@ def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
     pin = Authority.create("other").fingerprint
 
     async def program() -> None:
-        for where, message in (("n1", "needs TLS"), (f"n1?ca={pin}", "does not use TLS")):
+        for where, message in (("n1", r"\?insecure"), (f"n1?ca={pin}", "does not use TLS")):
             async with AsyncClient(where) as client:
                 with pytest.raises(TlsError, match=message):
                     await client.put("key", "value")

@@ -83,11 +83,11 @@ def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
     where = str(tmp_path / "c.toml")
     for words in (["remove", "n1"], ["list"]):
         assert run(["member", *words, "--endpoints", where]) == BAD_ARGUMENTS
-        assert "another cluster answers at" in " ".join(capsys.readouterr().err.split())
+        assert "got another" in " ".join(capsys.readouterr().err.split())
     for command, code in (("status", failures.UNAVAILABLE), ("doctor", 1)):
         assert run([command, "--endpoints", where]) == code
         said = " ".join("".join(capsys.readouterr()).split())
-        assert said.count("another cluster answers at") == 1
+        assert said.count("got another") == 1
 
 
 @pytest.mark.parametrize(("file", "data"), [("n1.toml", "."), ("config.toml", "../volume")])

@@ -67,7 +67,7 @@ def test_another_event_loop_cannot_resolve_the_outcome_of_a_write() -> None:
         return caught.value
 
     error = asyncio.run(put())
-    with pytest.raises(OutcomeUnknown, match="only the event loop that wrote it"):
+    with pytest.raises(OutcomeUnknown, match=r"resolve\(\)"):
         asyncio.run(client.resolve(error))
 
 

@@ -18,6 +18,7 @@ from quorate.service.api.messages import (
 )
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.transaction import AsyncTransaction
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from service.client.scripted import ScriptedClient, ScriptedReplica
 from service.results import applied
 
@@ -177,7 +178,7 @@ def test_leaving_a_client_does_not_close_it_for_others_that_have_entered_it() ->
         async with client:
             async with client:
                 pass
-            with pytest.raises(Unavailable, match="in time"):
+            with pytest.raises(Unavailable, match=TIMED_OUT):
                 await client.get("a", timeout=0)
         with pytest.raises(Unavailable, match="closed"):
             await client.get("a")

@@ -7,6 +7,8 @@ import sys
 
 import pytest
 
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
+
 FORKING = """
 import asyncio, os, quorate, sys, threading
 
@@ -41,7 +43,7 @@ def test_a_forked_child_has_its_own_event_loop() -> None:
     writes. One would receive the results of the other."""
     command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    told = "a forked process needs an event loop of its own; no answer in time; 2\n"
+    told = f"a forked process needs an event loop of its own; {TIMED_OUT}; 2\n"
     assert (ran.stdout, ran.stderr) == (told, "")
 
 
@@ -99,7 +101,7 @@ def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
     ran = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, timeout=60
     )
-    assert ran.stdout == "no answer in time\n" * 2
+    assert ran.stdout == f"{TIMED_OUT}\n" * 2
 
 
 IDLE = """
@@ -133,4 +135,4 @@ except quorate.Unavailable as error:
 
 def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
     ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
-    assert ran.stdout == "no answer in time\n"
+    assert ran.stdout == f"{TIMED_OUT}\n"

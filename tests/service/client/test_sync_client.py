@@ -22,6 +22,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.fencing.tokens import fence_headers
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.sync_client import Client
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
@@ -195,11 +196,11 @@ def test_an_invalid_cluster_argument_is_refused() -> None:
 
 def test_clients_and_their_errors_can_be_sent_to_other_processes() -> None:
     sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], timeout=0.1)))
-    with pytest.raises(Unavailable, match="in time"):
+    with pytest.raises(Unavailable, match=TIMED_OUT):
         sent.get("colour")
     client = AsyncClient(["127.0.0.1:1"], timeout=0.1)
     for _ in range(2):
-        with pytest.raises(Unavailable, match="in time"):
+        with pytest.raises(Unavailable, match=TIMED_OUT):
             asyncio.run(client.get("colour"))
         client = pickle.loads(pickle.dumps(client))
     error = pickle.loads(pickle.dumps(OutcomeUnknown("no answer", mock.Mock())))
@@ -220,7 +221,7 @@ def test_a_cluster_that_replaces_the_named_one_is_not_used(tmp_path: Path) -> No
             async with AsyncClient(tmp_path / "a") as client:
                 assert await client.put("a", "1") == 1
             async with AsyncClient(tmp_path / "b", timeout=0.5) as client:
-                with pytest.raises(Unavailable, match="another cluster answers at"):
+                with pytest.raises(Unavailable, match=r"127\.0\.0\.1:\d+, got "):
                     await client.put("a", "2")
         finally:
             await server.stop()

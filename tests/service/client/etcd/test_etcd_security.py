@@ -34,7 +34,7 @@ def test_a_url_has_default_ports_and_hides_its_password(tmp_path: Path) -> None:
     assert (url.user, url.password) == ("me", "s3cr@t/%")
     (tmp_path / "url").write_text(text + "\n")
     service = store_of(pickle.loads(pickle.dumps(quorate.AsyncClient(text))))
-    assert service.etcd == store_of(quorate.AsyncClient(tmp_path / "url")).etcd == url
+    assert service.target.url == store_of(quorate.AsyncClient(tmp_path / "url")).target.url == url
     assert "s3cr" not in f"{url} {url!r} {service.name} {redact(text)}"
 
 
@@ -65,7 +65,7 @@ async def test_both_sides_check_certificates(secured: Etcd, tmp_path: Path) -> N
 
 @run
 async def test_a_wrong_address_is_explained(secured: Etcd) -> None:
-    for host, advice in ((secured.members[0].endpoint, "if it uses TLS"), ("a..b", "a..b:2379")):
+    for host, advice in ((secured.members[0].endpoint, "?ca=FILE"), ("a..b", "a..b:2379")):
         message = ""
         async with connect(f"etcd://{host}") as client, asyncio.timeout(60):
             while advice not in message:  # the first calls may end before an attempt has failed

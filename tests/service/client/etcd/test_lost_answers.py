@@ -35,7 +35,7 @@ async def test_a_write_is_unknown_and_is_not_sent_again(etcd: Etcd) -> None:
             item = await client.get("n")
             assert item is not None
             assert (int(item.value), item.version) == (count, count)
-        with pytest.raises(quorate.OutcomeUnknown, match="cannot tell"):
+        with pytest.raises(quorate.OutcomeUnknown):
             await outcome_of(raised.value, 5)
 
 

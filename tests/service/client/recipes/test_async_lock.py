@@ -13,6 +13,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.core import ClientCore
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.testing import World, simulate, start_service
 from quorate.testing.host import Host
 from service.client.helpers import spy
@@ -90,7 +91,7 @@ async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: Worl
         for name in NAMES:
             world.host(name).pause()
         for place in (client.lock("a"), client.join_group("web", "me")):
-            with pytest.raises(Unavailable, match="no answer in time"):
+            with pytest.raises(Unavailable, match=TIMED_OUT):
                 await place.__aenter__()
 
 

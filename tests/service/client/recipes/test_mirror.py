@@ -21,6 +21,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
 from quorate.service.client.recipes.mirror import Decoder, open_mirror
 from quorate.service.client.recipes.transaction import AsyncTransaction
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.watch import LinkProgress, WatchBuffer, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
@@ -124,7 +125,7 @@ async def test_a_mirror_with_keys_that_are_not_text_continues_after_an_invalid_v
 async def test_following_an_unreachable_store_raises_unavailable(world: World) -> None:
     async with AsyncClient(ENDPOINTS, timeout=1) as client:
         for follow in (client.mirror("config/", Settings), anext(client.watch("config/"))):
-            with pytest.raises(Unavailable, match="in time"):
+            with pytest.raises(Unavailable, match=TIMED_OUT):
                 await asyncio.wait_for(follow, 5)
 
 

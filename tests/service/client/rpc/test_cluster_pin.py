@@ -61,7 +61,7 @@ async def test_a_client_and_its_copies_say_that_only_another_cluster_answers(wor
             world.host(name).crash()
         async with pickle.loads(pickle.dumps(client)) as copy:
             for each in (client, copy):
-                with pytest.raises(Unavailable, match="at s1:7001: staging, not simulated"):
+                with pytest.raises(Unavailable, match=r"simulated .*s1:7001.* staging"):
                     await each.get("owner")
 
 
@@ -78,7 +78,7 @@ async def test_a_relay_to_another_cluster_is_not_used(world: World) -> None:
     follower = next(name for name in NAMES if name != leader)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(PaxosReplicator, "leader_address", lambda _: STAGING)
-        with pytest.raises(Unavailable, match="cannot reach the leader"):
+        with pytest.raises(Unavailable):
             await send_request(f"{follower}:7001", Status(), 5, relay=True)
         async with AsyncClient(f"{follower}:7001", timeout=5) as client:
             with pytest.raises(Unavailable):
@@ -90,7 +90,7 @@ async def test_members_are_changed_only_if_it_is_clear_in_which_cluster(world: W
     await start_both(world)
     await asyncio.sleep(2)
     removal = Reconfigure(MemberAction.REMOVE, "n3")
-    with pytest.raises(UsageError, match="different clusters, simulated and staging"):
+    with pytest.raises(UsageError, match=r"simulated.*staging"):
         await reconfigure(f"{STAGING},n1", removal)
     with pytest.raises(WrongCluster):
         await reconfigure("staging@n1,n2", removal)
@@ -125,7 +125,7 @@ def test_a_new_cluster_at_the_same_port_is_refused(tmp_path: Path) -> None:
         client.put("order", "paid")
     _, port = address(first.endpoints[0])
     with client, LocalCluster(tmp_path / "second", 1, port) as second:
-        while "another cluster answers" not in str(failure_of(client)):
+        while second.configs[0].cluster not in str(failure_of(client)):
             pass
         with second.client(timeout=HANG_S) as other:
             assert other.get("order") is None

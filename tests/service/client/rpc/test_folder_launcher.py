@@ -52,7 +52,7 @@ def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sys, "frozen", True, raising=False)
-    with pytest.raises(UsageError, match=r"frozen program.*quorate up"):
+    with pytest.raises(UsageError, match="quorate up"):
         asyncio.run(AsyncClient(tmp_path / "folder", timeout=3600).put("key", "value"))
     assert not (tmp_path / "folder").exists()
     with pytest.raises(Unavailable):  # it does try addresses

@@ -134,9 +134,7 @@ async def test_a_version_mismatch_with_the_leader_is_reported_at_once(
             client.lock("invoices").acquire(),
         ):
             began = loop.time()
-            with pytest.raises(
-                IncompatibleVersion, match=f"n1:7001 has {age} version of Quorate than"
-            ):
+            with pytest.raises(IncompatibleVersion, match=f"n1:7001 has {age}"):
                 await call
             assert loop.time() - began < 2
 

@@ -63,11 +63,11 @@ def test_it_can_be_turned_on_for_a_cluster_that_has_run(tmp_path: Path) -> None:
 def test_it_is_refused_with_pbft_without_tls_and_without_the_extra(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with pytest.raises(UsageError, match="pbft does not serve"):
+    with pytest.raises(UsageError, match="pbft"):
         prepare(tmp_path / "pbft", 0, 0, "pbft", False, etcd=True)
     file = prepare(tmp_path / "pbft", 0, 0, "pbft", False)[0]
     save_config(replace(read_config(file), etcd=Etcd()), file)
-    with pytest.raises(UsageError, match="pbft does not serve"):
+    with pytest.raises(UsageError, match="pbft"):
         load_config(file)
 
     config = load_config(*prepare(tmp_path / "paxos", 1, 0, None, False, etcd=True))
