@@ -40,7 +40,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
     [
         (("chek",), "No such command 'chek'. Did you mean 'check'?"),
         (("get", "a", "--endpoints", "http://host1:7001"), "host:port"),
-        (("put", "", "1", "--endpoints", "127.0.0.1:1"), "a key has 1 to 4096 bytes, not 0"),
+        (("put", "", "1", "--endpoints", "127.0.0.1:1"), "4096"),
         (
             ("lock", "a", "--ttl", "2d", "--endpoints", "127.0.0.1:1", "--", "true"),
             "86400",

@@ -156,7 +156,7 @@ def test_a_secured_cluster_serves_only_those_with_credentials(
     connection = (terminal.folder / "cluster" / "connection").read_text().strip()
     without_token = re.sub(r"\w+@", "", connection)
     only_addresses = ",".join(re.findall(r"localhost:\d+", connection))
-    for stranger, refusal in (without_token, "needs a token"), (only_addresses, "requires TLS"):
+    for stranger, refusal in (without_token, "set QUORATE"), (only_addresses, "requires TLS"):
         outside = terminal.after(f"export QUORATE='{stranger}'")
         assert refusal in outside.run("quorate put colour red", exit_code=3)
     assert with_cluster.run("quorate get colour") == "green\n"

@@ -19,7 +19,7 @@ from quorate._util import tls
 from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.connection_string import ConnectionString
-from quorate.service.server.connections import STRANGERS_MAX
+from quorate.service.server.connections import UNAUTHENTICATED_MAX
 from quorate.service.server.replica import raise_file_limit
 
 pytestmark = pytest.mark.slow
@@ -138,7 +138,7 @@ def test_strangers_use_little_memory_and_disturb_no_client(
             assert answers_a_ping(idle_client)
             grown = [now - then for now, then in zip(peak_mib(cluster), before, strict=True)]
     print(f"replicas grew by {grown} MiB; the slowest write took {slowest_s:.3f} s")
-    assert max(grown) < STRANGERS_MIB + TLS_MIB * min(count, STRANGERS_MAX)
+    assert max(grown) < STRANGERS_MIB + TLS_MIB * min(count, UNAUTHENTICATED_MAX)
 
 
 @pytest.mark.parametrize("count", [10, pytest.param(300, marks=pytest.mark.nightly)])

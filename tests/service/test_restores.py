@@ -256,4 +256,4 @@ async def test_a_copy_with_only_the_snapshot_is_refused(world: World) -> None:
             path.unlink()
     host.restart()
     await asyncio.sleep(0.5)
-    assert any("has a snapshot, but its log is gone" in event.what for event in world.events)
+    assert any("`quorate member replace" in event.what for event in world.events)

@@ -117,7 +117,7 @@ def test_a_user_cannot_pass_for_a_peer(cluster: LocalCluster, tmp_path: Path) ->
         contextlib.suppress(ssl.SSLError, ConnectionError),
     ):
         assert link.recv(1) == b""
-    assert "not that of a replica" in (cluster.directory / "n1.log").read_text()
+    assert "serverAuth" in (cluster.directory / "n1.log").read_text()
     with pytest.raises(UsageError, match="cannot use the certificate"):
         ReplicaTls(Tls(str(file)), "127.0.0.1")
 
@@ -131,7 +131,7 @@ def test_certificates_are_renewed_without_a_restart(
 
     file = cluster.directory / "n1.pem"
     file.write_bytes(file.read_bytes()[:600])
-    wait_until(lambda: "former certificate stays" in (cluster.directory / "n1.log").read_text())
+    wait_until(lambda: f"certificate {file}" in (cluster.directory / "n1.log").read_text())
     assert days_left() == [730] * 3
     assert run(["cert", "renew", "--days", "10", "--dir", str(cluster.directory)]) == 0
     wait_until(lambda: days_left() == [10] * 3)
@@ -179,7 +179,7 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
 def test_a_replica_refuses_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:
     init_cluster(tmp_path, ["host1", "host2"])
     config = load_config(tmp_path / "n1.toml")
-    with pytest.raises(UsageError, match="needs TLS"):
+    with pytest.raises(UsageError, match="insecure = true"):
         load_tls(replace(config, tls=None))
     assert load_tls(replace(config, tls=None, insecure=True)) is None
     with pytest.raises(UsageError, match="not valid for 'host1'"):

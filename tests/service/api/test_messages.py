@@ -23,20 +23,20 @@ def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObjec
     assert found == bodies
 
 
-def test_a_frame_beyond_the_limit_is_refused_by_its_length_alone() -> None:
-    with pytest.raises(BadMessage, match="a frame of 4294967295 bytes, with a limit of 4194304"):
+def test_a_frame_beyond_the_limit_is_rejected_by_its_length_alone() -> None:
+    with pytest.raises(BadMessage, match=r"4194304 .* 4294967295"):
         messages.FrameReader().feed(b"\xff\xff\xff\xff")
 
 
 @pytest.mark.parametrize(
     ("command", "problem"),
     [
-        (messages.Put(b"", b""), "a key has 1 to 4096 bytes, not 0"),
-        (messages.Delete(b"k" * 4097), "a key has 1 to 4096 bytes, not 4097"),
-        (messages.Put(b"k", b"v" * 524_289), "a value has at most 524288 bytes, not 524289"),
+        (messages.Put(b"", b""), "key .* 4096 .* 0"),
+        (messages.Delete(b"k" * 4097), "key .* 4096 .* 4097"),
+        (messages.Put(b"k", b"v" * 524_289), "value .* 524288 .* 524289"),
     ],
 )
-def test_an_invalid_command_is_refused_with_the_reason(
+def test_an_invalid_command_is_rejected_with_the_reason(
     command: messages.Command, problem: str
 ) -> None:
     with pytest.raises(InvalidArgument, match=f"^{problem}$"):

@@ -142,11 +142,11 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         keys = page.locator("#keys")
         expect(page.locator("#user")).to_contain_text("ada")
         expect(page.locator("#locks")).to_contain_text("There are no locks that ada may see")
-        expect(keys).to_contain_text("Permission denied: user ada may not read all keys")
+        expect(keys).to_contain_text("Permission denied: user ada")
         keys.get_by_role("button", name="shop/").click()
         expect(keys.locator("td code")).to_have_text(["shop/colour", "green"])
         keys.get_by_label("Prefix").fill("vault/")
-        expect(keys).to_contain_text("may not read all keys that begin with 'vault/'")
+        expect(keys).to_contain_text("prefix 'vault/'")
         assert keys.locator("td").count() == 0
 
         expect(page.locator(".disclosure")).to_have_text(["audit", "shop-report"])

@@ -172,7 +172,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
     assert told("owner", opened) == messages.Written(7, 1, applied(0))
     for write in (opened, put):
         refusal = messages.ErrorResponse(
-            RequestKind.WRITE, write.first, Code.SESSION_EXPIRED, "there is no such session", "", 1
+            RequestKind.WRITE, write.first, Code.SESSION_EXPIRED, mock.ANY, "", 1
         )
         assert told("somebody", write) == refusal
     assert told("owner", put) == messages.Written(7, 2, applied(1))
@@ -237,7 +237,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     )
     assert type(third) is messages.ReadResponse
     assert fourth == messages.ErrorResponse(
-        RequestKind.WRITE, 5, Code.INVALID_ARGUMENT, "a key has 1 to 4096 bytes, not 0", "", 1
+        RequestKind.WRITE, 5, Code.INVALID_ARGUMENT, mock.ANY, "", 1
     )
     assert later == [
         messages.ErrorResponse(

@@ -159,7 +159,7 @@ async def a_restored_store_keeps_its_users_and_takes_a_new_root_token(
     await replica.write(ROOT, m.SetUser(User("root")))  # no administrator is left
     restored = SecuredReplica(Path(replica.backend.config.directory), Principal.of(token="new"))
     restored.machine.install(reloaded(replica.machine))
-    restored.machine.start_afresh(1)
+    restored.machine.detach_from_original(1)
     restored.machine.slot = 0
     await restored.start()
     assert (await restored.write(restored.root, m.SetLimits())).succeeded

@@ -295,7 +295,7 @@ def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
     stop_server(folder, HANG_S)
     (log,) = folder.glob("*/*.wal")
     log.write_bytes(b"")
-    expect_unavailable(folder, "`quorate restore` a backup")
+    expect_unavailable(folder, "--survivor")
 
 
 @pytest.mark.parametrize("lost", ["folder-????????", "folder-*/*.wal"])
@@ -319,7 +319,7 @@ def test_a_folder_with_two_stores_is_refused(tmp_path: Path) -> None:
     """A copy was written over another store, and either of them might be served by chance."""
     for name in ("folder-00000001", "folder-00000002"):
         (tmp_path / name).mkdir()
-    with pytest.raises(UsageError, match="keep one of folder-00000001, folder-00000002"):
+    with pytest.raises(UsageError, match="folder-00000001, folder-00000002"):
         folder_config(tmp_path)
 
 

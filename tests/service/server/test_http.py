@@ -103,7 +103,7 @@ def test_a_port_that_is_taken_is_logged_and_stops_no_replica(
             address = replica.server.config.http_listener()
             assert address is not None
             async with serving(replica.server, address):
-                assert "no metrics are served" in caplog.text
+                assert "`http` in [listen]" in caplog.text
 
     asyncio.run(body())
 

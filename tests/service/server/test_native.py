@@ -7,10 +7,12 @@ import socket
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.errors import Code
 from quorate.service.api.messages import MemberAction
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.server import native
@@ -42,8 +44,9 @@ def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) ->
     connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
     connection.connection_made(transport)
     connection.data_received(frame)
-    (answer,) = messages.FrameReader().feed(transport.write.call_args.args[0])
-    assert b"bad frame: " in answer
+    (body,) = messages.FrameReader().feed(transport.write.call_args.args[0])
+    response = msgspec.msgpack.decode(body, type=messages.ErrorResponse)
+    assert (response.kind, response.code) == (messages.RequestKind.FRAME, Code.INVALID_ARGUMENT)
     transport.close.assert_called_once()
 
 
@@ -131,7 +134,7 @@ def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
 
 
 def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("quorate.service.server.connections.STRANGER_BYTES_MAX", 3_000)
+    monkeypatch.setattr("quorate.service.server.connections.UNAUTHENTICATED_BYTES_MAX", 3_000)
     monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
     port = Port(limit=100)
     head = (1 << 20).to_bytes(4)
@@ -141,7 +144,9 @@ def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatc
     assert sum(not each.abort.called for each in flood) == 3 + 1  # checked before each read
 
 
-@pytest.mark.parametrize(("token", "at_once"), [("valid", 20), ("wrong", native.STRANGER_FRAMES)])
+@pytest.mark.parametrize(
+    ("token", "at_once"), [("valid", 20), ("wrong", native.UNAUTHENTICATED_FRAMES)]
+)
 def test_a_stranger_gets_all_its_answers_but_in_turns(token: str, at_once: int) -> None:
     async def main() -> None:
         port = Port(limit=10)

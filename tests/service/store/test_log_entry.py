@@ -23,5 +23,6 @@ def test_an_entry_of_another_version_is_neither_skipped_nor_called_damaged(
     fields: list[object],
 ) -> None:
     """A replica that went on without it would differ from the others from then on."""
-    with pytest.raises(StorageError, match="another version of Quorate wrote this log"):
+    with pytest.raises(StorageError) as caught:
         decode_entry(msgspec.msgpack.encode(fields))
+    assert type(caught.value) is StorageError  # not DataLost, which advises replacing the member

@@ -73,7 +73,7 @@ async def restore_pbft(
     names = tuple(replicas_on(hosts))
     quorums(names)  # raises if they are too few
     info, store = read_backup(file, on_progress=on_progress)
-    store.start_afresh(new_origin())
+    store.detach_from_original(new_origin())
     store.set_clock(int(1000 * time.time()))  # the agreed clock is the time of day
     store.slot = 0
     store.members = b""
@@ -130,7 +130,7 @@ async def write_data_directory(
     replica = initial_state(config)
     assert isinstance(replica, Replica)
     disk = secrets.token_hex(8)
-    store.start_afresh(new_origin())
+    store.detach_from_original(new_origin())
     store.members = value_of(Members(1, (Member(config.node, disk, address=replica.address),)))
     store.slot = 1  # not 0: members that join must fetch the snapshot, and not only the log
     restored = replace(

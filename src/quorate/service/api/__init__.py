@@ -1,1 +1,16 @@
-"""The contract between clients and replicas: messages, errors, values and paths."""
+"""The contract between clients and replicas.
+
+- `messages`: the wire protocol, its limits, and the validation of commands.
+- `items`, `results` and `users`: the records that responses contain.
+- `errors`: the error classes and their codes. `values`: the conversion of callers' arguments.
+- `store_ids`: store ids, and the fencing tokens derived from them.
+- `auth_tokens`: the tokens with which clients authenticate.
+- `folder_layout`: the files through which a folder's clients find its server.
+- `pbft`: the additional messages and credentials of a PBFT cluster.
+
+Invariants:
+
+- Commands are stored in the log as clients send them, so their encoding is a stored format. Most
+  structs are encoded as arrays: add fields at the end, with defaults, and never change a tag.
+- A command that passes validation can be applied to any store without raising an exception.
+"""

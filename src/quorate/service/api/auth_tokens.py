@@ -1,8 +1,9 @@
-"""Tokens: the secrets by which clients prove who they are.
+"""Authentication tokens: the secrets with which clients prove their identity.
 
-A token has 256 random bits. Nobody can guess it, so a fast hash without a salt protects it as well
-as a password hash would. The hash is the public half of a signing key that follows from the token.
-So a client can prove that it has the token without showing it, as it must where replicas may lie.
+A token has 256 random bits and cannot be guessed, so a fast, unsalted hash protects it as well as a
+password hash would. The hash is the public half of a signing key that is derived from the token. A
+client can therefore prove that it has the token without revealing it, which is necessary under
+PBFT, where a replica may be faulty.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ import secrets
 from quorate.service.api.pbft.signatures import public_key
 
 PREFIX = "qrt_"
-"""The start of every token, by which people and secret scanners recognize one."""
+"""The prefix of every token, by which people and secret scanners recognize one."""
 RANDOM_BYTES = 32
 HASH_PATTERN = r"\A[0-9a-f]{64}\Z"
 ID_DIGITS = 12
@@ -25,7 +26,7 @@ def new_token() -> str:
 
 
 def signing_key(token: str) -> str:
-    """Return the private key with which the holder of a token signs. It is as secret."""
+    """Return the private key that is derived from a token. It is as secret as the token."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 
@@ -35,5 +36,5 @@ def hash_token(token: str) -> str:
 
 
 def token_id(token_hash: str) -> str:
-    """Return the public name of the token with this hash, by which it is listed and revoked."""
+    """Return the public id of the token with this hash, by which it is listed and revoked."""
     return token_hash[:ID_DIGITS]

@@ -11,13 +11,13 @@ from typing import Self
 SOCKET = "socket"
 """The Unix socket on which the server of a folder accepts clients."""
 HEALTH_SOCKET = "alive"
-"""The Unix socket on which the server answers health checks, however busy it is."""
+"""The Unix socket on which the server responds to health checks, even when it is busy."""
 LOCK_FILE = "lock"
 """The file that the server keeps locked, so that there is only one."""
 LOG_FILE = "log"
 """The file that receives the server's output."""
 DATA_PREFIX = "folder-"
-"""The start of the data directory's name, which is also the name of the cluster."""
+"""The prefix of the data directory's name, which is also the name of the cluster."""
 _DATA_PATTERN = DATA_PREFIX + 8 * "[0-9a-f]"
 
 LOCK_ATTEMPTS = 100
@@ -30,8 +30,8 @@ def data_directories(folder: Path) -> list[Path]:
 
 
 def missing_data(folder: Path) -> Path | None:
-    """Return the data directory that a folder once had, if it has none now. A directory that has
-    been used leaves a mark beside it."""
+    """Return the data directory that a folder used to have, if it now has none. This is detected by
+    a marker file, which is created next to each data directory on first use."""
     marks = sorted(folder.glob(f"{_DATA_PATTERN}.used"))
     return marks[0].with_suffix("") if marks and not data_directories(folder) else None
 

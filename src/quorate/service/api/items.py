@@ -13,9 +13,9 @@ class Item(NamedTuple):
         key: The key.
         value: The value.
         create_revision: The revision that created the key.
-        mod_revision: The revision that last changed it.
-        version: 1 when the key is created, and one more after each change.
-        lease: The id of the lease with which the key ends, or 0.
+        mod_revision: The revision that last changed the key.
+        version: 1 when the key is created, incremented by each later put.
+        lease: The id of the lease that the key is attached to, or 0.
     """
 
     key: bytes
@@ -27,12 +27,12 @@ class Item(NamedTuple):
 
 
 class Event(NamedTuple):
-    """What happened to one key.
+    """A put or delete of one watched key.
 
     Attributes:
         key: The key.
-        item: Its new item; None if it was deleted.
-        previous: Its item before, if the watch asked for that and the key existed.
+        item: The key's new item; None if the key was deleted.
+        previous: The key's previous item, if the watch requested it and the key existed.
     """
 
     key: bytes
@@ -46,8 +46,8 @@ class Items(list[Item]):
     Created by `AsyncClient.range` and `Client.range`.
 
     Attributes:
-        revision: The revision at which they were read.
-        store_id: The store in which they were read.
+        revision: The revision at which the items were read.
+        store_id: The id of the store from which the items were read.
     """
 
     def __init__(self, items: Iterable[Item] = (), *, revision: int = 0, store_id: int = 0) -> None:
@@ -57,11 +57,11 @@ class Items(list[Item]):
 
 
 class Change(NamedTuple):
-    """All that one revision did to the watched keys, or a snapshot of them.
+    """All changes that one revision made to the watched keys, or a snapshot of those keys.
 
     Attributes:
         revision: The revision.
-        events: The events, in the order in which they happened. They took effect together.
+        events: The events, in the order in which they happened. They took effect atomically.
         is_snapshot: If true, there is an event for each key that exists at `revision`, and no other
             watched key exists.
         store_id: The store to which the revision belongs.

@@ -1,7 +1,7 @@
-"""The protocol between clients and replicas: frames of msgpack, each after its length in 4 bytes.
+"""The wire protocol between clients and replicas: msgpack frames with a 4-byte length prefix.
 
-Writes are numbered within a session and are sent in batches. A batch goes into the log as the bytes
-that the client sent, and is decoded only when it is applied. Version 3.
+Writes are numbered within a session (see `store/sessions.py`) and are sent in batches. A batch is
+stored in the log exactly as the client sent it, and is decoded again when it is applied.
 """
 
 from __future__ import annotations
@@ -27,27 +27,27 @@ FRAME_BYTES_MAX = 4 << 20
 KEY_BYTES_MAX = 4 << 10
 VALUE_BYTES_MAX = 512 << 10
 TRANSACTION_BYTES_MAX = (1 << 20) + (16 << 10)
-"""Enough to compare a key with one value of the greatest size, and set it to another."""
+"""Enough to compare a key with one value of the maximum size, and set it to another."""
 TRANSACTION_DEPTH_MAX = 8
 KEYS_MAX = 10_000
-"""The most keys that one command may touch, and that one lease may have. Replicas answer nobody
-while they apply a command."""
+"""The maximum number of keys that one command may touch, and that one lease may have. A replica
+cannot respond to anyone while it applies a command."""
 OPERATIONS_MAX = 2 * KEYS_MAX
-"""The most commands, comparisons and operations in a Write, and the most reads in a Query."""
+"""The maximum number of commands, comparisons and operations in a Write, or reads in a Query."""
 LEASE_MS_MAX = 3650 * 86_400_000
 LEASE_ID_MAX = (1 << 63) - 1
 LISTED_LEASES_MAX = 100_000
 EXPIRES_MAX = 1 << 36
 QUOTA_BYTES_MAX = 1 << 50
 HISTORY_CHANGES_MAX = 250_000
-"""The longest history that can be set. A read of the past scans all changes since."""
+"""The maximum configurable length of the history. A historical read scans all later changes."""
 SEQUENCE_DIGITS = 16
 """The length of the suffix that a sequential Put adds to its key."""
 COMMAND_NUMBER_MAX = 1 << 62
 PAGE_MAX = 10_000
-"""The most items in a page of a range."""
+"""The maximum number of items in a page of a range."""
 PAGE_BYTES = 1 << 20
-"""About the most bytes in a page of a range, and in the items of a command's result."""
+"""The approximate maximum size of a page of a range, and of the items in a command's result."""
 NO_REVISION = -1
 """The `since` of a watch that begins with a snapshot of all items."""
 LENGTH_BYTES = 4
@@ -57,7 +57,7 @@ RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys. They can be written even if the store is full: a program
 that deletes keys to make room may need a lock for that."""
 LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
-"""The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
+"""The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
 LANES_PREFIX = b"quorate/lanes/"
@@ -68,8 +68,8 @@ NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""
 
 
-def lock_right_prefixes(name_prefix: str) -> list[bytes]:
-    """The prefixes of the keys of all locks, groups and jobs whose names begin like this."""
+def lock_permission_prefixes(name_prefix: str) -> list[bytes]:
+    """The key prefixes of all locks, groups and jobs whose names start with `name_prefix`."""
     quoted = quote(name_prefix, safe="").encode()
     return [namespace + quoted for namespace in NAMED_PREFIXES]
 
@@ -82,8 +82,11 @@ class StrictStruct(
     forbid_unknown_fields=True,
     omit_defaults=True,
 ):
-    """The base of structures in the log. Unknown fields are refused: if they were deeply nested,
-    some replicas could read them, and others could not."""
+    """The base class of structs that are stored in the log.
+
+    Unknown fields are rejected, not skipped. Skipping a deeply nested value could exceed the
+    recursion limit on some replicas but not on others, and their states would diverge.
+    """
 
 
 class Put(StrictStruct, frozen=True, tag=1):
@@ -92,14 +95,14 @@ class Put(StrictStruct, frozen=True, tag=1):
     Attributes:
         key: The key.
         value: The value.
-        lease: The lease with which the key ends; 0 for none.
-        ttl_ms: Instead of `lease`: grant a lease for the key, which ends with its last key.
+        lease: The lease to attach the key to; 0 for none.
+        ttl_ms: Instead of `lease`: grant a new lease, which is revoked when it loses its last key.
         previous: Return the item that is replaced.
         sequential: Append the new revision to the key; see `sequential_key`. The keys with one
             prefix then sort in the order of their creation, and the result has the `position`.
         store_id: As in Txn.
         keep_value: Keep the key's value. Fails with Code.KEY_NOT_FOUND if there is no such key.
-        keep_lease: The same for its lease.
+        keep_lease: Keep the key's lease. Fails in the same way.
         guest: As in Revoke, for `lease`.
     """
 
@@ -121,13 +124,13 @@ def sequential_key(prefix: bytes, revision: int) -> bytes:
 
 
 class Delete(StrictStruct, frozen=True, tag=2):
-    """Remove a key or a range of keys. Succeeds if there was one.
+    """Delete a key or a range of keys. Succeeds if at least one key existed.
 
     Attributes:
         key: The key, or the start of the range.
         end: None for one key. Otherwise the key after the range, or b"" for no end.
         previous: Return the items that are removed.
-        limit: Remove only this many, the first ones; 0 for all.
+        limit: Delete at most this many keys, from the start of the range; 0 for all.
         store_id: As in Txn.
     """
 
@@ -144,8 +147,8 @@ class Range(StrictStruct, frozen=True, tag=3):
     Attributes:
         start: The first key.
         end: The key after the range, or b"" for no end.
-        limit: The most items; 0 for as many as fit.
-        revision: Read the store as it was then; None for now.
+        limit: The maximum number of items; 0 for as many as fit in a page.
+        revision: Read the store as of this revision; None for the latest.
         reverse: Begin with the last key.
         count_only: Return the number of keys, and no items.
         counted: Return the number of keys in the whole range, as well as the items.
@@ -205,7 +208,7 @@ class Txn(StrictStruct, frozen=True, tag=11):
 
     All comparisons, also nested ones, see the store as it was before the command. Operations see
     the effects of earlier ones, and all changes have one revision. If `store_id` is not 0, any
-    other store refuses the command with Code.WRONG_STORE.
+    other store rejects the command with Code.WRONG_STORE.
     """
 
     compares: list[Compare]
@@ -230,25 +233,29 @@ def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
 
 
 class OpenSession(StrictStruct, frozen=True, tag=4):
-    """Begin the session of the batch. This is always command number 1."""
+    """Open the session of the batch. This is always command number 1."""
 
 
 class CloseSession(StrictStruct, frozen=True, tag=5):
-    """End the session of the batch: the client no longer needs the results of its commands."""
+    """Close the session of the batch: the client no longer needs the results of its commands."""
 
 
 class NoOp(StrictStruct, frozen=True, tag=6):
-    """Replace the command with this number, which its caller has given up. The result is that of
-    the command if it was applied before; otherwise Code.ABANDONED, and it never will be."""
+    """Take the place of the command with the same number, which its caller has abandoned.
+
+    If that command was already applied, the result is its result. Otherwise the result is
+    Code.ABANDONED, and the command will never be applied, because its number is now used.
+    """
 
 
 class Grant(StrictStruct, frozen=True, tag=7):
-    """Begin a lease of `ttl_ms`. The result has its id, which was never used before.
+    """Grant a lease of `ttl_ms`. The result contains its id, which has never been used before.
 
-    With `ends_with_keys`, it ends when it loses its last key, so that its holder learns of that.
+    With `ends_with_keys`, the lease is revoked when it loses its last key. The holder of a lock
+    whose key was deleted then finds out at its next renewal.
 
-    A guest may choose the `id`, which fails with Code.LEASE_EXISTS while it is in use. Only guests
-    can renew such a lease: otherwise, a lock's holder might take it for its own, which has ended.
+    An etcd client may choose the `id`, which fails with Code.LEASE_EXISTS while that id is in use.
+    Only etcd clients can renew such a lease; `StateMachine._keep_alive` explains why.
     """
 
     ttl_ms: int
@@ -257,18 +264,18 @@ class Grant(StrictStruct, frozen=True, tag=7):
 
 
 class KeepAlive(StrictStruct, frozen=True, tag=8):
-    """Renew a lease for its full duration. Succeeds unless it has ended. `guest` is as in Revoke;
-    the result for a guest has `granted_ms`."""
+    """Renew a lease for its full TTL. Succeeds unless the lease has expired or was revoked.
+    `guest` is as in Revoke; if it is set, the result includes `granted_ms`."""
 
     lease: int
     guest: bool = False
 
 
 class Revoke(StrictStruct, frozen=True, tag=9):
-    """End a lease, and delete the keys that are bound to it. Succeeds unless it had ended.
+    """Revoke a lease and delete its keys. Succeeds unless the lease no longer exists.
 
-    A `guest` is a client of another protocol, which knows nothing of locks and jobs. Its command
-    fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX.
+    `guest` marks the command of an etcd client, which knows nothing of Quorate's locks and jobs.
+    Such a command fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX.
     """
 
     lease: int
@@ -276,25 +283,27 @@ class Revoke(StrictStruct, frozen=True, tag=9):
 
 
 class TimeToLive(StrictStruct, frozen=True, tag=12):
-    """Ask how long a lease has left. Succeeds unless it has ended. This goes through the log
-    because the store's time is only as recent as the latest entry. With `keys`, the result's
-    `previous` has the lease's items, without their values."""
+    """Get the remaining time of a lease. Succeeds unless the lease no longer exists.
+
+    This goes through the log because the store's time is only as recent as the latest entry. With
+    `keys`, the result's `previous` contains the lease's items, without their values.
+    """
 
     lease: int
     keys: bool = False
 
 
 class Compact(StrictStruct, frozen=True, tag=13):
-    """Forget the history before `revision`, which can still be read. With `keep_changes`, a watch
-    can also still get the changes that made it. Succeeds unless that was done before."""
+    """Discard the history before `revision`, which itself stays readable. With `keep_changes`, its
+    own changes also stay available to watches. Succeeds unless it was already compacted."""
 
     revision: int
     keep_changes: bool = False
 
 
 class LeaveRevisionZero(StrictStruct, frozen=True, tag=15):
-    """Move a store that has never changed to revision 1, where etcd's begins: to etcd's clients,
-    revision 0 means "now". Any other store stays as it is."""
+    """Advance an empty store to revision 1, where etcd starts, because etcd clients use revision 0
+    to mean "latest". Has no effect on any other store."""
 
 
 class SetLimits(StrictStruct, frozen=True, tag=14):
@@ -306,7 +315,7 @@ class SetLimits(StrictStruct, frozen=True, tag=14):
 
 
 class RaiseTokens(StrictStruct, frozen=True, tag=20):
-    """Make all later fencing tokens greater than `above`. The store gets a new id for that."""
+    """Make all later fencing tokens greater than `above`, by giving the store a new id."""
 
     above: int
 
@@ -318,25 +327,25 @@ class SetUser(StrictStruct, frozen=True, tag=30):
 
 
 class RemoveUser(StrictStruct, frozen=True, tag=31):
-    """Remove a user and its tokens. Succeeds if there was one."""
+    """Remove a user and the user's tokens. Succeeds if the user existed."""
 
     name: str
 
 
 class SetRole(StrictStruct, frozen=True, tag=32):
-    """Create a role, or replace its rights."""
+    """Create a role, or replace its permissions."""
 
     role: users.Role
 
 
 class RemoveRole(StrictStruct, frozen=True, tag=33):
-    """Remove a role, also from its users. Succeeds if there was one."""
+    """Remove a role, and take it from all users who have it. Succeeds if the role existed."""
 
     name: str
 
 
 class AddToken(StrictStruct, frozen=True, tag=34):
-    """Let the token with this hash name a user, until `expires` (seconds since 1970)."""
+    """Add the token with this hash for a user, valid until `expires` (a Unix timestamp)."""
 
     hash: str
     user: str
@@ -344,7 +353,7 @@ class AddToken(StrictStruct, frozen=True, tag=34):
 
 
 class RevokeToken(StrictStruct, frozen=True, tag=35):
-    """Remove a token. Succeeds if there was one."""
+    """Revoke a token. Succeeds if the token existed."""
 
     id: str
 
@@ -365,8 +374,8 @@ Command = (
 )  # fmt: skip
 
 Result = WriteResult | Code
-"""The result of a command, or why it had no effect. Code.OVERLOADED means that its entry of the log
-had done enough work, and that it may be sent again. Any other code is final."""
+"""The result of a command, or the error code if it had no effect. Code.OVERLOADED means that its
+log entry had reached the work limit, and the command may be retried. Any other code is final."""
 
 
 def parts_of(command: Command | Range) -> Iterator[Command | Range | Compare]:
@@ -379,38 +388,38 @@ def parts_of(command: Command | Range) -> Iterator[Command | Range | Compare]:
 
 
 def may_grow_store(command: Command) -> bool:
-    """Whether a command may let the store grow."""
+    """Whether a command may increase the size of the store."""
     return any(isinstance(part, Put) for part in parts_of(command))
 
 
 def validate(command: Command | Range, depth: int = 0) -> None:
-    """Raise InvalidArgument if no store would accept a command, within `depth` transactions."""
+    """Raise InvalidArgument if no store would accept a command. `depth` is its nesting level."""
     match command:
         case Put():
             _validate_put(command)
         case Delete():
             _validate_keys(command.key, command.end)
-            _validate_number("a limit", command.limit)
+            _validate_number("limit", command.limit)
         case Range():
             _validate_keys(command.start, command.end)
-            _validate_number("a limit", command.limit)
-            _validate_number("a revision", command.revision)
+            _validate_number("limit", command.limit)
+            _validate_number("revision", command.revision)
         case Txn():
             _validate_txn(command, depth)
         case Grant():
             _validate_ttl(command.ttl_ms)
             if not -LEASE_ID_MAX - 1 <= command.id <= LEASE_ID_MAX:
-                raise InvalidArgument("the id of a lease is a signed number of 64 bits")
+                raise InvalidArgument(f"lease id must be a signed 64-bit integer, got {command.id}")
         case Compact():
-            _validate_number("a revision", command.revision)
-        case RaiseTokens() if not 0 <= command.above <= RAISED_TOKEN_MAX:
-            raise InvalidArgument(f"a token is 0 to {RAISED_TOKEN_MAX}, not {command.above}")
+            _validate_number("revision", command.revision)
+        case RaiseTokens():
+            _validate_number("fencing token", command.above, RAISED_TOKEN_MAX)
         case SetLimits():
-            _validate_number("the quota", command.quota_bytes, QUOTA_BYTES_MAX)
-            _validate_number("the history's length", command.history_changes, HISTORY_CHANGES_MAX)
-            _validate_number("the history's size", command.history_bytes, QUOTA_BYTES_MAX)
+            _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
+            _validate_number("history_changes", command.history_changes, HISTORY_CHANGES_MAX)
+            _validate_number("history_bytes", command.history_bytes, QUOTA_BYTES_MAX)
         case SetUser():
-            _validate_name("a user", command.user.name)
+            _validate_name("user", command.user.name)
         case SetRole():
             _validate_role(command.role)
         case RemoveRole():
@@ -422,82 +431,97 @@ def validate(command: Command | Range, depth: int = 0) -> None:
 def _validate_name(kind: str, name: str) -> None:
     if not re.match(NAME_PATTERN, name, re.ASCII):
         raise InvalidArgument(
-            f"the name of {kind} has 1 to 64 letters, digits or any of _.@:-, not {name[:80]!r}"
+            f"{kind} name must be 1 to 64 letters, digits or characters from '_.@:-', "
+            f"got {name[:80]!r}"
         )
 
 
 def _validate_role(role: users.Role) -> None:
-    _validate_name("a role", role.name)
+    _validate_name("role", role.name)
     if role.name == users.ADMIN_ROLE:
-        raise InvalidArgument(f"the role {role.name} is built in, and cannot be changed")
+        raise InvalidArgument(f"cannot change the built-in role {role.name!r}")
     validate_bound(max(map(len, (*role.read, *role.write, *role.lock)), default=0))
     if any(prefix.startswith(RESERVED_PREFIX) for prefix in role.write):
-        raise InvalidArgument("no write right reaches the keys below quorate/: give a lock right")
+        raise InvalidArgument(
+            "cannot grant write permission for keys under 'quorate/': grant lock permission instead"
+        )
 
 
 def _validate_token(token: AddToken) -> None:
     if not re.match(HASH_PATTERN, token.hash):
-        raise InvalidArgument("the hash of a token has 64 hexadecimal digits")
+        raise InvalidArgument("token hash must be 64 lowercase hexadecimal digits")
     if token.expires is not None and not 0 < token.expires < EXPIRES_MAX:
-        raise InvalidArgument(f"a token cannot expire at {token.expires} seconds since 1970")
+        raise InvalidArgument(
+            f"token expiry must be a Unix timestamp between 0 and {EXPIRES_MAX}, "
+            f"got {token.expires}"
+        )
 
 
 def _validate_put(put: Put) -> None:
     length = len(put.key) + SEQUENCE_DIGITS if put.sequential else len(put.key)
     if not 0 < length <= KEY_BYTES_MAX:
-        raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {length}")
+        raise InvalidArgument(f"key must be 1 to {KEY_BYTES_MAX} bytes long, got {length}")
     if len(put.value) > VALUE_BYTES_MAX:
-        raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {len(put.value)}")
+        raise _value_too_long(put.value)
     if put.keep_lease and (put.lease or put.ttl_ms):
-        raise InvalidArgument("a key either keeps its lease or gets another one")
+        raise InvalidArgument("keep_lease cannot be combined with lease or ttl")
     if put.ttl_ms:
         _validate_ttl(put.ttl_ms)
         if put.lease:
-            raise InvalidArgument("a key has either a lease or a time to live, not both")
+            raise InvalidArgument("lease and ttl are mutually exclusive")
     elif not put.lease and put.key.startswith(LEASED_PREFIXES):
         raise InvalidArgument(
-            f"keys that begin like {put.key[:16]!r} are reserved for locks and groups"
+            f"keys starting with {put.key[:16]!r} are reserved for locks and groups"
         )
+
+
+def _value_too_long(value: bytes) -> InvalidArgument:
+    return InvalidArgument(f"value must be at most {VALUE_BYTES_MAX} bytes long, got {len(value)}")
 
 
 def _validate_txn(txn: Txn, depth: int) -> None:
     if depth >= TRANSACTION_DEPTH_MAX:
-        raise InvalidArgument(f"transactions are nested at most {TRANSACTION_DEPTH_MAX} deep")
+        raise InvalidArgument(f"transactions must be nested at most {TRANSACTION_DEPTH_MAX} deep")
     for compare in txn.compares:
         if compare.end is None:
             validate_bound(len(compare.key))  # like a read, it may name a key that cannot exist
         else:
             _validate_keys(compare.key, compare.end)
         if isinstance(compare.operand, bytes) != (compare.target is Target.VALUE):
-            raise InvalidArgument("a value is compared with bytes, and other fields with integers")
+            expected = "bytes" if compare.target is Target.VALUE else "int"
+            raise InvalidArgument(
+                f"{compare.target.name.lower()} must be compared with {expected}, "
+                f"got {type(compare.operand).__name__}"
+            )
         if isinstance(compare.operand, bytes) and len(compare.operand) > VALUE_BYTES_MAX:
-            length = len(compare.operand)
-            raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {length}")
+            raise _value_too_long(compare.operand)
     for operation in (*txn.success, *txn.failure):
         validate(operation, depth + 1)
-    if depth == 0 and encoded_size(txn) > TRANSACTION_BYTES_MAX:
-        raise InvalidArgument(f"a transaction has at most {TRANSACTION_BYTES_MAX} bytes")
+    if depth == 0 and (size := encoded_size(txn)) > TRANSACTION_BYTES_MAX:
+        raise InvalidArgument(
+            f"transaction must be at most {TRANSACTION_BYTES_MAX} bytes when encoded, got {size}"
+        )
 
 
 def _validate_keys(key: bytes, end: bytes | None) -> None:
     if end is not None:
         validate_bound(max(len(key), len(end)))
     elif not 0 < len(key) <= KEY_BYTES_MAX:
-        raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {len(key)}")
+        raise InvalidArgument(f"key must be 1 to {KEY_BYTES_MAX} bytes long, got {len(key)}")
 
 
 def _validate_ttl(ttl_ms: int) -> None:
     if not 0 < ttl_ms <= LEASE_MS_MAX:
-        raise InvalidArgument(f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {ttl_ms}")
+        raise InvalidArgument(f"ttl must be between 1 and {LEASE_MS_MAX} ms, got {ttl_ms}")
 
 
 def _validate_number(name: str, number: int | None, most: int = COMMAND_NUMBER_MAX) -> None:
     if number is not None and not 0 <= number <= most:
-        raise InvalidArgument(f"{name} must be between 0 and {most}, not {number}")
+        raise InvalidArgument(f"{name} must be between 0 and {most}, got {number}")
 
 
 def _count_parts(txn: Txn, depth: int = 0) -> int:
-    """How many comparisons and operations a transaction has, down to the depth that is valid."""
+    """The number of comparisons and operations in a transaction, down to the maximum depth."""
     operations = (*txn.success, *txn.failure)
     count = len(txn.compares) + len(operations)
     if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:
@@ -509,18 +533,25 @@ def validate_bound(length: int) -> None:
     """Raise InvalidArgument if a key to read or watch is too long. It may exceed the limit by one
     byte, because a range may start just after the longest key."""
     if length > KEY_BYTES_MAX + 1:
-        raise InvalidArgument(f"a key has at most {KEY_BYTES_MAX} bytes, not {length}")
+        raise InvalidArgument(f"key must be at most {KEY_BYTES_MAX} bytes long, got {length}")
 
 
 def encoded_size(command: Command) -> int:
-    """How many bytes a command takes in a frame."""
+    """The encoded size of a command, in bytes."""
     return len(_encoder.encode(command))
 
 
 class Write(StrictStruct, frozen=True, tag="w"):
-    """Commands `first`, `first` + 1, … of a session. The client needs no more results of commands
-    below `floor`. A leader refuses the batch after `expires_ms` on its own clock (0: no limit),
-    which the client knows from the leader's Hello."""
+    """A batch of commands.
+
+    Attributes:
+        session: The id of the session, which the client has chosen at random.
+        first: The number of the first command. The others follow consecutively.
+        floor: The client no longer needs the results of commands below this number.
+        expires_ms: The leader rejects the batch after this time on its own clock, which the client
+            learns from the leader's Hello. 0 for no deadline.
+        commands: The commands.
+    """
 
     session: int
     first: int
@@ -529,18 +560,21 @@ class Write(StrictStruct, frozen=True, tag="w"):
     commands: list[Command]
 
     def validate(self) -> None:
-        """Raise InvalidArgument if the batch is invalid, whatever the store holds. Once in the log,
-        it could stop every replica, again at each start."""
+        """Raise InvalidArgument if the batch is invalid, regardless of the store's contents.
+
+        This must run before the batch is proposed. A command that raised an exception while being
+        applied would stop every replica, and stop it again whenever it replays its log.
+        """
         numbered = 0 < self.first < COMMAND_NUMBER_MAX and 0 <= self.floor < COMMAND_NUMBER_MAX
         if not (self.commands and numbered):
-            raise InvalidArgument("a write must have commands, numbered from 1")
+            raise InvalidArgument("write must contain at least one command, numbered from 1")
         parts = len(self.commands)
         for command in self.commands:
             if type(command) is Txn:
                 parts += _count_parts(command)
             if parts > OPERATIONS_MAX:
                 raise InvalidArgument(
-                    f"a write has at most {OPERATIONS_MAX:,} comparisons and operations"
+                    f"write must contain at most {OPERATIONS_MAX:,} comparisons and operations"
                 )
             validate(command)
 
@@ -556,7 +590,7 @@ class Info(msgspec.Struct, frozen=True, array_like=True, tag=2, gc=False):
 
 
 class WhoAmI(msgspec.Struct, frozen=True, array_like=True, tag=4, gc=False):
-    """The rights of the client's user, as an Identity. The handler fills in `user`."""
+    """The permissions of the client's user, as an Identity. The handler fills in `user`."""
 
     user: str = ""
 
@@ -566,31 +600,35 @@ class ListUsers(msgspec.Struct, frozen=True, array_like=True, tag=5, gc=False):
 
 
 class ListLeases(msgspec.Struct, frozen=True, array_like=True, tag=6, gc=False):
-    """The ids of all leases, in the order in which they end; at most LISTED_LEASES_MAX."""
+    """The ids of all leases, in order of expiry. Fails if there are over LISTED_LEASES_MAX."""
 
 
 Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
-    """Linearizable reads; `id` comes back with the answers."""
+    """A batch of linearizable reads. The responses carry the same `id`."""
 
     id: int
     reads: list[Read]
 
     def validate(self) -> None:
-        """Raise InvalidArgument if the reads are invalid, whatever the store holds."""
+        """Raise InvalidArgument if the reads are invalid, regardless of the store's contents."""
         if len(self.reads) > OPERATIONS_MAX:
-            raise InvalidArgument(f"a query has at most {OPERATIONS_MAX:,} reads")
+            raise InvalidArgument(
+                f"query must contain at most {OPERATIONS_MAX:,} reads, got {len(self.reads):,}"
+            )
         for read in self.reads:
             if type(read) is Range:
                 validate(read)
 
 
 class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
-    """Asks for each change to the keys of a range. They come as Changes with the same `id`, until
-    Unwatch, a refusal, or the end of the connection. If changes are no longer known, now or when
-    the client has fallen behind, the refusal has Code.COMPACTED.
+    """Subscribes to the changes of a range of keys.
+
+    The changes arrive as Changes with the same `id`, until Unwatch, an error, or the end of the
+    connection. If the history no longer has the changes that the watch needs, at the start or
+    because the client has fallen behind, the error has Code.COMPACTED.
 
     Attributes:
         id: The client's number for the watch.
@@ -610,25 +648,25 @@ class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
 
 
 class Unwatch(msgspec.Struct, frozen=True, array_like=True, tag="u", gc=False):
-    """Ends a watch."""
+    """Cancels a watch."""
 
     id: int
 
 
 class Ping(msgspec.Struct, frozen=True, array_like=True, tag="p", gc=False):
-    """Asks for a Pong, which comes at once, ahead of pending answers."""
+    """Requests a Pong, which is sent immediately, ahead of pending responses."""
 
 
 class Status(msgspec.Struct, frozen=True, array_like=True, tag="s", gc=False):
-    """Asks for a Report; answered by any replica, leader or not. With `scrub`, the replica also
-    begins to check its files for damage."""
+    """Requests a Report. Any replica responds, not only the leader. With `scrub`, the replica also
+    starts checking its files for corruption."""
 
     scrub: bool = False
 
 
 class ReadSnapshot(msgspec.Struct, frozen=True, array_like=True, tag="b", gc=False):
-    """Asks for the next SnapshotPart. The first request on a connection fixes the state that all
-    parts are of: whatever the replica has applied by then."""
+    """Requests the next SnapshotPart. All parts belong to the state that the replica had applied
+    when it received the first request."""
 
 
 class MemberAction(enum.StrEnum):
@@ -640,8 +678,8 @@ class MemberAction(enum.StrEnum):
 
 
 class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=False):
-    """Changes the members: `add` a node (with addresses `peer` for replicas and `client` for
-    clients), `remove` it, or let it `lead`. Answered by Done or Refused."""
+    """Changes the membership: `add` a node (with the addresses `peer` and `client`), `remove` it,
+    or make it `lead`. The response is Done or an ErrorResponse."""
 
     action: MemberAction
     node: str
@@ -650,8 +688,8 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
 
 
 class ForwardedIdentity(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
-    """The credentials of a client for which a replica acts, and the proof that a replica says so:
-    a MAC of both under the cluster's secret."""
+    """The credentials of a client on whose behalf a replica connects. `proof` is a MAC of both
+    credentials under the cluster's secret, which shows that the sender is a replica."""
 
     token_hash: str
     common_name: str
@@ -659,25 +697,26 @@ class ForwardedIdentity(Redacted, msgspec.Struct, frozen=True, array_like=True, 
 
 
 class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
-    """The first frame each way, which all versions can read.
+    """The first frame in each direction. Every version of Quorate can decode it.
 
     Attributes:
         version: The version of the protocol.
         cluster: From a replica: the name of its cluster.
-        node: Its own name.
-        now_ms: The reading of its clock.
-        leads: Whether it leads.
-        leader: If not, the leader's address for clients.
+        node: From a replica: its name.
+        now_ms: From a replica: the reading of its clock.
+        leads: From a replica: whether it is the leader.
+        leader: From a follower: the leader's client address.
         relay: From a client that cannot reach the leader: asks the replica to relay the connection.
-            The replica confirms that, and both begin anew.
-        token: From a client: names its user.
-        tls_cas: The certificates of a replica's CAs. If it has TLS, this is all that it tells a
-            client that greets it in plain text.
-        roster: From a replica of a Byzantine cluster; see `api.roster`, also for the next three.
-        challenge: Random bytes from that replica, which both proofs cover.
-        token_hash: From a client of that cluster, in a second Hello and instead of `token`.
-        proof: The signature of that replica or client.
-        voucher: From a replica that passes on the calls of etcd's clients: names their user.
+            The replica confirms, and the client then starts a new handshake with the leader.
+        token: From a client: its authentication token.
+        tls_cas: The certificates of a replica's CAs. A replica with TLS sends nothing else to a
+            client that connects in plain text.
+        roster: From a PBFT replica: the signed config. `api.pbft.signed_config` explains this field
+            and the next three.
+        challenge: From a PBFT replica: random bytes that both proofs must sign.
+        token_hash: From a PBFT client, in a second Hello, instead of `token`.
+        proof: The signature of the PBFT replica or client.
+        voucher: From a replica that proxies for an etcd client: that client's identity.
     """
 
     version: int = VERSION
@@ -716,7 +755,7 @@ class ReadResponse(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=Fal
 
 
 class RequestKind(enum.IntEnum):
-    """The kind of request that a refusal answers."""
+    """The kind of request that an ErrorResponse refers to."""
 
     FRAME = 1
     """A frame that could not be read, is of another version, or has no id to refer to."""
@@ -727,14 +766,16 @@ class RequestKind(enum.IntEnum):
 
 
 class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
-    """Says that a request was refused, and nothing was done. The exception is OUTCOME_UNKNOWN: such
-    a write may yet take effect, and must be sent again under the same numbers.
+    """Reports that a request was rejected and had no effect.
+
+    The exception is OUTCOME_UNKNOWN: such a write may still take effect, and must be retried with
+    the same command numbers.
 
     Attributes:
         kind: The kind of the request.
         id: The `id` of a Query or Watch, or the `first` of a Write.
-        code: Why it was refused.
-        message: The reason for people. Programs never compare it.
+        code: Why the request was rejected.
+        message: A human-readable explanation. Programs must not depend on its wording.
         leader: The address to try instead, if known.
         count: The number of commands in a Write.
     """
@@ -748,7 +789,7 @@ class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=Fa
 
     @staticmethod
     def of(request: Request, error: ServiceError, leader: str = "") -> ErrorResponse:
-        """The refusal of a request because of `error`."""
+        """The response that rejects `request` with `error`."""
         code = error.code
         message = str(error)
         match request:
@@ -766,11 +807,11 @@ class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=Fa
 
     @staticmethod
     def of_frame(error: ServiceError) -> ErrorResponse:
-        """The refusal of bytes that are no request."""
+        """The response to a frame that is not a valid request."""
         return ErrorResponse(RequestKind.FRAME, 0, error.code, str(error))
 
     def error(self) -> ServiceError:
-        """The exception that a caller gets for this refusal."""
+        """The exception to raise to the caller."""
         return error_for(self.code, self.message)
 
 
@@ -783,8 +824,8 @@ class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
 
     Attributes:
         id: The `id` of the Watch.
-        revision: All changes up to this one have now been sent. Any later events are a fragment of
-            one revision, which goes on in the next page.
+        revision: All changes up to this revision have now been sent. Any later events in this page
+            are a fragment of one revision, which continues in the next page.
         is_snapshot: The events are the items at `revision`; with `more`, a part of them.
         events: The events.
         more: The watch lags: further pages are to come, and Progress does not apply to it.
@@ -800,8 +841,8 @@ class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
 
 
 class Progress(msgspec.Struct, frozen=True, array_like=True, tag="G", gc=False):
-    """Says that the watches of this connection have been sent all changes up to `revision`. It
-    applies to those whose latest page announced no `more`."""
+    """Reports that the watches of this connection have been sent all changes up to `revision`. It
+    does not apply to a watch whose latest page had `more` set."""
 
     revision: int
     store_id: int
@@ -818,17 +859,17 @@ class SnapshotPart(msgspec.Struct, frozen=True, array_like=True, tag="B", gc=Fal
 
 
 class Pong(msgspec.Struct, frozen=True, array_like=True, tag="P", gc=False):
-    """The answer to Ping, with the reading of the replica's clock."""
+    """The response to Ping, with the reading of the replica's clock."""
 
     now_ms: int = 0
 
 
 class Done(msgspec.Struct, frozen=True, array_like=True, tag="M", gc=False):
-    """The answer to Reconfigure: the change was decided."""
+    """The response to Reconfigure: the change was decided."""
 
 
 class ReplicaRole(enum.StrEnum):
-    """What a replica is doing in its protocol. The last three are those of PBFT."""
+    """The role of a replica in its protocol. The last three are those of PBFT."""
 
     JOINING = "joining"
     FOLLOWER = "follower"
@@ -840,20 +881,20 @@ class ReplicaRole(enum.StrEnum):
 
 
 class MemberRole(enum.StrEnum):
-    """The part that a member has in decisions."""
+    """Whether a member takes part in decisions."""
 
     VOTER = "voter"
     LEARNER = "learner"
-    """It is catching up, and does not vote yet."""
+    """The member is catching up, and does not vote yet."""
     EXPECTED = "expected"
-    """It was added, but has not made contact yet."""
+    """The member was added, but has not connected yet."""
 
 
 class ScrubStatus(msgspec.Struct, frozen=True, gc=False):
-    """What a replica has found by reading its files again.
+    """The results of a replica's checks of its files for corruption.
 
     Attributes:
-        running: Whether it is reading them now.
+        running: Whether a check is in progress.
         damaged: The files that are damaged, and have not been rewritten yet.
         repaired: The files that were found damaged in the last hour, and have been replaced.
     """
@@ -864,7 +905,7 @@ class ScrubStatus(msgspec.Struct, frozen=True, gc=False):
 
 
 class EventKind(enum.StrEnum):
-    """What an Event is about."""
+    """The category of an OperatorEvent."""
 
     ELECTION = "election"
     MEMBERS = "members"
@@ -872,7 +913,7 @@ class EventKind(enum.StrEnum):
     DISK = "disk"
     """A slow disk, or a snapshot that could not be written."""
     LOGIN = "login"
-    """A refused login."""
+    """A failed login."""
     CLIENT = "client"
     """A client that was disconnected: it broke the protocol, or a limit was reached."""
 
@@ -881,9 +922,9 @@ class OperatorEvent(msgspec.Struct, frozen=True, gc=False):
     """A line of a replica's log.
 
     Attributes:
-        time: When it happened, in seconds since 1970 on the replica's clock.
-        kind: What it is about.
-        text: What happened, for people.
+        time: When the event happened, as a Unix timestamp on the replica's clock.
+        kind: The category of the event.
+        text: A human-readable description.
     """
 
     time: float
@@ -912,43 +953,44 @@ class SnapshotTransfer(msgspec.Struct, frozen=True, gc=False):
 
 
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
-    """The answer to Status.
+    """The status of one replica, in response to Status.
 
     Attributes:
         node: The name of the replica.
-        cluster: The name of its cluster.
-        role: What it is doing in the protocol.
-        leader: The name of the leader, or "" if it knows none.
-        ballot: Its ballot or view, to be shown.
-        decided: The last slot of the log that it knows to be decided.
-        applied: The last slot that its store has applied.
-        revision: The revision of its store.
-        keys: How many keys its store has.
-        snapshot: The slot of its latest snapshot.
-        endpoints: The address of each member for clients.
-        sent: How many protocol messages of each kind it has sent since it started.
+        cluster: The name of the cluster.
+        role: The replica's role in the protocol.
+        leader: The name of the leader, or "" if no leader is known.
+        ballot: The ballot (Paxos) or view (PBFT), formatted for display.
+        decided: The last log slot that the replica knows to be decided.
+        applied: The last slot that the store has applied.
+        revision: The revision of the store.
+        keys: The number of keys in the store.
+        snapshot: The slot of the latest snapshot.
+        endpoints: The client address of each member.
+        sent: The number of protocol messages sent since startup, by type.
         members: The role of each member.
         warning: An urgent warning for operators, if any.
-        peers: The address of each member for other members.
-        version: Its version of Quorate.
-        clock: Its time, in seconds since 1970.
+        peers: The peer address of each member.
+        version: The replica's version of Quorate.
+        clock: The replica's time of day, as a Unix timestamp.
         max_skew: The seconds by which the clocks of replicas may differ; 0 unless leases need that.
-        disk_free: Free bytes for its data, or 0 if it refuses large writes for lack of space.
-        clients: How many clients are connected.
-        clients_max: How many may be.
-        linked: The members to which it is connected.
-        digest: A checksum of its keys, values and users at the slot `applied`.
-        scrub: The state of its files.
-        certificate_expires: When its certificate expires, in seconds since 1970; 0 without TLS.
-        writes: How many commands it has accepted from clients since it started.
-        reads: How many reads.
+        disk_free: Free bytes in the data directory, or 0 if large writes are being rejected for
+            lack of space.
+        clients: The number of connected clients.
+        clients_max: The maximum number of connected clients.
+        linked: The members to which the replica is connected.
+        digest: A checksum of the keys, values and users at the slot `applied`.
+        scrub: The results of the checks for corrupted files.
+        certificate_expires: When the certificate expires, as a Unix timestamp; 0 without TLS.
+        writes: The number of commands accepted from clients since startup.
+        reads: The number of reads accepted since startup.
         write_latency: The times from proposing writes until they were applied.
-        read_latency: The times to confirm its leadership for reads.
-        events: Its recent events, oldest first. Only administrators see refused logins.
-        catching_up: The snapshot that it is copying, if any.
-        checkpoints: With PBFT, the digests of its checkpoints and of those that other replicas have
-            announced to it, by replica and sequence number.
-        epoch: With PBFT, the epoch of its roster.
+        read_latency: The times to confirm leadership for reads.
+        events: Recent events, oldest first. Only administrators see failed logins.
+        catching_up: The progress of the snapshot that the replica is downloading, if any.
+        checkpoints: With PBFT, the digests of the replica's own checkpoints and of those that other
+            replicas have announced, by replica and sequence number.
+        epoch: With PBFT, the epoch of the replica's signed config.
     """
 
     node: str
@@ -1012,7 +1054,7 @@ encode_body = _encoder.encode
 
 
 def encode(message: Any) -> bytes:
-    """A whole frame."""
+    """Encode a message as a frame, with its length prefix."""
     body = _encoder.encode(message)
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
@@ -1027,11 +1069,11 @@ class FrameReader:
 
     @property
     def buffered_bytes(self) -> int:
-        """How many bytes have arrived that were not yet returned."""
+        """The number of bytes that have been received but not yet returned."""
         return len(self._rest)
 
     def clear(self) -> None:
-        """Drop all that has been kept."""
+        """Discard the buffered bytes."""
         self._rest = bytearray()
 
     def feed(self, data: bytes, count_max: int = -1) -> list[bytes]:
@@ -1050,7 +1092,7 @@ class FrameReader:
             count_max -= 1
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:
-                raise BadMessage(f"a frame of {length} bytes, with a limit of {self._bytes_max}")
+                raise BadMessage(f"frame must be at most {self._bytes_max} bytes, got {length}")
             if body + length > end:
                 self._needed = LENGTH_BYTES + length
                 break

@@ -10,16 +10,16 @@ from quorate.service.api.items import Item
 class RangeResult(
     msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False, forbid_unknown_fields=True
 ):
-    """What a read within a transaction found.
+    """The result of a read within a transaction.
 
     Created by the store; see `WriteResult.results`.
 
     Attributes:
         items: The items, in the order of their keys.
-        more: Whether the range has further items.
-        count: The number of keys in the range if they were counted; otherwise that of `items`.
+        more: Whether the range contains more items than were returned.
+        count: The number of keys in the range if a count was requested; otherwise `len(items)`.
         revision: The revision at which the range was read.
-        store_id: The store in which it was read.
+        store_id: The id of the store from which the range was read.
     """
 
     items: tuple[Item, ...]
@@ -38,23 +38,23 @@ class WriteResult(
     forbid_unknown_fields=True,
     omit_defaults=True,
 ):
-    """What a write or a transaction did when the store applied it.
+    """The result of a write or a transaction that the store has applied.
 
     Created by the store; see `AsyncClient.txn` and `AsyncClient.resolve`.
 
     Attributes:
-        succeeded: False if its condition did not hold: a comparison failed, there was no key to
-            delete, or the lease to renew or revoke had ended.
-        revision: The revision of the store afterwards. If it changed keys, that of the change.
-        store_id: The store that applied it.
-        lease: The lease that it granted, or 0. For a transaction, the last one.
-        deleted: How many keys a delete removed.
-        previous: The items that a put or delete replaced, if it asked for them.
+        succeeded: False if the write's condition did not hold: a comparison failed, the key to
+            delete did not exist, or the lease to renew or revoke had already expired.
+        revision: The store's revision after the write. If keys changed, this is their revision.
+        store_id: The id of the store that applied the write.
+        lease: The id of the lease that was granted, or 0. For a transaction, the last such lease.
+        deleted: The number of keys that a delete removed.
+        previous: The items that a put or delete replaced, if they were requested.
         results: For a transaction, the result of each operation in the branch that was taken.
         truncated: Whether items are missing from the result; see `ResultTruncated`.
-        ttl_ms: The milliseconds that a lease has left, if that was asked.
-        position: For a put that joins a queue, how many keys are ahead of it.
-        granted_ms: The full duration of a lease in milliseconds, if that was asked.
+        ttl_ms: The remaining time of a lease in milliseconds, if it was requested.
+        position: For a put that joins a queue, the number of keys ahead of it.
+        granted_ms: The full TTL of a lease in milliseconds, if it was requested.
     """
 
     succeeded: bool
@@ -76,15 +76,15 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
     Created by the store; see `AsyncClient.info`.
 
     Attributes:
-        store_id: Tells the store from any other, including its restored copies.
+        store_id: Distinguishes the store from all others, including its restored copies.
         revision: The revision of the latest change.
         compacted: The oldest revision that can be read, or watched from.
         keys: The number of keys.
         leases: The number of leases.
-        used_bytes: The memory that keys, values and leases take on each replica.
-        quota_bytes: Puts are refused while `used_bytes` is above this.
-        history_changes: The most changes that the history keeps.
-        history_bytes: The most memory that the history takes, in addition to `used_bytes`.
+        used_bytes: The memory that keys, values and leases use on each replica.
+        quota_bytes: Puts are rejected while `used_bytes` exceeds this.
+        history_changes: The maximum number of changes that the history keeps.
+        history_bytes: The maximum memory for the history, in addition to `used_bytes`.
     """
 
     store_id: int

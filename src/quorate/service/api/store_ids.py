@@ -1,9 +1,13 @@
-"""The ids of stores, and the fencing tokens that follow from them.
+"""Store ids, and the fencing tokens that are derived from them.
 
-An id is a time in milliseconds, followed by random bits. A token is that time, scaled, plus a
-revision. So tokens rise with the revisions of one store, and from one store to a later one, even if
-the later one knows nothing of the other: they only have to stay behind the clock, which they do up
-to four million revisions a second. Ids have 63 bits and tokens 53, so a double holds a token.
+A fencing token cannot simply be a revision. Suppose that a database has seen token 900, and the
+store is then restored from a backup at revision 500. The next holder would get token 501 and be
+rejected, while a stale holder of token 900 could still write.
+
+So a store id is a time in milliseconds followed by random bits, and a token is that time, scaled,
+plus a revision. Tokens increase with the revisions of one store, and also from one store to a later
+one that knows nothing of it. For that, they only have to stay behind the clock, which they do at up
+to four million revisions per second. Ids have 63 bits and tokens 53, so a token fits in a double.
 """
 
 from __future__ import annotations
@@ -15,13 +19,13 @@ RANDOM_BITS = 22
 TOKEN_BITS_PER_MS = 12
 """A store's tokens begin 4,096 higher for each millisecond in its id."""
 TOKEN_MARGIN = 1 << 30
-"""How far tokens leap where the clock is of no help, to get past those that are not known here."""
+"""How far tokens jump when the clock cannot be used, to exceed tokens that are unknown here."""
 RAISED_TOKEN_MAX = 3 << 51
-"""The highest token above which tokens can be raised. It leaves room for later restores."""
+"""The maximum value above which tokens can be raised. It leaves room for later restores."""
 
 
 def new_id(time_ms: int, noise: int) -> int:
-    """The id of a store that begins at `time_ms` since 1970. It ends with the bits of `noise`."""
+    """The id of a store created at Unix time `time_ms`. Its low bits are taken from `noise`."""
     return _with_time(noise, max(time_ms - EPOCH_MS, 0) % (1 << 40))
 
 
@@ -31,7 +35,7 @@ def fencing_token(store_id: int, revision: int) -> int:
 
 
 def id_of_copy(store_id: int, revision: int, origin: int) -> int:
-    """The id for a restored copy of a store, whose tokens go on from the present time.
+    """The id for a restored copy of a store, whose tokens continue from the current time.
 
     Args:
         store_id: The id of the original.
@@ -41,13 +45,13 @@ def id_of_copy(store_id: int, revision: int, origin: int) -> int:
     former_ms = store_id >> RANDOM_BITS
     # Without the subtraction, a newer backup would start ahead of an older one restored after it.
     began_ms = (origin >> RANDOM_BITS) - (revision >> TOKEN_BITS_PER_MS)
-    if began_ms < former_ms:  # this clock is behind the one that the original went by
+    if began_ms < former_ms:  # this host's clock is behind the one that the original used
         began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS)
     return _with_time(origin, max(began_ms, former_ms + 1))
 
 
 def id_above(store_id: int, token: int) -> int:
-    """An id whose tokens are well above `token`; `store_id` itself if its tokens are."""
+    """An id whose tokens are well above `token`; `store_id` itself if that is already so."""
     began_ms = ((token + TOKEN_MARGIN) >> TOKEN_BITS_PER_MS) + 1
     return max(store_id, _with_time(store_id, began_ms))
 

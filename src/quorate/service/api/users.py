@@ -7,16 +7,16 @@ import msgspec
 ROOT_USER = "root"
 """The user of the token in the replicas' configuration."""
 ADMIN_ROLE = "admin"
-"""The built-in role that may do anything."""
+"""The built-in role that has all permissions."""
 
 
 class Role(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """A named set of rights. The empty prefix stands for everything.
+    """A named set of permissions. An empty prefix matches everything.
 
     Created by the store; see `AsyncUsers.roles`.
 
     Attributes:
-        name: Its name.
+        name: The name of the role.
         read: The prefixes of the keys that may be read, compared and watched.
         write: The prefixes of the keys that may be put and deleted.
         lock: The prefixes of the names of the locks, semaphores, groups and jobs that may be used.
@@ -29,14 +29,14 @@ class Role(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=T
 
 
 class Token(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """What is known about a token. The token itself is not stored.
+    """The metadata of an authentication token. The token itself is not stored.
 
     Created by the store; see `AsyncUsers.tokens`.
 
     Attributes:
-        id: Its public name, by which it is revoked.
-        user: The user that it names.
-        expires: When it expires, in seconds since 1970; None for never.
+        id: The public identifier by which the token is listed and revoked.
+        user: The user whom the token authenticates.
+        expires: When the token expires, as a Unix timestamp in seconds; None if it never does.
     """
 
     id: str
@@ -59,16 +59,16 @@ class User(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=T
 
 
 class Identity(msgspec.Struct, frozen=True, array_like=True):
-    """A user with the rights of all its roles.
+    """A user with the combined permissions of all the user's roles.
 
     Created by the store; see `AsyncUsers.whoami`.
 
     Attributes:
-        user: The user's name; "" if authentication is off.
-        admin: Whether the user may do anything, whatever the other attributes say.
-        read: As in `Role`.
-        write: As in `Role`.
-        lock: As in `Role`.
+        user: The user's name; "" if authentication is disabled.
+        admin: Whether the user has all permissions, regardless of the other attributes.
+        read: The prefixes of the keys that the user may read, compare and watch.
+        write: The prefixes of the keys that the user may put and delete.
+        lock: The name prefixes of the locks, semaphores, groups and jobs that the user may use.
     """
 
     user: str

@@ -1,1 +1,18 @@
-"""Joins the store to a consensus protocol."""
+"""Connects the store to a consensus protocol, which orders the commands of all replicas.
+
+`replicator` defines the interfaces, and the packages `paxos` and `pbft` implement them. The other
+modules do not depend on the protocol:
+
+- `watchers` and `range_index` send changes to the clients that watch keys.
+- `read_responder` and `backup_streams` send large responses at the pace of each client.
+- `snapshots`, `compaction` and `disk_space` save the store, truncate the log, and keep enough disk
+  space free to do both.
+- `operator_events` and `statistics` record what operators see in status reports and metrics.
+
+Invariants:
+
+- Every correct replica applies the same commands in the same order, without gaps.
+- A write is acknowledged only after it is durable on a quorum of replicas.
+- The log is truncated only up to a snapshot that is durable.
+- A watch receives every change in its range, in order, or an error that says that it cannot.
+"""

@@ -11,7 +11,8 @@ from quorate.service.store.state_machine import StateMachine, encode
 
 
 def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]:
-    """Yield the store as it is at the first part, and then an empty part. It may keep changing."""
+    """Yield a snapshot in parts, followed by an empty part. The snapshot is taken when the first
+    part is requested, and the store may keep changing afterwards."""
     revision = machine.revision
     keys = len(machine.keyspace)
     with machine.snapshot() as (header, chunks):
@@ -24,8 +25,8 @@ def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]
 
 
 class BackupStreams:
-    """The snapshot that each client is reading. A client asks for each part, so it sets the pace,
-    and other requests are served in between."""
+    """The snapshot that each client is reading. Clients request each part separately, so they set
+    the pace, and other requests are served in between."""
 
     def __init__(self, machine: StateMachine) -> None:
         self._machine = machine
@@ -35,7 +36,7 @@ class BackupStreams:
         """Send a client the next part of its snapshot, or the first part of a new one.
 
         Raises:
-            Overloaded: If the client asks without reading the earlier parts.
+            Overloaded: If the client requests a part without reading the earlier ones.
         """
         if requester.congested:
             raise Overloaded("earlier parts of the snapshot have not been read")

@@ -1,9 +1,9 @@
-"""When to write a snapshot and truncate the log.
+"""Decides when to write a snapshot and truncate the log.
 
-A replica writes a snapshot when its log has grown by half the size of the store, or by an eighth if
-the store is large, because the log is also held in memory. If the log grows by a quarter of that
-meanwhile, it writes faster. Replicas take turns, so that a majority can acknowledge writes without
-delay.
+A replica writes a snapshot when its log has grown by half the size of the store. For a large store
+the threshold is an eighth, because the log is also held in memory. If the log grows by a quarter of
+the threshold in the meantime, the snapshot is written faster. Replicas use staggered thresholds, so
+that a majority is not busy with snapshots at once and can acknowledge writes without delay.
 """
 
 from __future__ import annotations
@@ -22,16 +22,16 @@ from quorate.service.replication.snapshots import SnapshotStore, snapshot_bytes
 from quorate.service.store.state_machine import StateMachine
 
 LOG_BYTES_MIN = 4 << 20
-"""How much the log grows between two snapshots, however small the store is."""
+"""The minimum growth of the log between two snapshots, however small the store is."""
 LARGE_LOG_BYTES = 64 << 20
 """From this size on, saving memory matters more than writing few snapshots."""
 FULL_DISK_LOG_BYTES_MIN = 4 << 10
-"""The least growth on a full disk, where a snapshot may free space."""
+"""The minimum growth on a full disk, where a snapshot may free space."""
 SLOT_BYTES = 200
-"""The memory for a slot of the log, without its value. It matters for many renewals of leases."""
+"""The memory that a log slot uses besides its value. It dominates for entries such as renewals."""
 FETCH_FACTOR = 4
 """How many times longer the log may grow while another replica fetches a snapshot. That replica
-also needs the log since the snapshot; otherwise it would have to start again."""
+also needs the entries after the snapshot, or it would have to start over."""
 
 
 class Compactor:
@@ -58,7 +58,7 @@ class Compactor:
 
     def start(self) -> None:
         """Compact a log that consists mostly of the records written at each start. Nothing else
-        would truncate it if the service is started again and again, but nothing is written."""
+        would truncate the log of a service that is often restarted but never written to."""
         if not self._saving and self._node.log_bytes > LOG_BYTES_MIN + 2 * self._logged_bytes:
             self._node.compact()
 
@@ -67,7 +67,7 @@ class Compactor:
         await self._tasks.cancel()
 
     def applied(self, value_bytes: int) -> None:
-        """Note that the store has applied a slot with a value of this size."""
+        """Record that the store has applied a slot with a value of this size."""
         size = value_bytes + SLOT_BYTES
         self._logged_bytes += size
         self._quota.log_grew(size)
@@ -75,7 +75,7 @@ class Compactor:
             self._begin_saving()
 
     def repair(self) -> None:
-        """Replace a damaged snapshot now: in a quiet store, no slot may be applied for long."""
+        """Replace a damaged snapshot now, since an idle store may not apply a slot for a while."""
         if not self._saving and self._is_due():
             self._begin_saving()
 
@@ -121,6 +121,8 @@ class Compactor:
         else:
             text = f"wrote a snapshot of slot {slot} in {time.monotonic() - began:.2f} s"
             self._events.record(EventKind.SNAPSHOT, text)
+            # Truncate only now that the snapshot is durable. If the power failed between an earlier
+            # truncation and the snapshot's fsync, the entries would be in neither file.
             if members:  # otherwise the log is still needed, because only it has the members
                 self._node.submit(self._me, multi_paxos.Truncate(slot, members))
                 self._node.compact()

@@ -20,27 +20,29 @@ programs also use the disk."""
 
 
 class DiskQuota:
-    """Estimates the free disk space, without asking the system for each write."""
+    """Estimates the free disk space, without a system call for each write."""
 
     def __init__(self, node: Node, machine: StateMachine, snapshots: SnapshotStore) -> None:
         self._node = node
         self._machine = machine
         self._snapshots = snapshots
-        self._spare_bytes = 0  # beyond the next snapshot, when it was last measured
-        self._used_bytes = 0  # at most, since then
+        self._spare_bytes = 0  # free space beyond the next snapshot, at the last measurement
+        self._used_bytes = 0  # an upper bound on the space used since that measurement
 
     @property
     def entry_bytes_max(self) -> int:
-        """The most to propose at once. On a full disk it is little, so that other replicas that are
-        as full accept it, too."""
+        """The maximum size of an entry. It is small on a full disk, so that followers whose disks
+        are equally full can accept the entry."""
         if self._node.disk_is_full:
             return self._node.room_bytes // FULL_DISK_SHARE // 4
         return ENTRY_BYTES_MAX
 
     def admits(self, write: Write, size: int) -> bool:
-        """Whether there is room for a write of `size` bytes. Writes that let the store grow are
-        refused, large ones first, before the next snapshot would no longer fit. Others are accepted
-        as long as the log has room."""
+        """Whether there is room for a write of `size` bytes.
+
+        Writes that may grow the store are rejected, large ones first, before the next snapshot
+        would no longer fit. Other writes, such as deletes, are accepted while the log has room.
+        """
         if self._node.disk_is_full and size > self.entry_bytes_max:
             return False
         reserved = RESERVED_BYTES + RESERVED_BYTES_PER_KEY * len(self._machine.keyspace)
@@ -57,5 +59,5 @@ class DiskQuota:
         return True
 
     def log_grew(self, size: int) -> None:
-        """Note that the log has grown by `size` bytes."""
+        """Record that the log has grown by `size` bytes."""
         self._used_bytes += 2 * size  # the store may have grown as much

@@ -1,4 +1,4 @@
-"""What a replica tells its operators: lines in its log, and the recent events in its status.
+"""Events for operators, which appear in a replica's log and in its status report.
 
 Clients and bad networks decide how often most events happen, so each kind has a rate limit of its
 own. A flood of one kind neither fills the disk nor hides the other kinds.
@@ -54,7 +54,7 @@ class OperatorEvents:
         if not stream.take_token():
             stream.suppressed += 1
             return
-        text = " ".join(text[:TEXT_MAX].split())  # it may quote a client, which must not add lines
+        text = " ".join(text[:TEXT_MAX].split())  # text from a client must not forge log lines
         if stream.suppressed:
             text += f" ({stream.suppressed} more since the last one)"
             stream.suppressed = 0
@@ -66,7 +66,7 @@ class OperatorEvents:
         self.record(kind, text, logging.WARNING)
 
     def count(self, kind: EventKind) -> int:
-        """How many events of a kind there were, including those that were not logged."""
+        """The total number of events of a kind, including those that were not logged."""
         return self._streams[kind].count
 
     def recent(self) -> list[OperatorEvent]:

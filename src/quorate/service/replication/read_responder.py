@@ -1,4 +1,4 @@
-"""Sends answers as fast as each client reads them, and without hogging the event loop."""
+"""Sends the responses to reads as fast as each client accepts them, without blocking the loop."""
 
 from __future__ import annotations
 
@@ -14,24 +14,24 @@ from quorate.service.store.cursor import VALUE
 from quorate.service.store.state_machine import StateMachine
 
 TIME_SLICE_S = 0.02
-"""How long answers may take up the event loop; less than the time between two heartbeats."""
+"""How long responses may occupy the event loop. It is less than the heartbeat interval."""
 RETRY_S = 0.005
-"""The pause before trying again to send to clients that had stopped reading."""
+"""The delay before retrying to send to clients that had stopped reading."""
 FRAME_BYTES = 1 << 20
-"""The size from which the rest of an answer goes into another frame."""
+"""The size at which a response is continued in another frame."""
 UNSENT_BYTES_MAX = 1 << 20
-"""How much unsent data may wait for one client, which can ask for more than fits in memory. More is
-sent after it has read that. Its requests are handled in between: it may have a lease to renew."""
+"""The maximum unsent data for one client, which can request more than fits in memory. The rest is
+sent as the client reads. Its other requests, such as lease renewals, are handled in between."""
 
 
 class TimeSlice:
-    """The time for answers in one turn of the event loop. Further answers wait for the next."""
+    """Limits the time spent on responses in one iteration of the event loop."""
 
     def __init__(self) -> None:
         self._until: float | None = None
 
     def is_over(self) -> bool:
-        """Whether the time is used up. The first call in a turn begins the slice."""
+        """Whether the time is used up. The first call in an iteration starts the slice."""
         if self._until is None:
             self._until = time.monotonic() + TIME_SLICE_S
             asyncio.get_running_loop().call_soon(self._reset)
@@ -39,20 +39,20 @@ class TimeSlice:
         return time.monotonic() >= self._until
 
     def resume_later(self, work: Callable[[], None]) -> asyncio.TimerHandle:
-        """Call `work` in the next turn if this slice is over; otherwise a little later, when
-        clients may have read more."""
-        pause_s = 0 if self.is_over() else RETRY_S
-        return asyncio.get_running_loop().call_later(pause_s, work)
+        """Call `work` in the next iteration if this slice is over; otherwise after a short delay,
+        in which clients may read more."""
+        delay_s = 0 if self.is_over() else RETRY_S
+        return asyncio.get_running_loop().call_later(delay_s, work)
 
     def _reset(self) -> None:
         self._until = None
 
 
 class ReadResponder:
-    """The answers to queries that clients are still waiting for.
+    """The responses to queries that have not been sent completely yet.
 
-    An answer is read from the store only when it is sent. A later state is as valid for a
-    linearizable read as that at the time of the request.
+    A result is read from the store only when it is sent. That is still linearizable: a read may
+    return the state at any moment between its request and its response.
     """
 
     def __init__(self, machine: StateMachine) -> None:
@@ -62,7 +62,7 @@ class ReadResponder:
         self._timer: asyncio.TimerHandle | None = None
 
     def add(self, requester: Requester, query: messages.Query) -> None:
-        """Answer a query, at once if possible, and in several frames if the answer is long."""
+        """Respond to a query, immediately if possible. A long response takes several frames."""
         frames = self._frames(query)
         must_wait = requester in self._waiting or self._slice.is_over()
         if must_wait or not self._send(requester, frames):
@@ -70,7 +70,7 @@ class ReadResponder:
             self._schedule()
 
     def forget(self, requester: Requester) -> None:
-        """Drop the answers to a client that has gone: they would delay the others."""
+        """Drop the responses to a client that has disconnected, which would delay the others."""
         self._waiting.pop(requester, None)
 
     def _send(self, requester: Requester, frames: Iterator[messages.ReadResponse]) -> bool:
@@ -84,16 +84,16 @@ class ReadResponder:
 
     def _resume(self) -> None:
         self._timer = None
-        for requester, answers in list(self._waiting.items()):
+        for requester, responses in list(self._waiting.items()):
             if requester.congested:
                 continue
             if self._slice.is_over():
                 break
             del self._waiting[requester]
-            while answers and not requester.congested and self._send(requester, answers[0]):
-                answers.popleft()
-            if answers:
-                self._waiting[requester] = answers  # next time, the others come first
+            while responses and not requester.congested and self._send(requester, responses[0]):
+                responses.popleft()
+            if responses:
+                self._waiting[requester] = responses  # next time, the other clients come first
         self._schedule()
 
     def _schedule(self) -> None:

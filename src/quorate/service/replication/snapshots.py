@@ -1,9 +1,9 @@
 """Snapshots of the store on disk.
 
-They are written in chunks while writes continue, read at the start, and sent to replicas that have
-fallen behind the log. A snapshot is a file `<slot>.state` in the format of a log segment
-(runtime/wal_segment.py): a record for the header, one for each chunk, and an empty record at the
-end, without which the file is incomplete.
+Snapshots are written in chunks while writes continue, loaded at startup, and sent to replicas that
+have fallen behind the log. A snapshot is a file `<slot>.state` in the format of a log segment
+(runtime/wal_segment.py): one record for the header, one for each chunk, and a final empty record.
+Without that marker, a file that was cut between two records would load as a store with fewer keys.
 """
 
 from __future__ import annotations
@@ -49,27 +49,32 @@ ITEM_BYTES = 32
 KEEP_FETCHED_S = 60.0
 """How long an outdated snapshot is kept after another replica last fetched a part of it."""
 CATCH_UP_S = 10.0
-"""How long the log since a snapshot is kept after another replica last fetched a part of it."""
+"""How long the log after a snapshot is kept after another replica last fetched a part of it."""
 URGENT_CHUNKS = 16
-"""How many chunks of an urgent snapshot are written in one turn of the event loop. That must be
-more than the log can grow in a turn; otherwise the log would outgrow the store meanwhile."""
+"""How many chunks of an urgent snapshot are written per iteration of the event loop. This must be
+more than the log can grow in one iteration, or the log would outgrow the store in the meantime."""
 PAUSE_FACTOR = 7
+"""The delay after writing a chunk, as a multiple of the time that the chunk took. It keeps
+snapshots from slowing down requests."""
 PAUSE_S_MAX = 1.0
-"""How long to pause after writing each chunk of a snapshot, so that it hardly delays requests: as a
-multiple of the time that the chunk took, and at most. The limit matters if the process was paused,
-because a chunk then seems to have taken hours."""
+"""The maximum of that delay. If the process was suspended, a chunk may seem to have taken hours."""
+
+_DATA_LOST = "this replica has lost data"
 
 
 class FetchRecord(Message, frozen=True):
-    """Backend → backend: asks for the record at `offset` (0: the first) of a snapshot."""
+    """Replica → replica: requests the record at `offset` (0: the first) of a snapshot."""
 
     slot: int
     offset: int
 
 
 class Record(Message, frozen=True):
-    """Backend → backend: the record asked for, the offset of the next one, and the size of the
-    file. If that snapshot is gone, the first record of the latest one; slot 0 if there is none."""
+    """Replica → replica: the requested record, the offset of the next one, and the file's size.
+
+    If the requested snapshot no longer exists, this is the first record of the latest snapshot.
+    `slot` is 0 if there is none.
+    """
 
     slot: int
     offset: int
@@ -77,8 +82,8 @@ class Record(Message, frozen=True):
     next: int
     size_bytes: int = 0
 
-    def answers(self, request: FetchRecord) -> bool:
-        """Whether this answers `request`, and not an earlier request that was answered twice."""
+    def responds_to(self, request: FetchRecord) -> bool:
+        """Whether this is the response to `request`, and not a duplicate of an earlier response."""
         begins = self.offset == 0 and (self.slot > request.slot or not self.slot)
         return begins or (self.slot, self.offset) == (request.slot, request.offset)
 
@@ -89,13 +94,14 @@ def snapshot_files(directory: Path, suffix: str = SUFFIX) -> list[Path]:
 
 
 def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
-    """Decode a record. Raises UsageError if another version wrote it: nothing is damaged."""
+    """Decode a record. Raises UsageError, not StorageError, if another version wrote it: the
+    record's checksum was valid, so the file is not damaged."""
     try:
         return decode(body)
     except DECODE_ERRORS as error:
         raise UsageError(
-            "another version of Quorate wrote this snapshot of the store. Nothing is lost: start "
-            f"that version again ({error})"
+            f"cannot decode a snapshot that another version of Quorate wrote ({error}); no data is "
+            "lost: start that version again"
         ) from error
 
 
@@ -141,6 +147,9 @@ class SnapshotWriter:
         """Sync the file to disk, and give it its final name."""
         self.add(b"")
         self.flush()
+        # The order matters. If the rename reached the disk before the data, a power failure could
+        # leave a truncated file as the latest snapshot. And if the directory were not synced before
+        # the caller deletes older snapshots and truncates the log, it could leave no copy at all.
         self._disk.sync(self._fd)
         os.rename(self._path, self._path.with_name(name))
         self._disk.sync_directory(self._path.parent)
@@ -163,15 +172,15 @@ class SnapshotReader:
         self.path = path
         with open(path, "rb", opener=open_file) as file:
             if not os.fstat(file.fileno()).st_size:
-                raise StorageError(f"{path} is empty: a part of the store is lost here")
+                raise StorageError(f"{path} is empty: {_DATA_LOST}")
             self._data = mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ)
         try:
             header, self._first = wal_segment.read_header(self._data)
         except StorageError as error:
-            raise StorageError(f"{path}, {error}: a part of the store is lost here") from error
+            raise StorageError(f"{path}, {error}: {_DATA_LOST}") from error
         self.size_bytes = len(self._data)
         self._salt = header.salt
-        self._fetched_s = -KEEP_FETCHED_S  # when another replica fetched a part of it
+        self._fetched_s = -KEEP_FETCHED_S  # when another replica last fetched a record
         self.is_damaged = False  # set when damage is found
 
     @property
@@ -180,17 +189,17 @@ class SnapshotReader:
         return time.monotonic() < self._fetched_s + KEEP_FETCHED_S
 
     def records(self, start: int = 0) -> Iterator[tuple[bytes, int]]:
-        """Yield each record from an offset on, with the offset of the next one. Raises StorageError
-        where the file is damaged."""
+        """Yield each record from offset `start`, with the offset of the next one. Raises
+        StorageError on reaching a damaged part of the file."""
         for body, end in wal_segment.records(self._data, self._salt, start or self._first):
             # Pages that were read would count as this process's memory, and nearly double it.
             self._data.madvise(mmap.MADV_DONTNEED)
             yield body, end
             if not body:
                 return
-        raise StorageError(f"{self.path} is damaged: a part of the store is lost here")
+        raise StorageError(f"{self.path} is damaged: {_DATA_LOST}")
 
-    def answer(self, offset: int) -> Record:
+    def record_at(self, offset: int) -> Record:
         """The record at an offset, for another replica. Its slot is 0 if it cannot be read."""
         try:
             body, end = next(self.records(offset))
@@ -203,19 +212,18 @@ class SnapshotReader:
 
 
 def open_snapshot(path: Path) -> SnapshotReader:
-    """Open a file that was on the disk at the start. Raises StorageError."""
-    # Read it once: in a mapped file, a bad sector would end the process with SIGBUS.
+    """Open a snapshot that was found at startup. Raises StorageError."""
+    # Read the file once before mapping it: a bad sector in a mapped file would cause SIGBUS.
     with open(path, "rb", opener=open_file) as file:
         try:
             read_all(file.fileno())
         except OSError as error:
-            why = f"{error.strerror}: a part of the store is lost here"
-            raise StorageError(f"{path}: {why}") from error
+            raise StorageError(f"{path}: {error.strerror}: {_DATA_LOST}") from error
     return SnapshotReader(path)
 
 
 def snapshot_bytes(machine: StateMachine) -> int:
-    """About how large a snapshot of the store is, with its leases and its history."""
+    """The approximate size of a snapshot of the store, including its leases and history."""
     keyspace = machine.keyspace
     records = len(keyspace) + len(keyspace.history) + len(machine.leases)
     return keyspace.size_bytes + keyspace.history.size_bytes + ITEM_BYTES * records
@@ -228,8 +236,8 @@ class SnapshotStore:
         self._directory = directory
         self._disk = disk or Disk()
         self._latest: SnapshotReader | None = None
-        self._older: SnapshotReader | None = None  # others may still be reading it
-        self._fetched_s = -CATCH_UP_S  # when another replica fetched a part of one
+        self._older: SnapshotReader | None = None  # other replicas may still be fetching it
+        self._fetched_s = -CATCH_UP_S  # when another replica last fetched a record
 
     def load(self) -> StateMachine:
         """The store of the latest snapshot, or an empty one if there is none. Raises StorageError,
@@ -238,7 +246,7 @@ class SnapshotStore:
         return StateMachine() if snapshot is None else StateMachine.restored(*snapshot)
 
     def read(self) -> tuple[Header, Iterator[SnapshotChunk]] | None:
-        """The latest snapshot, if there is one. This and its chunks raise what `load` raises."""
+        """The latest snapshot, if any. This call and the iterator raise the errors of `load`."""
         self._disk.enter(self._directory)
         for name in (SAVING_FILE, FETCHING_FILE):  # left by a process that was killed
             with contextlib.suppress(OSError):
@@ -258,7 +266,7 @@ class SnapshotStore:
         *,
         on_progress: OnProgress = no_progress,
     ) -> tuple[int, bytes]:
-        """Write a snapshot of `machine` as it is now, while it keeps running. Skips the pauses when
+        """Write a snapshot of `machine` as it is now, while it keeps running. Skips the delays when
         `urgent()` is true. Returns the slot and the members. Raises OSError."""
         keys = len(machine.keyspace)
         with machine.snapshot() as (header, chunks):
@@ -291,13 +299,13 @@ class SnapshotStore:
         self._open(header.slot)
 
     def serve(self, request: FetchRecord) -> Record:
-        """The answer to another replica."""
+        """The response to another replica's request."""
         self._fetched_s = time.monotonic()
         latest = self._latest
         for reader in (latest, self._older):
             if reader is not None and reader.slot == request.slot:
-                return reader.answer(request.offset)
-        return Record(0, 0, b"", 0) if latest is None else latest.answer(0)
+                return reader.record_at(request.offset)
+        return Record(0, 0, b"", 0) if latest is None else latest.record_at(0)
 
     async def fetch(
         self, ask: Callable[[FetchRecord], Awaitable[Record | None]], slot: int
@@ -305,11 +313,11 @@ class SnapshotStore:
         """Copy a snapshot of at least `slot` from another replica, record by record.
 
         Args:
-            ask: Returns that replica's answer to a request, or None if there is none.
-            slot: The oldest slot that is of use.
+            ask: Sends a request to that replica, and returns its response, or None on timeout.
+            slot: The oldest acceptable slot.
 
         Returns:
-            The state, or None if the replica has no such snapshot or stops answering.
+            The state, or None if the replica has no such snapshot or stops responding.
 
         Raises:
             OSError: If the snapshot cannot be written here.
@@ -324,7 +332,7 @@ class SnapshotStore:
                     await asyncio.to_thread(writer.write, record.body)
                     record = await ask(FetchRecord(record.slot, record.next))
                     if record is None or record.offset == 0:
-                        break  # the replica is silent, or begins again with a later snapshot
+                        break  # the source timed out, or has switched to a later snapshot
                     if not record.body:
                         await asyncio.to_thread(writer.finish, record.slot)
                         self._open(record.slot)
@@ -363,8 +371,8 @@ class SnapshotStore:
             self._older = None
 
     def spare_bytes(self, machine: StateMachine) -> int:
-        """How much free disk space another snapshot would leave. It replaces one that is being
-        written."""
+        """The free disk space that would remain after another snapshot. The space of a snapshot
+        that is being written counts as free."""
         self._close_older()
         free = free_bytes(self._directory)
         with contextlib.suppress(FileNotFoundError):

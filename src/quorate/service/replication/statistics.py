@@ -9,10 +9,11 @@ class Statistics:
     """What a replica has done since it started.
 
     Attributes:
-        writes: The commands that it has accepted from clients, including renewals of leases.
-        reads: The reads that it has accepted.
-        failed_writes: The batches of writes that it had accepted, and gave up as it lost the lead.
-        leader_changes: How often it has learned of a leader after another one, or after none.
+        writes: The number of commands accepted from clients, including lease renewals.
+        reads: The number of reads accepted from clients.
+        failed_writes: The number of accepted write batches that were aborted because the replica
+            lost leadership or stalled.
+        leader_changes: How often the replica has learned of a new leader.
         write_latency: For each batch of writes, the time from its proposal until it was applied.
         read_latency: For each client in a round of reads, the time to confirm the leadership.
         fsyncs: The durations of the syncs of the log.

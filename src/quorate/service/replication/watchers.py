@@ -19,16 +19,16 @@ from quorate.service.store.cursor import MOD_REVISION, VALUE
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
 
-PAGES_PER_TURN = 4
-"""The most pages that one watch is sent before others have their turn."""
+CONSECUTIVE_PAGES_MAX = 4
+"""The maximum number of pages that are sent to one watch before other watches are served."""
 PROGRESS_S = 1.0
-"""The longest time from a change until all watching clients are told the new revision."""
+"""The maximum time from a change until all watching clients are told the new revision."""
 
 _Pages = Generator[messages.Changes, None, None]
 
 
 def knows_revision(machine: StateMachine, watch: messages.Watch) -> bool:
-    """Whether the revision after which a watch begins is one that this store has had."""
+    """Whether the revision from which a watch resumes belongs to this store's history."""
     return watch.store_id in (0, machine.store_id) and watch.since <= machine.revision
 
 
@@ -37,8 +37,8 @@ class _Watch(msgspec.Struct, eq=False):
 
     Attributes:
         requester: The client.
-        request: What it has asked for.
-        revision: While the watch lags, the revision that it has reached once `pages` are sent.
+        request: The request that started the watch.
+        revision: For a lagging watch, the revision that it will have reached once `pages` are sent.
         needs_snapshot: Whether the items at `revision` have yet to be sent.
         pages: The pages that are being sent to a lagging watch.
     """
@@ -73,12 +73,12 @@ class _ChangesByKey:
 class Watchers:
     """The watches of this replica's clients.
 
-    A watch is either in sync, and gets each change as it happens, or it lags: it is new, or its
-    client has stopped reading. A lagging watch catches up from the store's history when its client
-    reads again, so nothing piles up here meanwhile.
+    A watch is either in sync, and gets each change as it happens, or it lags, because it is new or
+    its client has stopped reading. A lagging watch catches up from the store's history when its
+    client reads again, so no changes are buffered for it in the meantime.
 
     A watch that is in sync costs nothing while other keys change. It is found through an index, and
-    one Progress message speaks for all such watches of a client.
+    one Progress message covers all such watches of a client.
     """
 
     def __init__(self, machine: StateMachine) -> None:
@@ -86,7 +86,7 @@ class Watchers:
         self._slice = TimeSlice()
         self._watches: dict[Requester, dict[int, _Watch]] = {}
         self._in_sync = RangeIndex[_Watch]()
-        self._lagging: dict[Requester, dict[_Watch, None]] = {}  # in the order of their turns
+        self._lagging: dict[Requester, dict[_Watch, None]] = {}  # in round-robin order
         self._notified = 0  # the revision of the watches that are in sync
         self._reported = 0  # the revision of the latest Progress
         self._recent: _ChangesByKey | None = None  # kept until the next Progress
@@ -95,7 +95,7 @@ class Watchers:
 
     @property
     def count(self) -> int:
-        """How many watches there are."""
+        """The number of open watches."""
         return sum(map(len, self._watches.values()))
 
     def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
@@ -110,13 +110,13 @@ class Watchers:
         self._watches.setdefault(requester, {})[request.id] = watch
         self._lagging.setdefault(requester, {})[watch] = None
         if request.since != messages.NO_REVISION and not knows_revision(self._machine, request):
-            self._refuse(watch, f"revision {request.since} is of another store than this one")
+            self._reject(watch, f"revision {request.since} belongs to a different store")
         elif self._may_send(requester):
             self._send_backlog(watch)
         self._schedule_catch_up()
 
     def remove(self, requester: Requester, id: int) -> None:
-        """End a watch."""
+        """Cancel a watch."""
         watch = self._watches.get(requester, {}).pop(id, None)
         if watch is None:
             return
@@ -133,12 +133,12 @@ class Watchers:
             watch.pages.close()
 
     def forget(self, requester: Requester) -> None:
-        """End all watches of a client."""
+        """Cancel all watches of a client."""
         for id in list(self._watches.get(requester, ())):
             self.remove(requester, id)
 
     def abort(self, leader: str) -> None:
-        """End all watches, and refer their clients to the address `leader`."""
+        """Cancel all watches, and redirect their clients to the address `leader`."""
         self._report_progress()
         for requester, watches in list(self._watches.items()):
             for watch in watches.values():
@@ -148,9 +148,9 @@ class Watchers:
             self._catch_up_timer.cancel()
             self._catch_up_timer = None
 
-    def _refuse(self, watch: _Watch, why: str) -> None:
-        """End a watch whose next changes are gone."""
-        watch.requester.send(messages.ErrorResponse.of(watch.request, Compacted(why)))
+    def _reject(self, watch: _Watch, reason: str) -> None:
+        """Cancel a watch with Compacted, because the changes that it needs are not available."""
+        watch.requester.send(messages.ErrorResponse.of(watch.request, Compacted(reason)))
         self.remove(watch.requester, watch.request.id)
 
     def _may_send(self, requester: Requester) -> bool:
@@ -177,14 +177,16 @@ class Watchers:
         self._schedule_progress()
 
     def _send_news(self, watch: _Watch, changes: list[Change], before: int) -> None:
-        """Send what fits one page. If that is not all, the page says so and the watch lags."""
+        """Send one page of changes. If more remain, the page says so and the watch lags."""
         request = watch.request
         pages = self._paginate(request, changes, self._notified)
         if self._may_send(watch.requester):
             page = next(pages)
         else:
-            # Without this, the client would take the next Progress, or the answer to a read, as a
-            # sign that it knows all changes.
+            # Even a congested client must be told that this watch now lags. Suppose that we skip
+            # the change at revision 11 silently, and later send Progress(12), or a read response at
+            # revision 12. The client would conclude that its watch is complete up to 12, and resume
+            # from there after a reconnect. The change at 11 would be lost.
             page = messages.Changes(request.id, before, False, [], True, self._machine.store_id)
         watch.requester.send(page)
         if page.more:
@@ -195,7 +197,8 @@ class Watchers:
             self._schedule_catch_up()
 
     def _schedule_progress(self) -> None:
-        # Time alone is not enough: a burst of writes may replace the whole history in less.
+        # A timer alone is not enough. A burst of writes may replace the whole history in less than
+        # PROGRESS_S, and an idle watch could then no longer resume from its last known revision.
         middle_of_history = (self._machine.keyspace.history.compacted + self._notified) // 2
         if self._reported < middle_of_history:
             self._report_progress()
@@ -204,7 +207,7 @@ class Watchers:
             self._progress_timer = loop.call_later(PROGRESS_S, self._report_progress)
 
     def _report_progress(self) -> None:
-        """Tell clients how far their quiet watches have come, so that they resume from there."""
+        """Tell clients which revision their idle watches have reached, to resume from there."""
         if self._progress_timer is not None:
             self._progress_timer.cancel()
             self._progress_timer = None
@@ -215,7 +218,7 @@ class Watchers:
                 self.report_progress_to(requester)
 
     def report_progress_to(self, requester: Requester) -> None:
-        """Tell one client how far its quiet watches have come."""
+        """Tell one client which revision its idle watches have reached."""
         requester.send(messages.Progress(self._notified, self._machine.store_id))
 
     # Watches that lag.
@@ -230,7 +233,7 @@ class Watchers:
             self._catch_up_timer = self._slice.resume_later(self._catch_up)
 
     def _catch_up(self) -> None:
-        """Continue with the lagging watches whose clients read again."""
+        """Continue with the lagging watches whose clients have resumed reading."""
         self._catch_up_timer = None
         for requester in list(self._lagging):
             if not self._may_send(requester):
@@ -238,7 +241,7 @@ class Watchers:
             watches = self._lagging.pop(requester)
             self._lagging[requester] = watches  # next time, the other clients come first
             for watch in list(watches):
-                watches[watch] = watches.pop(watch)  # and so do its other watches
+                watches[watch] = watches.pop(watch)  # and so do this client's other watches
                 self._send_backlog(watch)
                 if not self._may_send(requester):
                     break
@@ -251,8 +254,10 @@ class Watchers:
             if watch.revision == messages.NO_REVISION:
                 watch.revision = self._notified
                 watch.needs_snapshot = True
+            # Continuing with the changes that are left would hide a gap: a cache could keep a
+            # deleted key forever. On Compacted, the client knows that it must read the range again.
             if self._is_compacted(watch.revision):
-                self._refuse(watch, f"the changes after revision {watch.revision} are compacted")
+                self._reject(watch, f"changes after revision {watch.revision} have been compacted")
                 return
             if watch.needs_snapshot:
                 watch.needs_snapshot = False
@@ -261,7 +266,7 @@ class Watchers:
                 changes = self._changes_since(request, watch.revision)
                 watch.pages = self._paginate(request, changes, self._notified)
                 watch.revision = self._notified
-        for page in islice(watch.pages, PAGES_PER_TURN):
+        for page in islice(watch.pages, CONSECUTIVE_PAGES_MAX):
             watch.requester.send(page)
             if not page.more:
                 self._finish_pages(watch)
@@ -275,7 +280,7 @@ class Watchers:
         if watch.revision == self._notified:
             self._stop_lagging(watch)
             self._in_sync.add(request.start, request.end, watch)
-        else:  # the store has changed meanwhile
+        else:  # the store has changed while the pages were being sent
             store_id = self._machine.store_id
             notice = messages.Changes(request.id, watch.revision, False, [], True, store_id)
             watch.requester.send(notice)
@@ -312,6 +317,8 @@ class Watchers:
         size = 0
         for key, item, changed_at, replaced in changes:
             if size > messages.PAGE_BYTES or len(events) == messages.PAGE_MAX:
+                # The next page may have more changes of this revision, so only the previous one is
+                # complete. Otherwise a client could see, or resume after, half of a transaction.
                 complete = revision if is_snapshot else changed_at - 1
                 yield messages.Changes(request.id, complete, is_snapshot, events, True, store_id)
                 events = []

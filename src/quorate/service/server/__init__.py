@@ -1,1 +1,20 @@
-"""A replica as a process: its request handler, wire protocol and life cycle."""
+"""A replica as a process: its listeners, request handler and life cycle.
+
+- `main` runs a replica of a cluster, and `folder_daemon` runs the one that serves a folder. Both
+  use `replica`, which assembles the parts.
+- `native` and the package `etcd` are the adapters for the two wire protocols. `relay` forwards the
+  connections of clients that cannot reach the leader.
+- `handler` receives the requests of both adapters, and uses `auth` to identify their users.
+- `connections` limits the sockets and memory that clients can use.
+- `tls` and `pbft_keys` hold the replica's own credentials.
+- `http`, `metrics` and `log_format` serve probes and metrics, and format the log.
+
+Invariants:
+
+- Every request passes through `Handler.handle`, which validates and authorizes it before it can
+  reach the log. (PBFT clients bypass the server: each replica checks their requests as it executes
+  them.)
+- An unauthenticated connection cannot displace an authenticated one.
+- At most one process writes to a data directory.
+- A replica uses an address other than loopback only with TLS, unless it is configured as insecure.
+"""

@@ -1,7 +1,7 @@
 """`python -m quorate.service.server FILE` runs `quorate serve --config FILE` for LocalCluster.
 
-It starts in half the time, because it does not load the command line. It ends when its stdin is
-closed.
+This entry point starts in half the time, because it does not import the command line interface. The
+process exits when its stdin is closed.
 """
 
 import sys

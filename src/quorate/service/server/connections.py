@@ -1,8 +1,9 @@
-"""The limits on what the client connections of a replica may cost, whichever protocol they speak.
+"""Limits the resources that client connections use, whichever wire protocol they speak.
 
-A connection is a *stranger* until it has presented valid credentials, or without authentication,
-until it has sent a request. Strangers have their own, smaller share of sockets, memory and
-processor time, so they can only displace each other.
+A connection is *unauthenticated* until it has presented valid credentials or, if authentication is
+disabled, until it has sent a request. Such connections have their own, smaller share of sockets,
+memory and processor time, so they can only displace each other. With a single pool, anyone who can
+reach the port could open idle connections until a lock holder is evicted and cannot renew a lease.
 """
 
 from __future__ import annotations
@@ -17,15 +18,15 @@ from quorate.service.api import messages
 from quorate.service.replication.operator_events import OperatorEvents
 
 MEMORY_CHECK_BYTES = 16 << 20
-"""How many bytes go to and from clients between two checks of the memory that they use."""
-STRANGER_BYTES_MAX = 32 << 20
-"""The most memory for all strangers together."""
-STRANGERS_MAX = 1024
+"""The amount of client traffic between two checks of the memory that clients use."""
+UNAUTHENTICATED_BYTES_MAX = 32 << 20
+"""The maximum memory for all unauthenticated connections together."""
+UNAUTHENTICATED_MAX = 1024
 HANDSHAKE_S = 10.0
 
 
 class LimitedConnection(Protocol):
-    """A connection, as far as the limits are concerned.
+    """The interface that a connection needs for its resources to be limited.
 
     Attributes:
         host: The client's IP address; "" for a folder.
@@ -35,13 +36,13 @@ class LimitedConnection(Protocol):
 
     @property
     def buffered_bytes(self) -> int:
-        """How much memory the client uses here."""
+        """The number of bytes that the replica buffers for this connection."""
 
     def close(self) -> None:
         """Close the connection after everything has been sent."""
 
     def abort(self) -> None:
-        """Close the connection at once, even if the client does not read."""
+        """Close the connection immediately, discarding unsent data."""
 
 
 def common_name(transport: asyncio.BaseTransport) -> str:
@@ -52,49 +53,49 @@ def common_name(transport: asyncio.BaseTransport) -> str:
 
 
 class Connections:
-    """All client connections of a replica. Idle or greedy ones must not get in the others' way.
+    """All client connections of a replica. Evicts idle or greedy ones when a limit is reached.
 
     Args:
-        buffered_bytes_max: The most memory for all clients together: incomplete requests, and
-            answers not yet read.
-        events: Is told of clients that are disconnected.
+        buffered_bytes_max: The maximum memory for all clients together, which holds incomplete
+            requests and unread responses.
+        events: Records the evictions.
 
     Attributes:
-        limit: The most sockets for clients. A relayed connection needs two.
+        limit: The maximum number of sockets for clients. A relayed connection needs two.
     """
 
     def __init__(self, limit: int, buffered_bytes_max: int, events: OperatorEvents) -> None:
         self.limit = limit
         self._buffered_bytes_max = buffered_bytes_max
         self._events = events
-        self._clients_max = limit - min(limit // 16 + 1, STRANGERS_MAX)  # leaves room to log in
-        self._clients: dict[
-            LimitedConnection, None
-        ] = {}  # the one that has been silent longest first
-        self._strangers: dict[LimitedConnection, None] = {}  # the oldest first
-        self._strangers_at: Counter[str] = Counter()  # by host
+        self._clients_max = limit - min(
+            limit // 16 + 1, UNAUTHENTICATED_MAX
+        )  # leaves room to log in
+        self._clients: dict[LimitedConnection, None] = {}  # the longest idle first
+        self._unauthenticated: dict[LimitedConnection, None] = {}  # the oldest first
+        self._unauthenticated_at: Counter[str] = Counter()  # by host
         self._relayed: set[LimitedConnection] = set()
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
 
     def __len__(self) -> int:
-        return len(self._clients) + len(self._strangers)
+        return len(self._clients) + len(self._unauthenticated)
 
     @property
-    def strangers(self) -> int:
-        """How many connections have not logged in."""
-        return len(self._strangers)
+    def unauthenticated(self) -> int:
+        """The number of connections that have not authenticated."""
+        return len(self._unauthenticated)
 
     def add(self, connection: LimitedConnection) -> None:
-        """Add a new connection, as a stranger."""
-        self._strangers[connection] = None
-        self._strangers_at[connection.host] += 1
+        """Add a new connection, which starts as unauthenticated."""
+        self._unauthenticated[connection] = None
+        self._unauthenticated_at[connection.host] += 1
         self._enforce_limits()
 
     def admit(self, connection: LimitedConnection) -> None:
-        """Note that a stranger has logged in."""
-        if connection in self._strangers:
-            self._remove_stranger(connection)
+        """Record that a connection has authenticated."""
+        if connection in self._unauthenticated:
+            self._remove_unauthenticated(connection)
             self._clients[connection] = None
             self._enforce_limits()
 
@@ -102,17 +103,17 @@ class Connections:
         """Remove a connection that has ended."""
         self._clients.pop(connection, None)
         self._relayed.discard(connection)
-        if connection in self._strangers:
-            self._remove_stranger(connection)
+        if connection in self._unauthenticated:
+            self._remove_unauthenticated(connection)
 
-    def _remove_stranger(self, connection: LimitedConnection) -> None:
-        del self._strangers[connection]
-        self._strangers_at[connection.host] -= 1
-        if not self._strangers_at[connection.host]:
-            del self._strangers_at[connection.host]
+    def _remove_unauthenticated(self, connection: LimitedConnection) -> None:
+        del self._unauthenticated[connection]
+        self._unauthenticated_at[connection.host] -= 1
+        if not self._unauthenticated_at[connection.host]:
+            del self._unauthenticated_at[connection.host]
 
     def touch(self, connection: LimitedConnection) -> None:
-        """Note that a client has sent something."""
+        """Record activity on a connection, which moves it to the end of the eviction order."""
         if connection in self._clients:
             del self._clients[connection]
             self._clients[connection] = None
@@ -120,26 +121,29 @@ class Connections:
     def start_relay(
         self, connection: LimitedConnection, relay: Callable[[], Coroutine[Any, Any, None]]
     ) -> None:
-        """Begin to relay a connection to the leader."""
-        if connection in self._clients or connection in self._strangers:
+        """Start relaying a connection to the leader."""
+        if connection in self._clients or connection in self._unauthenticated:
             self._relayed.add(connection)
             self._relays.spawn(relay())
             self._enforce_limits()
 
     def close(self) -> None:
         """Close all connections."""
-        for connection in (*self._clients, *self._strangers):
+        for connection in (*self._clients, *self._unauthenticated):
             connection.close()
 
     def _enforce_limits(self) -> None:
         while len(self._clients) + len(self._clients.keys() & self._relayed) > self._clients_max:
-            self.warn("too many clients: the connection that was idle longest is closed")
+            self.warn("too many clients: closing the connection that has been idle longest")
             self._evict(next(iter(self._clients)))
-        while len(self) + len(self._relayed) > self.limit or self.strangers > STRANGERS_MAX:
-            self.warn("too many connections have not logged in: the oldest are closed")
-            # Of the host that has most, so that a flood from there cannot keep others out.
-            ((busiest, _),) = self._strangers_at.most_common(1)
-            self._evict(next(each for each in self._strangers if each.host == busiest))
+        while (
+            len(self) + len(self._relayed) > self.limit
+            or self.unauthenticated > UNAUTHENTICATED_MAX
+        ):
+            self.warn("too many unauthenticated connections: closing the oldest")
+            # Evict from the host with the most connections, so its flood cannot lock others out.
+            ((busiest, _),) = self._unauthenticated_at.most_common(1)
+            self._evict(next(each for each in self._unauthenticated if each.host == busiest))
 
     def _evict(self, connection: LimitedConnection) -> None:
         self.remove(connection)  # `connection_lost` is called only later
@@ -151,7 +155,7 @@ class Connections:
         self._traffic_bytes += size
         if self._traffic_bytes >= MEMORY_CHECK_BYTES:
             self._traffic_bytes = 0
-            self._limit_memory(self._strangers, STRANGER_BYTES_MAX)
+            self._limit_memory(self._unauthenticated, UNAUTHENTICATED_BYTES_MAX)
             self._limit_memory(self._clients, self._buffered_bytes_max)
 
     def _limit_memory(self, group: Iterable[LimitedConnection], bytes_max: int) -> None:
@@ -160,7 +164,7 @@ class Connections:
         while excess > 0:
             largest = max(buffered, key=buffered.__getitem__)
             excess -= buffered.pop(largest)
-            self.warn("clients use too much memory: the connection that uses most is closed")
+            self.warn("client buffers exceed the memory limit: closing the largest connection")
             self._evict(largest)
 
     def warn(self, text: str) -> None:

@@ -1,15 +1,17 @@
 """The process that serves a folder: `python -m quorate.service.server.folder_daemon FOLDER`.
 
-It is the only replica of a cluster, and listens at the Unix socket FOLDER/socket. A client that
-finds no such process starts one, and several clients may do so at the same time. The process that
-gets the kernel's lock on FOLDER/lock serves the folder; the others end as soon as it serves.
+The process is the only replica of a cluster, and listens on the Unix socket FOLDER/socket. A client
+that finds no server starts one, and several clients may do so at once. The process that acquires
+the file lock on FOLDER/lock serves the folder. The others exit as soon as it accepts clients.
 
-A process that hangs keeps its lock, so another one kills it. The kernel frees the lock only when
-the process has ended. So two processes never write at the same time, and all acknowledged writes
-are on disk. A thread answers at the socket `alive`, however busy the event loop is.
+A server that hangs keeps its lock, so another process kills it. The lock is never broken or
+bypassed: a server that was merely suspended could resume and append to the log while its successor
+does the same, and overwrite acknowledged writes. The kernel releases the lock only when its holder
+has exited. So that a busy server is not mistaken for a hung one, a separate thread responds to
+health checks on the socket `alive`.
 
-The server is the child of a process that has loaded all modules in advance, and only watches and
-replaces its child.
+The server is the child of a supervisor, which has imported all modules in advance so that it can
+replace the child quickly.
 """
 
 from __future__ import annotations
@@ -44,20 +46,20 @@ if TYPE_CHECKING:
     from quorate.service.config import Config
 
 HANG_TIMEOUT_S = 2.0
-"""How long a server may miss health checks before it is killed. No thread answers while the server
-sorts the keys that it has loaded, which takes 0.8 s for 5 million keys."""
+"""How long a server may miss health checks before it is killed. The health thread cannot run while
+the server sorts the keys that it has loaded, which takes 0.8 s for 5 million keys."""
 KILL_TIMEOUT_S = 5.0
 """How long a server may miss health checks before the attempt to kill it counts as failed."""
 IDLE_TIMEOUT_S = 10.0
-"""How long a server waits for a new client after the last one has gone."""
+"""How long a server keeps running after the last client has disconnected."""
 HEALTH_INTERVAL_S = 0.25
 """How often the parent checks its server."""
 UPTIME_MIN_S = 1.0
 """A server that is killed sooner after its start is replaced only when a client needs it."""
 POLL_INTERVAL_S = 0.02
 POLLS_MAX = 250
-"""How often a process checks on the lock's holder. It counts polls rather than read a clock,
-because it may itself have been paused."""
+"""How many times a process polls the lock's holder. It counts polls instead of reading a clock,
+because the polling process may itself have been suspended."""
 
 
 def acquire_folder(lock: int) -> bool:
@@ -86,8 +88,8 @@ def acquire_folder(lock: int) -> bool:
         except OSError:  # a new process does not listen yet
             silent_s += POLL_INTERVAL_S
         if silent_s >= KILL_TIMEOUT_S:
-            who = f"process {holder}" if holder > 0 else "it is in another container or machine"
-            raise TimeoutError(f"a process does not answer, and cannot be killed from here: {who}")
+            who = f"process {holder}" if holder > 0 else "in another container or on another host"
+            raise TimeoutError(f"its server ({who}) is not responding and cannot be killed")
         if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == lock_holder(lock):
             os.kill(holder, signal.SIGKILL)
         if not silent_s and _accepts_clients():
@@ -131,7 +133,7 @@ def lock_holder(lock: int) -> int:
 
 
 def _ping(name: str) -> None:
-    """Connect to a process and wait until it answers or closes. Raises OSError."""
+    """Connect to a socket, and wait until the peer sends data or closes it. Raises OSError."""
     with socket.socket(socket.AF_UNIX) as probe:
         probe.settimeout(HANG_TIMEOUT_S)
         probe.connect(name)
@@ -139,7 +141,7 @@ def _ping(name: str) -> None:
 
 
 def _accepts_clients() -> bool:
-    """Whether the server answers clients."""
+    """Whether the server responds to clients."""
     try:
         _ping(SOCKET)
     except OSError:
@@ -148,36 +150,42 @@ def _accepts_clients() -> bool:
 
 
 def start_health_thread() -> None:
-    """Start a thread that shows other processes that this one is running."""
+    """Start a thread that responds to health checks from other processes."""
     Path(HEALTH_SOCKET).unlink(missing_ok=True)
     listener = socket.socket(socket.AF_UNIX)
     listener.bind(HEALTH_SOCKET)
     listener.listen()
 
-    def answer() -> None:
+    def respond() -> None:
         while True:
             listener.accept()[0].close()
 
-    threading.Thread(target=answer, daemon=True).start()
+    threading.Thread(target=respond, daemon=True).start()
 
 
 def folder_config(folder: Path) -> Config:
-    """The replica that serves a folder. Raises UsageError if it has lost its store, or has two."""
+    """The configuration of the replica that serves a folder.
+
+    Raises:
+        UsageError: If the folder's data directory is missing, or there are several.
+    """
     import secrets
 
     from quorate.errors import UsageError
     from quorate.service.config import Config, Replica
 
+    # Starting with an empty store would hide the loss, and hand out locks that are still held.
     if (missing := missing_data(folder)) is not None:
         raise UsageError(
-            f"{folder} has lost its data, as after an incomplete copy: bring back {missing.name}, "
-            "or move the folder away, and then use `quorate restore` or begin with an empty store"
+            f"the data directory {missing.name} is missing from {folder}, perhaps after an "
+            "incomplete copy: put it back, or move the folder away and then run `quorate restore` "
+            "or start with an empty store"
         )
     found = [path.name for path in data_directories(folder)]
     if len(found) > 1:
         raise UsageError(
-            f"{folder} holds several stores, as after a copy was written over another one: keep "
-            f"one of {', '.join(sorted(found))}, and move the others away"
+            f"{folder} contains several stores, perhaps because one folder was copied over "
+            f"another: keep one of {', '.join(sorted(found))}, and move the others away"
         )
     name = found[0] if found else DATA_PREFIX + secrets.token_hex(4)
     shown = os.fsencode(folder).decode(errors="replace")  # the name may not be valid text
@@ -216,7 +224,7 @@ async def serve(folder: Path, lock: int) -> None:
 
 
 def _redirect_output() -> None:
-    """Redirect the output to the log: the client that started this process waits for its end."""
+    """Redirect output to the log file. The client that started this process waits for EOF."""
     log = open_file(LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     os.dup2(log, 1)
     os.dup2(log, 2)
@@ -224,7 +232,7 @@ def _redirect_output() -> None:
 
 
 def enter_folder(folder: Path) -> int:
-    """Change to the folder and to its owner. Returns the file to be locked."""
+    """Change into the folder, switch to its owner if running as root, and open the lock file."""
     os.chdir(folder)  # the paths of sockets must be short
     owner = os.stat(".")
     if os.geteuid() == 0 and owner.st_uid != 0:  # the owner must be able to use the files later
@@ -235,7 +243,7 @@ def enter_folder(folder: Path) -> int:
 
 
 def _run_server(folder: Path, lock: int) -> None:
-    """Serve the folder, unless another process does, or it has grown into a cluster."""
+    """Serve the folder, unless another process does or it has been converted to a cluster."""
     import logging
     import shlex
 
@@ -252,9 +260,9 @@ def _run_server(folder: Path, lock: int) -> None:
     except DataLost as error:
         data = shlex.quote(str(folder / folder_config(Path.cwd()).directory))
         sys.exit(
-            f"{error.problem}. There is no other copy: `quorate restore` a backup, or save "
-            f"what can be read by `quorate backup FILE --survivor {data}`, or move {folder} away, "
-            "and begin with an empty store"
+            f"{error.problem}. There is no other copy: restore a backup with `quorate restore`, "
+            f"salvage the readable data with `quorate backup FILE --survivor {data}`, or move "
+            f"{folder} away and start with an empty store"
         )
     except (QuorateError, OSError) as error:
         sys.exit(str(error))
@@ -293,7 +301,7 @@ def supervise(server: int, lock: int, ended: int) -> int:
         try:
             _ping(HEALTH_SOCKET)
         except TimeoutError:
-            if lock_holder(lock) == server:  # otherwise the child deals with the process that hangs
+            if lock_holder(lock) == server:  # otherwise the child kills the process that hangs
                 os.kill(server, signal.SIGKILL)
         except OSError:  # it has only just started
             pass

@@ -1,8 +1,8 @@
 """The HTTP port of a replica: /metrics, /livez and /readyz.
 
-It has neither TLS nor authentication, so that any probe can use it. It therefore changes nothing,
-and shows only numbers and the names of the replicas. It runs in the replica's event loop, so a
-replica that hangs does not answer.
+The port has neither TLS nor authentication, so that any probe can use it. It is therefore
+read-only, and exposes only numbers and the names of the replicas. Requests are served in the
+replica's event loop, so a replica that hangs fails its probes.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from quorate.service.server.replica import Server
 log = logging.getLogger(__name__)
 
 CONNECTIONS_MAX = 32
-"""Beyond these, the oldest are closed: the replica needs its file descriptors for its data."""
+"""Beyond this, the oldest connections are closed, to keep file descriptors free for the data."""
 SHUTDOWN_S = 0.1
 
 
@@ -52,7 +52,7 @@ def application(server: Server) -> web.Application:
 
 @contextlib.asynccontextmanager
 async def serving(server: Server, address: Address) -> AsyncIterator[None]:
-    """Serve the pages during the block. A port that is taken is logged, and stops no replica."""
+    """Serve the pages during the block. If the port is in use, log an error and continue."""
     # aiohttp logs a traceback for each malformed request, which anybody can send.
     silent = logging.Logger(__name__, logging.CRITICAL)
     runner = web.AppRunner(
@@ -72,5 +72,5 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
         try:
             stack.callback((await listen(accept, *address)).close)
         except OSError as error:
-            log.error("no metrics are served: %s; change `http` in [listen]", error)
+            log.error("cannot serve metrics: %s; change `http` in [listen]", error)
         yield

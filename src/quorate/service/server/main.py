@@ -26,7 +26,7 @@ from quorate.service.server.replica import Server
 log = logging.getLogger(__name__)
 
 HTTP_PACKAGES = "aiohttp", "prometheus_client"
-MISSING_HTTP_PACKAGES = "metrics and probes need an extra: pip install 'quorate[server]'"
+MISSING_HTTP_PACKAGES = "metrics and probes require an extra: pip install 'quorate[server]'"
 
 
 def run_replica(
@@ -36,7 +36,7 @@ def run_replica(
     with_parent: bool = False,
     log_format: LogFormat | None = None,
 ) -> None:
-    """Run the replica that a TOML file describes until the process is told to end; see `serve`."""
+    """Run the replica that a TOML file describes until it is signalled to stop; see `serve`."""
     config = load_config(file, os.environ)
     configure_logging(replace(config.log, format=log_format or config.log.format), config.node)
     endpoint = config.replicas[config.node].client
@@ -66,7 +66,7 @@ async def serve(
         record: A new file in which to record every step, for `quorate replay`.
         ready: Called once the replica accepts clients.
         wrap_actor: Replaces the replica's actor, for example by a Byzantine one.
-        with_parent: Whether to stop, too, when stdin is closed, as it is when the parent dies.
+        with_parent: Whether to also stop when stdin is closed, as happens when the parent exits.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()

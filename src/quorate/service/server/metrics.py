@@ -1,7 +1,7 @@
 """The metrics of a replica for Prometheus, named like those of etcd where both have them.
 
-They are read from the replica's own counters at each scrape, so no request pays for them. Labels
-come from fixed sets and from the names of members: no metric reveals a key, a user or a token.
+The values are read from the replica's own counters at each scrape, so they add no cost to requests.
+Labels come from fixed sets and from member names: no metric reveals a key, a user or a token.
 """
 
 from __future__ import annotations
@@ -64,21 +64,21 @@ class ReplicaCollector(Collector):
         )
         info.add_metric(list(labels.values()), 1)
         yield info
-        yield _gauge("server_has_leader", "Whether it knows a leader.", bool(report.leader))
-        yield _gauge("server_is_leader", "Whether it is the leader.", report.leads)
+        yield _gauge("server_has_leader", "Whether a leader is known.", bool(report.leader))
+        yield _gauge("server_is_leader", "Whether this replica is the leader.", report.leads)
         yield _gauge(
             "server_is_learner",
-            "Whether it is a member without a vote.",
+            "Whether this replica is a non-voting member.",
             report.members.get(report.node) is MemberRole.LEARNER,
         )
         yield _gauge(
             "server_voters",
-            "The members that have a vote.",
+            "The number of voting members.",
             sum(role is MemberRole.VOTER for role in report.members.values()),
         )
         yield _counter(
             "server_leader_changes_seen_total",
-            "The leaders that it has seen, including the first.",
+            "The number of leader changes seen, including the first election.",
             self._statistics.leader_changes,
         )
         yield _counters(
@@ -89,10 +89,10 @@ class ReplicaCollector(Collector):
         )
 
     def _pbft(self, report: Report) -> Iterator[Metric]:
-        """These have no samples under another protocol."""
-        view = GaugeMetricFamily(PREFIX + "pbft_view", "Its view, which rises with each change.")
-        stable = GaugeMetricFamily(PREFIX + "pbft_stable_checkpoint", "Its stable checkpoint.")
-        epoch = GaugeMetricFamily(PREFIX + "pbft_key_epoch", "The epoch of the keys it accepts.")
+        """These metrics have no samples under Paxos."""
+        view = GaugeMetricFamily(PREFIX + "pbft_view", "The current view number.")
+        stable = GaugeMetricFamily(PREFIX + "pbft_stable_checkpoint", "The last stable checkpoint.")
+        epoch = GaugeMetricFamily(PREFIX + "pbft_key_epoch", "The epoch of the accepted keys.")
         if self._backend.config.protocol == "pbft":
             view.add_metric([], int(report.ballot))
             stable.add_metric([], report.snapshot)
@@ -107,12 +107,12 @@ class ReplicaCollector(Collector):
         yield _counter("server_proposals_applied_total", "Log entries applied.", report.applied)
         yield _gauge(
             "server_proposals_pending",
-            "Batches of writes that wait for a decision.",
+            "Write batches waiting to be decided.",
             self._backend.pending_writes,
         )
         yield _counter(
             "server_proposals_failed_total",
-            "Batches of writes given up as it lost the lead.",
+            "Write batches aborted because the leader stepped down or stalled.",
             statistics.failed_writes,
         )
         yield _counters(
@@ -133,16 +133,16 @@ class ReplicaCollector(Collector):
         )
         yield _counter(
             "auth_refused_logins_total",
-            "Requests refused for a missing or invalid credential.",
+            "Requests rejected for a missing or invalid credential.",
             self._events.count(EventKind.LOGIN),
         )
 
     def _store(self, report: Report) -> Iterator[Metric]:
         machine = self._backend.machine
         yield _gauge("store_size_bytes", "Memory for keys, values and leases.", machine.used_bytes)
-        yield _gauge("store_quota_bytes", "The limit of that memory.", machine.quota_bytes)
+        yield _gauge("store_quota_bytes", "The quota for the store's size.", machine.quota_bytes)
         yield _gauge("store_keys", "Keys, including those of locks and jobs.", report.keys)
-        yield _gauge("store_leases", "Leases.", len(machine.leases))
+        yield _gauge("store_leases", "Live leases.", len(machine.leases))
         yield _gauge("store_watchers", "Open watches.", self._backend.watches)
         yield _gauge("store_revision", "The revision of the store.", report.revision)
         yield _gauge(
@@ -156,7 +156,7 @@ class ReplicaCollector(Collector):
             self._statistics.fsyncs,
         )
         yield _gauge("disk_wal_size_bytes", "The size of the log.", self._server.node.log_bytes)
-        yield _gauge("disk_free_bytes", "Free space for its data.", report.disk_free)
+        yield _gauge("disk_free_bytes", "Free space in the data directory.", report.disk_free)
         yield _gauge(
             "disk_damaged_files",
             "Files that are damaged, or were in the last hour.",
@@ -165,9 +165,9 @@ class ReplicaCollector(Collector):
 
     def _network(self, report: Report) -> Iterator[Metric]:
         yield _gauge("network_client_connections", "Connected clients.", report.clients)
-        yield _gauge("network_client_connections_max", "Their limit.", report.clients_max)
+        yield _gauge("network_client_connections_max", "The connection limit.", report.clients_max)
         peers = GaugeMetricFamily(
-            PREFIX + "network_active_peers", "Whether it is linked to a member.", labels=["peer"]
+            PREFIX + "network_active_peers", "Whether a peer is connected.", labels=["peer"]
         )
         for peer in sorted(report.members.keys() - {report.node}):
             peers.add_metric([peer], peer in report.linked)
@@ -177,7 +177,7 @@ class ReplicaCollector(Collector):
         )
         expiry = GaugeMetricFamily(
             PREFIX + "tls_certificate_expiry_timestamp_seconds",
-            "When its certificate or a CA expires. Absent without TLS.",
+            "When the certificate or its CA expires. Absent without TLS.",
         )
         if report.certificate_expires:
             expiry.add_metric([], report.certificate_expires)
@@ -186,7 +186,7 @@ class ReplicaCollector(Collector):
     def _etcd(self) -> Iterator[Metric]:
         calls = CounterMetricFamily(
             PREFIX + "etcd_calls_total",
-            "Calls of etcd's API that have ended. Absent without [etcd].",
+            "Completed calls of etcd's API. Absent without [etcd].",
             labels=["method", "status"],
         )
         if self._server.etcd is not None:
@@ -195,7 +195,7 @@ class ReplicaCollector(Collector):
         yield calls
 
     def _transactions(self) -> Iterator[Metric]:
-        """Totals of the clients' status records. Their names would reveal keys."""
+        """Totals over the clients' status records. Labels per record would reveal keys."""
         items = self._backend.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
         statuses = decode_statuses(value for _, (value, *_) in items)
         databases = [status for status in statuses if isinstance(status, InDoubtStatus)]
@@ -207,28 +207,28 @@ class ReplicaCollector(Collector):
         )
         yield _gauge(
             "transactions_in_doubt_oldest_seconds",
-            "The age of the oldest such branch, or 0.",
+            "The age of the oldest in-doubt branch, or 0.",
             _greatest_age_s(databases),
         )
         yield _gauge(
             "outbox_backlog_messages",
-            "Messages that wait for delivery, in all outboxes.",
+            "Messages waiting for delivery, in all outboxes.",
             sum(outbox.backlog for outbox in outboxes),
         )
         yield _gauge(
             "outbox_backlog_oldest_seconds",
-            "The age of the oldest such message, or 0.",
+            "The age of the oldest waiting message, or 0.",
             _greatest_age_s(outboxes),
         )
         yield _gauge(
             "outbox_dead_messages",
-            "Messages that their relay has given up on.",
+            "Messages that their relay no longer retries.",
             sum(outbox.dead for outbox in outboxes),
         )
 
 
 def _greatest_age_s(statuses: Sequence[InDoubtStatus | OutboxStatus]) -> float:
-    """It goes on growing if the process that wrote a record hangs or ends."""
+    """The age of the oldest item. It keeps growing if the record's writer hangs or exits."""
     ages = [time.time() - status.oldest for status in statuses if status.oldest is not None]
     return max([0.0, *ages])
 

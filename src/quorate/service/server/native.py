@@ -1,6 +1,7 @@
 """The adapter for Quorate's own wire protocol: client connections in front of the handler.
 
-It deals with frames, greetings, pings and relaying. `connections` limits what they may cost.
+This module handles framing, greetings, pings and relaying. `connections` limits the resources that
+the connections use.
 """
 
 from __future__ import annotations
@@ -29,10 +30,10 @@ if TYPE_CHECKING:
     from quorate.service.server.pbft_keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
-STRANGER_FRAMES = 8
-"""How many frames of a stranger are handled in one turn."""
-STRANGER_TURN_S = 0.002
-"""After a full turn, a stranger waits this long for each stranger that is connected."""
+UNAUTHENTICATED_FRAMES = 8
+"""How many frames of an unauthenticated connection are handled before it is throttled."""
+THROTTLE_S = 0.002
+"""The delay for a throttled connection, multiplied by the number of unauthenticated connections."""
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
@@ -57,13 +58,13 @@ class NativeConnection(asyncio.Protocol):
         self._handshake_timeout: asyncio.TimerHandle | None = None  # only with TLS
         self._transport: asyncio.Transport | None = None
         self._principal: Principal | None = None  # fixed by the first greeting or request
-        self._is_stranger = True
-        self._next_turn: asyncio.TimerHandle | None = None
+        self._is_authenticated = False
+        self._throttle: asyncio.TimerHandle | None = None
         self._is_relayed = False
         self._unrelayed_bytes = 0
 
     def secured(self, tls: ReplicaTls) -> asyncio.Protocol:
-        """The protocol that runs this connection over TLS. A slow handshake ends it."""
+        """Wrap this connection in TLS. It is aborted if the handshake times out."""
         self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
         return tls.secure_client(self, self._greet, self._connections.warn)
 
@@ -74,7 +75,7 @@ class NativeConnection(asyncio.Protocol):
         peer = transport.get_extra_info("peername")
         self.host = peer[0] if isinstance(peer, tuple) else ""
         if self.host:
-            set_keepalive(transport)  # or the watches of a host that has vanished would stay
+            set_keepalive(transport)  # otherwise the watches of a vanished host would stay forever
         self._connections.add(self)
         if self._handshake_timeout is None:
             self._greet()
@@ -99,7 +100,7 @@ class NativeConnection(asyncio.Protocol):
 
     def connection_lost(self, error: Exception | None) -> None:
         self._transport = None
-        for timer in (self._handshake_timeout, self._next_turn):
+        for timer in (self._handshake_timeout, self._throttle):
             if timer is not None:
                 timer.cancel()
         self._frames.clear()  # now: the garbage collector may take long to find this object
@@ -107,27 +108,27 @@ class NativeConnection(asyncio.Protocol):
         self._handler.disconnected(self)
 
     def pause_writing(self) -> None:
-        """Stop reading requests, because the client does not read its answers."""
+        """Stop reading requests, because the client is not reading its responses."""
         self.congested = True
         if self._transport is not None:
             self._transport.pause_reading()
 
     def resume_writing(self) -> None:
         self.congested = False
-        if self._transport is not None and self._next_turn is None:
+        if self._transport is not None and self._throttle is None:
             self._transport.resume_reading()
 
     def data_received(self, data: bytes) -> None:
         self._connections.touch(self)
         self._connections.count_traffic(len(data))
         try:
-            if self._is_stranger:
-                self._take_turn(data)
+            if not self._is_authenticated:
+                self._receive_throttled(data)
             else:
                 self._on_frames(self._frames.feed(data))
         except (BadMessage, *DECODE_ERRORS) as error:
             self._connections.warn("a client sent an invalid request and was disconnected")
-            self._reject(InvalidArgument(f"bad frame: {error}"))
+            self._reject(InvalidArgument(f"invalid frame: {error}"))
 
     def _on_frames(self, bodies: list[bytes]) -> None:
         for body in bodies:
@@ -139,58 +140,63 @@ class NativeConnection(asyncio.Protocol):
             else:
                 self._handler.handle(self._principal or self._identify(), message, self, body)
 
-    def _take_turn(self, data: bytes) -> None:
-        """Handle a few frames of a stranger. Each costs time, and memory until it is refused."""
-        bodies = self._frames.feed(data, STRANGER_FRAMES if self._next_turn is None else 0)
+    def _receive_throttled(self, data: bytes) -> None:
+        """Handle a few frames of an unauthenticated connection, and throttle it if there are more.
+        Each frame costs processor time, and memory until it has been rejected."""
+        bodies = self._frames.feed(data, UNAUTHENTICATED_FRAMES if self._throttle is None else 0)
         self._on_frames(bodies)
         if bodies and self._try_login():
             self._on_frames(self._frames.feed(b""))
-        elif len(bodies) == STRANGER_FRAMES and self._transport is not None:
+        elif len(bodies) == UNAUTHENTICATED_FRAMES and self._transport is not None:
             self._transport.pause_reading()
-            delay_s = STRANGER_TURN_S * self._connections.strangers
-            self._next_turn = asyncio.get_running_loop().call_later(delay_s, self._on_next_turn)
+            delay_s = THROTTLE_S * self._connections.unauthenticated
+            self._throttle = asyncio.get_running_loop().call_later(delay_s, self._on_throttle_end)
 
-    def _on_next_turn(self) -> None:
-        self._next_turn = None
+    def _on_throttle_end(self) -> None:
+        self._throttle = None
         if self._transport is not None and not self._transport.is_closing():
             if not self.congested:
                 self._transport.resume_reading()
             self.data_received(b"")
 
     def _try_login(self) -> bool:
-        """Stop being a stranger if the credentials are valid, which this replica may learn late."""
-        self._is_stranger = not self._handler.knows(self._principal or ANONYMOUS)
-        if not self._is_stranger:
+        """Mark the connection as authenticated if its credentials are valid. This is retried,
+        because a replica that lags may learn of a new token late."""
+        self._is_authenticated = self._handler.knows(self._principal or ANONYMOUS)
+        if self._is_authenticated:
             self._connections.admit(self)
-        return not self._is_stranger
+        return self._is_authenticated
 
     def _on_hello(self, hello: messages.Hello) -> None:
         if hello.version != messages.VERSION:
             age = "a newer" if hello.version > messages.VERSION else "an older"
             self._connections.warn(
-                f"a client is not served: it has {age} version of Quorate than this replica"
+                f"rejected a client that has {age} version of Quorate than this replica"
             )
-            self._reject(IncompatibleVersion(f"this replica speaks version {messages.VERSION}"))
+            text = f"protocol version must be {messages.VERSION}, got {hello.version}"
+            self._reject(IncompatibleVersion(text))
         elif hello.relay:
             if not self._is_relayed and (leader := self._handler.leader_address()):
                 self._is_relayed = True
                 self._connections.start_relay(self, partial(self.relay, client_address(leader)))
             else:
-                self.close()  # the client will ask again
+                self.close()  # the client will retry
         elif self._principal is None and (self._keys is None or hello.proof):
             self._identify(hello)
 
     def _identify(self, hello: messages.Hello | None = None) -> Principal:
-        """Collect the client's credentials. The handler decides what they are worth."""
+        """Collect the client's credentials. The handler decides whether they are valid."""
         hello = hello or messages.Hello()
-        if not self._handler.has_users:  # nor does it need the library that hashes tokens
+        if not self._handler.has_users:  # hashing a token would need an optional dependency
             self._principal = Principal(address=self.host)
         elif self._keys is None and hello.voucher is not None:  # the certificate is the replica's
             self._principal = self._handler.forwarded(hello.voucher, self.host)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)
             self._principal = Principal.of(token=hello.token, common_name=name, address=self.host)
-        else:  # a token that was sent may be known to a faulty replica, so only a proof counts
+        else:
+            # Under PBFT, only a signature over this connection's challenge is accepted. If clients
+            # sent the token itself, a faulty replica could use it to log in at the others.
             is_proved = is_valid_login(hello, self._greeting, self._binding())
             self._principal = Principal(hello.token_hash if is_proved else "", address=self.host)
         self._handler.connected(self._principal, self)
@@ -204,16 +210,16 @@ class NativeConnection(asyncio.Protocol):
 
     @property
     def unsent_bytes(self) -> int:
-        """How many bytes are still to be sent."""
+        """The number of bytes in the send buffer."""
         return 0 if self._transport is None else self._transport.get_write_buffer_size()
 
     @property
     def buffered_bytes(self) -> int:
-        """How much memory the client uses here."""
+        """The number of bytes that the replica buffers for this connection."""
         return self._frames.buffered_bytes + self.unsent_bytes + self._unrelayed_bytes
 
     def send(self, message: Any) -> None:
-        """Send a message, unless the client has gone."""
+        """Send a message. Does nothing if the client has disconnected."""
         if self._transport is not None:
             frame = messages.encode(message)
             self._transport.write(frame)
@@ -225,10 +231,10 @@ class NativeConnection(asyncio.Protocol):
             self._transport.close()
 
     def abort(self) -> None:
-        """Close the connection at once, even if the client does not read."""
+        """Close the connection immediately, discarding unsent data."""
         if self._transport is not None:
             self._transport.abort()
-            self._transport = None  # many answers may be due before `connection_lost` is called
+            self._transport = None  # `send` may be called many times before `connection_lost`
 
     async def relay(self, leader: Address) -> None:
         """Relay the connection to the leader, until either side closes it."""
@@ -239,5 +245,5 @@ class NativeConnection(asyncio.Protocol):
         self._unrelayed_bytes = unsent_bytes
         self._connections.touch(self)
         self._connections.count_traffic(size)
-        if self._is_stranger:
+        if not self._is_authenticated:
             self._try_login()

@@ -1,4 +1,4 @@
-"""The keys of a replica in a Byzantine cluster: it proves its own, and follows the roster."""
+"""The keys of a PBFT replica: proves its identity, and tracks the operator's signed config."""
 
 from __future__ import annotations
 
@@ -18,16 +18,19 @@ from quorate.service.replication.operator_events import OperatorEvents
 log = logging.getLogger(__name__)
 
 ROSTER_FILE = "roster.toml"
-"""The file in the data directory with the latest roster that the replica has learned."""
+"""The file in the data directory that holds the latest signed config."""
 
 
 class ReplicaKeys:
-    """Keeps the latest roster on disk, so that a restart does not bring back a replaced key.
+    """Keeps the latest signed config, with the public keys of all replicas, on disk.
+
+    Suppose that n3's key is stolen, and the operator replaces it. If n1 restarted with only the
+    keys in its original configuration file, it would accept the thief as n3 again.
 
     Args:
         config: The configuration of this replica.
-        node: Its node, on whose links rosters arrive.
-        events: Is told of new keys.
+        node: This replica's node, on whose connections signed configs arrive.
+        events: Records key changes.
         on_replaced: Called with an error once this replica's own key has been replaced.
     """
 
@@ -48,16 +51,16 @@ class ReplicaKeys:
 
     @property
     def epoch(self) -> int:
-        """The epoch of the latest roster."""
+        """The epoch of the latest signed config."""
         return self._keyring.roster.epoch
 
     def load(self) -> None:
-        """Read the roster on disk. Raises UsageError if it has replaced this replica's key."""
+        """Load the saved signed config. Raises UsageError if it replaces this replica's key."""
         config = self._config
         if config.operator and not signed_config.is_genuine(config, config.operator):
             log.warning(
-                "the public settings were edited, so connection strings do not reach this replica: "
-                "edit cluster.toml instead, and run `quorate cert sign`"
+                "the signed settings were edited, so clients with connection strings will reject "
+                "this replica: edit cluster.toml instead, and run `quorate cert sign`"
             )
         if self._file.exists():
             self._keyring.adopt(signed_config.encode_roster(load_members(self._file)))
@@ -65,11 +68,11 @@ class ReplicaKeys:
             raise self._replaced_error()
 
     def greeting(self, hello: messages.Hello, binding: bytes) -> messages.Hello:
-        """The greeting for one connection, with the roster and this replica's proof."""
+        """The greeting for one connection, with the signed config and this replica's proof."""
         return signed_config.signed_greeting(hello, self._config, self._keyring.roster, binding)
 
     def _on_new_roster(self, latest: Members) -> None:
-        self._events.record(messages.EventKind.MEMBERS, f"uses the keys of epoch {latest.epoch}")
+        self._events.record(messages.EventKind.MEMBERS, f"using the keys of epoch {latest.epoch}")
         former = self._public_keys
         self._public_keys = latest.keys()
         for node, key in self._public_keys.items():
@@ -77,7 +80,7 @@ class ReplicaKeys:
                 self._node.submit(self._config.node, Rekeyed(node))
         try:
             save_config(latest, self._file)
-        except OSError as error:  # after a restart, it learns them again from any correct replica
+        except OSError as error:  # after a restart, any correct replica sends the keys again
             text = f"cannot save the new keys in {self._file}: {error.strerror}"
             self._events.warn(messages.EventKind.DISK, text)
         if self._is_replaced():

@@ -1,7 +1,7 @@
 """Relays connections to the leader, for clients that cannot reach it.
 
-The bytes are passed on as they are. So the client's own TLS and credentials reach the leader, and
-the replica in between can neither read them nor act in the client's name.
+The bytes are forwarded unchanged, so the client's TLS session and credentials end at the leader.
+The relaying replica can neither read them nor impersonate the client.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ CONNECT_TIMEOUT_S = 0.5
 
 
 class _Forwarder(asyncio.Protocol):
-    """One of two connections. Writes what it receives to the other one, which sets the speed."""
+    """One side of a relay. Writes what it receives to the other side, with backpressure."""
 
     def __init__(
         self,
@@ -46,7 +46,7 @@ class _Forwarder(asyncio.Protocol):
 
 
 class _Upstream(_Forwarder):
-    """The connection to the leader. It tells the client when to begin anew."""
+    """The connection to the leader. Once it is open, the client is told to start its handshake."""
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         if not self._other.is_closing():
@@ -59,7 +59,7 @@ async def relay(
     on_data: Callable[[int, int], object] = lambda *_: None,
 ) -> None:
     """Relay a client's connection to the leader, until either side closes it. Calls `on_data`
-    with how many bytes the client has just sent, and how many wait to be passed on."""
+    with the number of bytes just received from the client, and the number not yet forwarded."""
     ended = asyncio.Event()
     try:
         upstream = await connect_tcp(

@@ -1,4 +1,4 @@
-"""Assembles a replica of the service: node, backend, handler, and the listener for clients."""
+"""Assembles a replica of the service from a node, a replicator, a handler and the listeners."""
 
 from __future__ import annotations
 
@@ -40,13 +40,13 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 RESERVED_FILES = 128
-"""How many open files are reserved for the replica and its peers, but at most half of the limit.
-Clients may use the others."""
+"""The file descriptors reserved for the replica's data and peers, but at most half of the limit.
+Clients may use the rest."""
 FILES_MAX = 65_536
 
 
 def backend_class(config: Config) -> type[Replicator]:
-    """The backend for a cluster's protocol."""
+    """The replicator for a cluster's protocol."""
     if config.protocol == "pbft":
         from quorate.service.replication.pbft.replicator import PbftReplicator  # it needs an extra
 
@@ -85,7 +85,7 @@ class Server:
         security = backend_class(config).security(config)
         files = raise_file_limit()
         spare_files = files - min(RESERVED_FILES, files // 2)
-        guests = min(security.limits.guests, spare_files // 2)  # they need files, too
+        guests = min(security.limits.guests, spare_files // 2)  # each needs a file descriptor
 
         def make_node(backend: Replicator) -> Node:
             actor = backend.initial_state(config)
@@ -136,7 +136,8 @@ class Server:
 
     async def start(self) -> None:
         """Recover, join the cluster, and listen for clients."""
-        # This fails if another process uses the directory, before any of its files is touched.
+        # Lock the directory first. Loading deletes incomplete snapshots, so a second process
+        # started by mistake would otherwise delete the one that the running replica is writing.
         lock = open_directory(Path(self.config.directory), Disk())
         try:
             if self.keys is not None:
@@ -193,7 +194,7 @@ class Server:
         await self.node.stop()
 
     def report(self, for_admin: bool = False) -> messages.Report:
-        """The state of the replica. Only an administrator is told of refused logins."""
+        """The replica's status report. Failed logins are included only for administrators."""
         statistics = self.backend.statistics
         status = self.backend.status()
         machine = self.backend.machine
@@ -244,12 +245,12 @@ def _latency(histogram: Histogram) -> messages.Latency:
 
 
 def load_tls(config: Config) -> ReplicaTls | None:
-    """The certificate of a replica, if it has one. Raises UsageError if it needs one."""
+    """The replica's TLS setup, or None. Raises UsageError if TLS is required but not configured."""
     if config.tls is not None:
         from quorate.service.server.tls import ReplicaTls  # it needs the extra "server"
 
         host, _ = address(config.replicas[config.node].peer)
-        return ReplicaTls(config.tls, host, has_guests=config.protocol == "pbft")
+        return ReplicaTls(config.tls, host, clients_use_peer_port=config.protocol == "pbft")
     peers = [
         address(replica.peer) for name, replica in config.replicas.items() if name != config.node
     ]
@@ -257,21 +258,24 @@ def load_tls(config: Config) -> ReplicaTls | None:
     for host, _ in (*filter(None, listeners), *peers):
         if needs_tls(host, insecure=config.insecure):
             raise UsageError(
-                f"{host or '*'} is not a loopback address, so it needs TLS: make the cluster with "
-                "`quorate init`, or add [tls] to the configuration. If you trust the whole "
-                "network, write `insecure = true` as its first line"
+                f"{host or '*'} is not a loopback address, so it requires TLS: create the cluster "
+                "with `quorate init`, or add [tls] to the configuration. If you trust the whole "
+                "network, add `insecure = true` as the first line of the configuration"
             )
     return None
 
 
 def loopback_warning(config: Config, bound_to: str) -> str | None:
-    """A warning if a replica is bound to an address that only its own host can reach, although
-    others are on other hosts. Many systems give such an address to the host's own name."""
+    """A warning if the replica is bound to a loopback address although it has peers on other hosts.
+    Many systems resolve the host's own name to such an address."""
     hosts = {address(replica.peer)[0] for replica in config.replicas.values()}
     name = address(config.replicas[config.node].peer)[0]
     if len(hosts) < 2 or name == bound_to or not ipaddress.ip_address(bound_to).is_loopback:
         return None
-    return f"{name} is {bound_to} here, so no other host can reach {config.node}: see /etc/hosts"
+    return (
+        f"{name} resolves to {bound_to} on this host, so other hosts cannot reach {config.node}: "
+        "check /etc/hosts"
+    )
 
 
 def raise_file_limit() -> int:

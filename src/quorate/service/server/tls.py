@@ -1,4 +1,4 @@
-"""The certificate of a replica: it secures both kinds of link, and is reloaded when it changes."""
+"""TLS for a replica's client and peer connections. The certificate is reloaded when it changes."""
 
 from __future__ import annotations
 
@@ -32,10 +32,10 @@ _CERTIFICATE_ERRORS = (
 
 
 class _Contexts:
-    """The contexts for one version of the files. Raises ValueError or OSError if it is unusable."""
+    """The SSL contexts for one version of the files. Raises ValueError or OSError if unusable."""
 
     def __init__(self, files: Tls, host: str) -> None:
-        check_links(Path(files.key or files.cert))  # OpenSSL opens it by its name
+        check_links(Path(files.key or files.cert))  # OpenSSL opens the key by its path
         own = _certificates(files.cert)
         self.authorities = [der for der in _certificates(files.ca or files.cert) if _is_ca(der)]
         if not own or not self.authorities:
@@ -46,7 +46,7 @@ class _Contexts:
         self.for_http.set_alpn_protocols(["http/1.1", "h2"])
         self.for_peers = self._context(files, ssl.CERT_REQUIRED, server_side=True)
         self.to_peers = self._context(files, ssl.CERT_REQUIRED, server_side=False)
-        self._rehearse(host)
+        self._test_handshake(host)
         chain = map(x509.load_der_x509_certificate, own)
         self.expires = min(each.not_valid_after_utc for each in chain)
 
@@ -57,11 +57,11 @@ class _Contexts:
         try:
             context.load_cert_chain(files.cert, files.key or None, password="")
         except ssl.SSLError as error:
-            raise ValueError("its key is missing, encrypted, or that of another one") from error
+            raise ValueError("its private key is missing, encrypted or does not match") from error
         return context
 
-    def _rehearse(self, host: str) -> None:
-        """Shake hands with itself, and so fail now for any reason that would make peers fail."""
+    def _test_handshake(self, host: str) -> None:
+        """Perform a handshake in memory, to detect now whatever would make peers reject us."""
         there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
         dialer = self.to_peers.wrap_bio(back, there, server_hostname=host)
         listener = self.for_peers.wrap_bio(there, back, server_side=True)
@@ -74,21 +74,21 @@ class _Contexts:
 
 
 class ReplicaTls:
-    """Puts TLS under the connections of a replica. Those that are open outlive a reload.
+    """Adds TLS to the connections of a replica. A reload does not affect open connections.
 
     Args:
-        files: The table [tls].
-        host: The host by which peers know this replica.
-        has_guests: Whether clients, which have no certificate, use the port for peers, too. All
-            nodes then prove who they are by their keys.
+        files: The [tls] table of the configuration.
+        host: The host name by which peers know this replica.
+        clients_use_peer_port: Whether clients, which have no certificates, also connect to the peer
+            port, as under PBFT. All nodes then authenticate with their own keys instead.
 
     Raises:
         UsageError: If the files are unusable.
     """
 
-    def __init__(self, files: Tls, host: str, *, has_guests: bool = False) -> None:
+    def __init__(self, files: Tls, host: str, *, clients_use_peer_port: bool = False) -> None:
         self._files = files
-        self._has_guests = has_guests
+        self._clients_use_peer_port = clients_use_peer_port
         self._host = host
         while True:
             self._content = self._read()
@@ -97,13 +97,13 @@ class ReplicaTls:
                 return
             except UsageError:
                 # OpenSSL opens the file once for the certificate and once for the key. A renewal
-                # between the two makes them differ, although each version of the file is right.
+                # in between makes them mismatch, although each version of the file is valid.
                 if self._read() == self._content:
                     raise
 
     @property
     def expires(self) -> float:
-        """When the certificate in use expires, or one of its CAs, in seconds since 1970."""
+        """When the active certificate, or one in its chain, expires, as a Unix timestamp."""
         return self._contexts.expires.timestamp()
 
     def secure_client(
@@ -112,11 +112,11 @@ class ReplicaTls:
         on_secured: Callable[[], object],
         warn: Callable[[str], object],
     ) -> asyncio.Protocol:
-        """Secure a client's connection. One in plain text gets the CAs, and nothing else."""
+        """Secure a client's connection. A plaintext client gets only the CA certificates."""
 
         def on_error(error: ssl.SSLError) -> None:
             if not isinstance(error, tls.PlaintextError):  # that is how clients fetch the CA
-                warn(f"TLS with a client has failed: {tls.describe(error)}")
+                warn(f"TLS error on a client connection: {tls.describe(error)}")
 
         return tls.TlsLayer(
             protocol,
@@ -135,16 +135,17 @@ class ReplicaTls:
             protocol,
             self._contexts.for_http,
             None,
-            on_error=lambda error: warn(f"TLS with a client has failed: {tls.describe(error)}"),
+            on_error=lambda error: warn(f"TLS error on a client connection: {tls.describe(error)}"),
             plaintext_reply=b"HTTP/1.0 400 Bad Request\r\n\r\nThis port needs https.\n",
         )
 
     def secure_peer(
         self, protocol: asyncio.Protocol, dialled: str | None, reject: Callable[[str], None]
     ) -> asyncio.Protocol:
-        """Secure a link to the host that is `dialled`, or with None, from a peer."""
+        """Secure an outgoing connection to the host `dialled`, or an incoming one if it is None."""
         contexts = self._contexts
-        for_callers = contexts.for_clients if self._has_guests else contexts.for_peers
+        is_shared = self._clients_use_peer_port
+        for_callers = contexts.for_clients if is_shared else contexts.for_peers
         return tls.TlsLayer(
             protocol,
             contexts.to_peers if dialled else for_callers,
@@ -152,11 +153,11 @@ class ReplicaTls:
             on_error=lambda error: reject(
                 f"a link to {dialled or 'a peer'}: {tls.describe(error)}"
             ),
-            on_secured=(lambda _: None) if self._has_guests else _require_server_certificate,
+            on_secured=(lambda _: None) if is_shared else _require_server_certificate,
         )
 
     async def keep_reloading(self) -> None:
-        """Reload the files whenever they change. If they are unusable, keep the former ones."""
+        """Reload the files whenever they change. If they are unusable, keep the previous ones."""
         logged = ""
         while True:
             await asyncio.sleep(RELOAD_S)
@@ -165,9 +166,9 @@ class ReplicaTls:
                 continue
             try:
                 self._contexts = self._load()
-            except UsageError as error:  # try again: it may be that it is not valid yet
+            except UsageError as error:  # retry later: the certificate may not be valid yet
                 if logged != str(error):
-                    log.warning("%s; the former certificate stays in use", error)
+                    log.warning("%s; continuing with the previous certificate", error)
                 logged = str(error)
             else:
                 self._content = content
@@ -198,10 +199,14 @@ def _is_ca(der: bytes) -> bool:
 
 
 def _require_server_certificate(link: ssl.SSLObject) -> None:
-    """Refuse a user's certificate. To OpenSSL, a replica that dials is just another client."""
+    """Reject a peer that presents a user's certificate.
+
+    The same CA signs the certificates of users and replicas, and to OpenSSL a replica that connects
+    is just another client. Without this check, any user would pass the peer port's TLS handshake.
+    """
     with contextlib.suppress(*_CERTIFICATE_ERRORS, x509.ExtensionNotFound):
         certificate = x509.load_der_x509_certificate(link.getpeercert(binary_form=True) or b"")
         usages = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
         if ExtendedKeyUsageOID.SERVER_AUTH in usages:
             return
-    raise ssl.SSLError("its certificate is not that of a replica")
+    raise ssl.SSLError("the peer's certificate is not a replica certificate (no serverAuth usage)")

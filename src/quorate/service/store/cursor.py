@@ -25,10 +25,11 @@ Chunk = list[tuple[bytes, StoredItem]]
 
 class Cursor:
     """Reads the items from `start` up to, but not including, `end` (b"": no end), as they were when
-    it was created.
+    the cursor was created.
 
-    Nothing is copied up front. If a key changes before the cursor has passed it, the cursor keeps
-    the old item: copy on write.
+    The cursor is copy-on-write: nothing is copied up front, and if a key changes before the cursor
+    has reached it, the cursor keeps the old item. Otherwise a backup that reads account A, and then
+    account Z after a transfer from A to Z, would contain the money twice.
     """
 
     def __init__(self, items: Any, start: bytes = b"", end: bytes = b"") -> None:
@@ -39,14 +40,14 @@ class Cursor:
         self._preserved: Any = SortedDict()  # old items; None if the key did not exist
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:
-        """Note that `key`, which holds `item`, is about to change."""
+        """Save the current `item` of a key that is about to change, if it is still to be read."""
         if key < self._start or (self._end and key >= self._end):
             return
         if (self._position is None or key > self._position) and key not in self._preserved:
             self._preserved[key] = item
 
     def chunks(self) -> Iterator[Chunk]:
-        """Yield the chunks in order. The store may change between two."""
+        """Yield the chunks in order. The store may change between chunks."""
         while True:
             live_keys, last = self._next_live_keys()
             preserved_keys, last = self._next_preserved_keys(last)
@@ -63,7 +64,7 @@ class Cursor:
                 return
 
     def _next_live_keys(self) -> tuple[list[bytes], bytes | None]:
-        """A chunk's worth of the store's present keys, and the last one unless no more follow."""
+        """The next chunk of the store's current keys, and its last key (None if no more follow)."""
         at_start = self._position is None
         remaining = self._items.irange(
             self._start if at_start else self._position, self._end or None, (at_start, False)

@@ -17,11 +17,11 @@ from quorate.service.store.cursor import (
 
 HISTORY_MAX = 100_000
 HISTORY_BYTES_MAX = 64 << 20
-"""The limits of a new store."""
+"""The default limits on the number of changes and on their memory."""
 CHANGE_BYTES = 320
-"""The memory for a change, without its key and its old value."""
+"""The approximate memory that a change uses, not counting its key and its old value."""
 TRIMMED_SHARE = 8
-"""A history that is too long loses one part in this many, so that it is seldom trimmed."""
+"""A history that exceeds a limit is trimmed by one eighth, so that trimming is rare."""
 
 Change = tuple[bytes, StoredItem | None, int, StoredItem | None]
 """A key, its new item (None: deleted), the revision, and its old item (None: created)."""
@@ -35,8 +35,8 @@ class History:
     Attributes:
         compacted: The oldest revision that can be read.
         known_since: All changes after this revision are known: `compacted`, or the one before.
-        changes_max: The most changes that are kept.
-        bytes_max: The most memory that they take.
+        changes_max: The maximum number of changes that are kept.
+        bytes_max: The maximum memory that the changes may use.
         size_bytes: The size of the keys and old values. New values belong to the keyspace, or to
             the later change that has replaced them.
     """
@@ -61,8 +61,11 @@ class History:
             self._recorded.append(change)
 
     def start_recording(self) -> None:
-        """Keep new changes for `take_recorded`. One entry of the log may change more than the
-        history holds, or compact it, and watches that are up to date must still miss nothing."""
+        """Also keep new changes for `take_recorded`.
+
+        Watchers cannot read them from the history itself: a single log entry may make more changes
+        than the history holds, or compact it, and an up-to-date watch must still miss nothing.
+        """
         self._recorded = []
 
     def take_recorded(self) -> list[Change]:
@@ -76,15 +79,15 @@ class History:
         self._recorded = None
 
     def after(self, revision: int) -> list[Change]:
-        """The known changes after a revision, oldest first. Older ones cost no time."""
+        """The known changes after a revision, oldest first. Older changes are not scanned."""
         return self._changes[bisect_right(self._changes, revision, key=_revision_of) :]
 
     def count_after(self, revision: int) -> int:
-        """How many known changes follow a revision."""
+        """The number of known changes after a revision."""
         return len(self._changes) - bisect_right(self._changes, revision, key=_revision_of)
 
     def trim(self) -> None:
-        """Forget the oldest revisions if a limit is exceeded. The last one must be complete."""
+        """Discard the oldest revisions if a limit is exceeded. Call this between revisions."""
         count = len(self._changes)
         memory = self.size_bytes + CHANGE_BYTES * count
         if count <= self.changes_max and memory <= self.bytes_max:
@@ -99,7 +102,7 @@ class History:
                 return
 
     def compact(self, revision: int, *, keep_changes: bool = False) -> None:
-        """Forget the changes before a revision, and its own unless `keep_changes`."""
+        """Discard the changes before a revision, and its own changes unless `keep_changes`."""
         last = revision - 1 if keep_changes else revision
         cut = bisect_right(self._changes, last, key=_revision_of)
         self.size_bytes -= sum(map(change_size, self._changes[:cut]))

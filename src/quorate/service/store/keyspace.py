@@ -25,11 +25,11 @@ from quorate.service.store.cursor import (
 from quorate.service.store.history import History
 
 ITEM_BYTES = 300
-"""The memory for an item, without its key and value."""
+"""The approximate memory that an item uses, not counting its key and value."""
 
 
 class _ChangedKeys(set[bytes]):
-    """Is told of each change like a cursor, so that a store that tracks nothing pays nothing."""
+    """A set of changed keys. It poses as a cursor, so tracking costs nothing when it is unused."""
 
     def preserve(self, key: bytes, item: StoredItem | None) -> None:
         self.add(key)
@@ -42,9 +42,9 @@ class Keyspace:
 
     Attributes:
         revision: The revision of the latest change.
-        next_revision: The revision that a change gets now.
-        memory_bytes: The memory that the items take.
-        digest: A checksum of all changes so far, which is the same on each replica at one slot.
+        next_revision: The revision that the next change will get.
+        memory_bytes: The approximate memory that the items use.
+        digest: A checksum of all changes so far. Replicas at the same slot have the same digest.
         history: The latest changes.
     """
 
@@ -79,7 +79,7 @@ class Keyspace:
         return item
 
     def put(self, key: bytes, value: bytes, lease: int = 0) -> StoredItem | None:
-        """Set a key. Returns the item that it had."""
+        """Set a key. Returns its previous item, if it had one."""
         revision = self.next_revision
         old: StoredItem | None = self._items.get(key)
         if old is None:
@@ -103,12 +103,12 @@ class Keyspace:
             self.history.trim()
 
     def skip_revision(self) -> None:
-        """Go on to the next revision without a change."""
+        """Advance the revision without changing a key."""
         self.revision = self.next_revision
         self.next_revision += 1
 
     def _replace(self, key: bytes, old: StoredItem | None, new: StoredItem | None) -> None:
-        """Make a change, and keep cursors, sizes, digest and history in step with it."""
+        """Change one key, and update the cursors, sizes, digest and history accordingly."""
         for cursor in self._cursors:
             cursor.preserve(key, old)
         key_size = len(key)
@@ -131,7 +131,7 @@ class Keyspace:
         self.history.append((key, new, self.revision, old), old_size)
 
     def track_changes(self) -> set[bytes]:
-        """A set to which each key is added when it changes. The caller empties it."""
+        """Return a set to which each changed key is added. The caller clears it."""
         changed = _ChangedKeys()
         self._cursors.append(changed)
         return changed
@@ -150,7 +150,7 @@ class Keyspace:
     def items(
         self, start: bytes = b"", end: bytes = b"", *, reverse: bool = False
     ) -> Iterator[tuple[bytes, StoredItem]]:
-        """The items of a range, in order. The store must not change meanwhile."""
+        """Iterate over the items of a range. The store must not change during the iteration."""
         for key in self._items.irange(start, end or None, (True, False), reverse):
             yield key, self._items[key]
 
@@ -187,7 +187,8 @@ class Keyspace:
         return heapq.merge(unchanged, former, reverse=query.reverse)
 
     def _undone(self, query: Range) -> dict[bytes, StoredItem | None]:
-        """The keys of a range that have changed since its revision, with their items then."""
+        """The keys of a range that have changed since the query's revision, with their items at
+        that revision."""
         if query.revision is None:
             return {}
         start = query.start
@@ -203,7 +204,7 @@ class Keyspace:
         self, start: bytes = b"", end: bytes = b"", revision: int | None = None
     ) -> Iterator[Iterator[Chunk]]:
         """The items of a range in chunks, as they are now, or were at a revision that is not
-        compacted. The store may change meanwhile."""
+        compacted. The store may change between chunks."""
         cursor = Cursor(self._items, start, end)
         if revision is not None:
             for key, _, _, old in self.history.after(revision):

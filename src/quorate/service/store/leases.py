@@ -1,4 +1,17 @@
-"""Leases, and the keys that end with them. All times are the store's, which come from the log."""
+"""The table of leases, and of the keys that are deleted when their lease expires or is revoked.
+
+All times here are the store's time, which comes from the log, so every replica expires a lease at
+the same position in the log. A renewal and an expiry cannot race: whichever comes first in the log
+wins, and a renewal that comes second fails.
+
+A lease must not expire while its holder relies on it. That guarantee has three parts:
+
+- Here: a lease expires only when the store's time reaches its last renewal plus its TTL.
+- `replication/paxos/lease_clock.py`: the store's time advances no faster than real time. (PBFT
+  bounds the error of its agreed clock instead, and expires leases later by that margin.)
+- `client/recipes/lease.py`: the holder counts from when it sent the renewal, which is before the
+  store starts counting, and stops relying on the lease before the TTL is over.
+"""
 
 from __future__ import annotations
 
@@ -12,17 +25,24 @@ from sortedcontainers import SortedList
 from quorate.service.api.messages import RESERVED_PREFIX
 
 LEASE_BYTES = 520
-"""The memory for a lease."""
+"""The approximate memory that one lease uses."""
 LEASED_KEY_BYTES = 100
-"""The memory that binding a key to a lease takes."""
+"""The approximate memory used by attaching one key to a lease."""
 
 
 class StoredLease(
     msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True
 ):
-    """A lease, whose keys are deleted when the store's time reaches `expires_ms`. Its `owner` is
-    the user that granted it, if clients are authenticated. It `is_chosen` if its client has chosen
-    the id."""
+    """A lease as the store keeps it.
+
+    Attributes:
+        id: The id of the lease.
+        ttl_ms: How long the lease lasts after it is granted or renewed.
+        expires_ms: The store's time at which the lease expires and its keys are deleted.
+        ends_with_keys: Whether the lease is revoked when its last key is deleted or overwritten.
+        owner: The user who was granted the lease; "" if authentication is disabled.
+        is_chosen: Whether the client chose the id, as etcd's API allows.
+    """
 
     id: int
     ttl_ms: int
@@ -33,7 +53,7 @@ class StoredLease(
 
 
 class _TrackedLeases(dict[int, StoredLease]):
-    """Leases by id, which notes the ids that change. Other stores keep a plain dict."""
+    """Leases by id, with a record of the ids that change. Only PBFT's checkpoints need it."""
 
     def __init__(self, leases: dict[int, StoredLease]) -> None:
         super().__init__(leases)
@@ -49,12 +69,12 @@ class _TrackedLeases(dict[int, StoredLease]):
 
 
 class Leases:
-    """The live leases by id. The state machine deletes the keys of those that end.
+    """The live leases by id. The state machine deletes the keys of those that expire.
 
     Attributes:
-        last_id: The id of the latest lease. Ids count up from the store's id, so that they are
-            unique among all stores.
-        memory_bytes: The memory that the leases take.
+        last_id: The latest id that was assigned. Ids count up from the store's id and are never
+            reused, so a late renewal cannot extend someone else's lease, in this store or another.
+        memory_bytes: The approximate memory that the leases use.
     """
 
     def __init__(
@@ -89,15 +109,15 @@ class Leases:
 
     @property
     def next_expiry_ms(self) -> int:
-        """When the next lease ends; 0 if there is none."""
+        """The store's time at which the next lease expires; 0 if there are no leases."""
         return self._by_expiry[0][0] if self._leases else 0
 
     def next_expired(self, now_ms: int) -> int | None:
-        """The id of the lease whose time has been up for longest, if there is one."""
+        """The id of the lease that expires first, if it is due at `now_ms`."""
         return self._by_expiry[0][1] if 0 < self.next_expiry_ms <= now_ms else None
 
     def key_count(self, id: int) -> int:
-        """How many keys a lease has."""
+        """The number of keys attached to a lease."""
         return len(self._keys.get(id, ()))
 
     def keys(self, id: int) -> list[bytes]:
@@ -105,11 +125,11 @@ class Leases:
         return sorted(self._keys.get(id, ()))
 
     def is_reserved(self, id: int) -> bool:
-        """Whether a lease has one of the service's own keys."""
+        """Whether a reserved key, such as that of a lock, is attached to the lease."""
         return id in self._reserved_keys
 
     def ids(self) -> list[int]:
-        """The ids of all leases, in the order in which they end."""
+        """The ids of all leases, in order of expiry."""
         return [id for _, id in self._by_expiry]
 
     def grant(
@@ -122,7 +142,7 @@ class Leases:
         owner: str = "",
         chosen_id: int = 0,
     ) -> int:
-        """Begin a lease, and return its id. A `chosen_id` must not be in use."""
+        """Create a lease and return its id. A `chosen_id` must not be in use."""
         id = chosen_id or (self.last_id or store_id) + 1
         if not chosen_id:
             while id in self._leases:  # a client has chosen it
@@ -136,14 +156,14 @@ class Leases:
         return id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
-        """Renew a live lease for its full duration."""
+        """Renew a live lease, so that it expires one full TTL after `now_ms`."""
         lease = self._leases[id]
         self._by_expiry.remove((lease.expires_ms, id))
         self._leases[id] = msgspec.structs.replace(lease, expires_ms=now_ms + lease.ttl_ms)
         self._by_expiry.add((now_ms + lease.ttl_ms, id))
 
     def shift(self, by_ms: int) -> None:
-        """Move the end of every lease."""
+        """Move the expiry of every lease by `by_ms`."""
         for lease in self.snapshot():
             self._leases[lease.id] = msgspec.structs.replace(
                 lease, expires_ms=lease.expires_ms + by_ms
@@ -151,14 +171,14 @@ class Leases:
         self._by_expiry = SortedList((it.expires_ms, it.id) for it in self._leases.values())
 
     def attach(self, key: bytes, id: int) -> None:
-        """Bind a key that has no lease to a live one."""
+        """Attach a key that has no lease to a live lease."""
         self._keys.setdefault(id, set()).add(key)
         if key.startswith(RESERVED_PREFIX):
             self._reserved_keys[id] += 1
         self.memory_bytes += LEASED_KEY_BYTES
 
     def detach(self, key: bytes, id: int) -> None:
-        """Free a key from its lease, because it was overwritten or deleted."""
+        """Detach a key from its lease, because the key was overwritten or deleted."""
         keys = self._keys[id]
         keys.remove(key)
         if key.startswith(RESERVED_PREFIX):
@@ -172,15 +192,17 @@ class Leases:
                 self._emptied.append(id)
 
     def end_emptied(self) -> None:
-        """End the leases that end with their keys and have lost the last one. This waits for the
-        end of a command, whose later operations may still use them."""
+        """Revoke the leases with `ends_with_keys` that have lost their last key.
+
+        Call this at the end of a command, whose later operations may still attach keys to them.
+        """
         while self._emptied:
             id = self._emptied.pop()
             if id in self._leases and id not in self._keys:
                 self.revoke(id)
 
     def revoke(self, id: int) -> list[bytes]:
-        """End a live lease, and return its keys in order."""
+        """Remove a live lease and return its keys, sorted. The caller must delete them."""
         self._by_expiry.remove((self._leases.pop(id).expires_ms, id))
         keys = sorted(self._keys.pop(id, ()))
         self._reserved_keys.pop(id, None)
@@ -188,7 +210,7 @@ class Leases:
         return keys
 
     def track_changes(self) -> set[int]:
-        """A set to which each id is added when its lease changes. The caller empties it."""
+        """Return a set to which the id of each changed lease is added. The caller clears it."""
         self._leases = tracked = _TrackedLeases(self._leases)
         return tracked.changed
 
@@ -197,5 +219,5 @@ class Leases:
         return dict(self._leases), self._keys
 
     def snapshot(self) -> list[StoredLease]:
-        """All leases as they are now. Their keys follow from the items."""
+        """All leases as they are now. Their keys can be derived from the items."""
         return list(self._leases.values())

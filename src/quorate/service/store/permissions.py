@@ -1,4 +1,8 @@
-"""Which rights each request needs. A request that is not listed here is refused."""
+"""The permissions that each request requires.
+
+A type of request that is missing from `_RULES` is denied, so a new command is never open to all
+users by accident.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,7 @@ class KeySet:
                 self._ends.append(end)
 
     def covers(self, key: bytes, end: bytes | None = None) -> bool:
-        """Whether it has a key, or all keys from there up to `end` (b"": no end)."""
+        """Whether the set contains `key`, or all keys from `key` up to `end` (b"": no end)."""
         index = bisect_right(self._starts, key) - 1
         if index < 0 or key >= self._ends[index]:
             return False
@@ -50,22 +54,25 @@ class KeySet:
 
 
 class Permissions:
-    """The rights of one user, in a form that is quick to check."""
+    """The permissions of one user, indexed for fast checks."""
 
     def __init__(self, identity: Identity) -> None:
         self.identity = identity
-        named = [prefix for name in identity.lock for prefix in messages.lock_right_prefixes(name)]
+        named = [
+            prefix for name in identity.lock for prefix in messages.lock_permission_prefixes(name)
+        ]
         queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
         records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
         plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]
         self._readable = KeySet(map(_span, (*identity.read, *named)))
         self._writable = KeySet((*plain, *map(_span, records)))
-        # A queue can only be joined. A key leaves it with its lease, so that no user can take a
-        # lock away from another.
+        # A user can only append to the queue of a lock or group, and a key leaves the queue only
+        # with its lease. If Bob could delete Alice's key, he would get the lock immediately, while
+        # Alice, whose lease is still valid, goes on using it.
         self._joinable = KeySet(map(_span, queues))
 
     def check(self, request: Any) -> None:
-        """Raise PermissionDenied unless the user may make a valid request, or part of one."""
+        """Raise PermissionDenied unless the user may make this request, or part of a request."""
         _RULES.get(type(request), Permissions._nobody)(self, request)
 
     def personalize(self, request: RequestT) -> RequestT:
@@ -78,14 +85,14 @@ class Permissions:
         reads = [me if type(read) is messages.WhoAmI else read for read in request.reads]
         return cast("RequestT", messages.Query(request.id, reads))
 
-    # Rules for whole kinds of requests.
+    # Rules that depend only on the type of the request.
 
     def _anybody(self, request: Any) -> None:
         pass
 
     def _admins(self, request: Any) -> None:
         if not self.identity.admin:
-            raise self._denied("do this: it needs the role admin")
+            raise self._denied(f"send {type(request).__name__}: the admin role is required")
 
     def _nobody(self, request: Any) -> None:
         raise self._denied(f"send {type(request).__name__}")
@@ -101,6 +108,8 @@ class Permissions:
             self.check(read)
 
     def _txn(self, txn: messages.Txn) -> None:
+        # Check both branches, because the comparisons are evaluated only after the transaction is
+        # in the log. They need read permission: a series of comparisons can reveal any value.
         for part in (*txn.compares, *txn.success, *txn.failure):
             self.check(part)
 
@@ -113,7 +122,7 @@ class Permissions:
     def _put(self, put: messages.Put) -> None:
         if not (put.sequential and self._joinable.covers(put.key)):
             self._require_write(put.key, None)
-        if put.previous or put.sequential:  # the position in a queue counts other keys
+        if put.previous or put.sequential:  # the position in a queue reveals other keys
             self._require_read(put.key, None)
 
     def _delete(self, delete: messages.Delete) -> None:
@@ -143,15 +152,15 @@ class Permissions:
         if end is None:
             what = f"the key {_shown(key)}"
         elif end == prefix_end(key):
-            what = f"all keys that begin with {_shown(key)}" if key else "all keys"
+            what = f"keys with prefix {_shown(key)}" if key else "all keys"
         else:
-            what = f"all keys from {_shown(key)} to {_shown(end) if end else 'the last'}"
+            what = f"keys from {_shown(key)} to {_shown(end) if end else 'the end'}"
         if key.startswith(NAMED_PREFIXES):
-            what += ": locks, groups and jobs need the lock right for their names"
+            what += ": locks, groups and jobs require the lock permission for their names"
         return self._denied(f"{verb} {what}")
 
     def _denied(self, action: str) -> PermissionDenied:
-        return PermissionDenied(f"user {self.identity.user} may not {action}")
+        return PermissionDenied(f"user {self.identity.user} is not permitted to {action}")
 
 
 def _shown(key: bytes) -> str:

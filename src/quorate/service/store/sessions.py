@@ -1,4 +1,13 @@
-"""Client sessions, which make each command count once however often it is sent.
+"""Client sessions, which make each command take effect at most once, however often it is retried.
+
+A client whose request times out cannot know whether the command was applied. Suppose that the
+leader decides "increment the counter" and crashes before it responds. The client retries at the new
+leader, so the log contains the command twice. To apply it only once, each client numbers its
+commands within a session, and the store remembers the result for each number. A duplicate gets the
+remembered result and is not executed.
+
+Each batch also carries a floor: the lowest number whose result the client still needs. The store
+discards the results below the floor, and never executes a command below it.
 
 Source: Ongaro, Consensus (thesis) 2014, section 6.3.
 """
@@ -16,32 +25,36 @@ from quorate.service.api.messages import CloseSession, Command, OpenSession, Res
 from quorate.service.api.results import WriteResult
 
 SESSIONS_MAX = 10_000
-"""From this many sessions on, a new one replaces one that is idle."""
+"""Once there are this many sessions, a new session evicts an idle one."""
 OVERFLOW_FACTOR = 10
-"""How many times more sessions there may be while none is idle."""
+"""If no session is idle, the table may grow to this multiple of SESSIONS_MAX."""
 IDLE_MS = 600_000
 """How long a session must be unused to count as idle."""
 CLOSED_MS = 60_000
-"""How long a closed session is kept at least, so that a late request cannot reopen it."""
+"""The minimum time that a closed session is kept, so that a delayed request cannot reopen it."""
 RESULTS_MAX = 1 << 14
-"""With this many results that its client may still ask for, a session takes no later commands."""
+"""A session with this many unacknowledged results accepts no further commands."""
 DETAILS_BYTES_MAX = 8 << 20
-"""The most that all sessions together keep of results with items or nested results. Beyond that,
-the oldest ones are truncated: they still say whether and when the command was applied."""
+"""The total size, over all sessions, of the remembered results that contain items or nested
+results. Beyond it, the oldest are truncated: they still say whether and when the command was
+applied."""
 
 Details = tuple[int, int, WriteResult]
-"""A session, the number of a command, and its whole result."""
+"""A session id, the number of a command, and the command's complete result."""
 KeyT = TypeVar("KeyT")
+
+_UNKNOWN_SESSION = "the session has expired or does not exist"
 
 
 class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """What the store remembers of one client.
+    """The state that the store keeps for one client.
 
     Attributes:
         used_ms: The store's time at the latest write.
         floor: The client no longer needs the results of commands below this number.
-        results: The results that it may still ask for, by command number. Empty once it is closed.
-        owner: If clients are authenticated, the only one that can use the session.
+        results: The results that the client may still request, by command number. Empty once the
+            session is closed.
+        owner: The only user who can use the session; "" if authentication is disabled.
     """
 
     used_ms: int
@@ -57,10 +70,10 @@ class Sessions:
         self, sessions: Iterable[tuple[int, Session]] = (), details: Iterable[Details] = ()
     ) -> None:
         self._sessions = dict(sessions)  # the least recently used first
-        # The whole results, with their sizes, behind those that a session has as truncated.
+        # The complete results, with their sizes. The sessions themselves hold truncated copies.
         self._details = OrderedDict[tuple[int, int], tuple[WriteResult, int]]()
         self._details_bytes = 0
-        # What has changed, the most recent last; None while nobody tracks changes.
+        # The changed entries, most recent last; None unless `track_changes` was called.
         self._changed_sessions: dict[int, None] | None = None
         self._changed_details: dict[tuple[int, int], None] | None = None
         for id, number, result in details:
@@ -68,24 +81,24 @@ class Sessions:
 
     @property
     def is_full(self) -> bool:
-        """Whether new sessions replace idle ones."""
+        """Whether new sessions evict idle ones."""
         return len(self._sessions) >= SESSIONS_MAX
 
     def execute_once(
         self, batch: Write, owner: str, now_ms: int, execute: Callable[[Command], Result]
     ) -> list[Result]:
-        """Execute the commands of a batch that were not executed before. Returns all results.
+        """Execute the commands of a batch that have not been executed yet, and return all results.
 
         Raises:
-            RequestFailed: If the session is unknown, is another owner's, cannot begin, or has too
-                many results.
+            RequestFailed: If the session is unknown, belongs to another user, cannot be opened, or
+                has too many unacknowledged results.
         """
         session = self._use(batch, owner, now_ms)
         known = session.results
         if batch.floor > session.floor:
             self._raise_floor(batch.session, session, batch.floor)
         if len(known) >= RESULTS_MAX and batch.first > session.floor:
-            raise Overloaded("too many commands of this session are unanswered")
+            raise Overloaded(f"too many unacknowledged commands in session (limit {RESULTS_MAX})")
         results = []
         for number, command in enumerate(batch.commands, batch.first):
             result: Result
@@ -94,17 +107,21 @@ class Sessions:
                 if type(result) is WriteResult and result.truncated:
                     result, _ = self._details.get((batch.session, number), (result, 0))
             elif number < session.floor:
+                # This is a delayed copy of a command whose result has been discarded. The client
+                # may have sent put(k, 1) twice, received a response, and gone on to put(k, 2).
+                # Executing the copy that was stuck at an old leader would set k back to 1.
                 result = Code.ABANDONED
             else:
                 result = execute(command)
                 if type(result) is WriteResult and (result.results or result.previous):
                     known[number] = _without_details(result)
                     self._keep_details(batch.session, number, result)
-                elif result is not Code.OVERLOADED:  # otherwise it will be sent again
+                elif result is not Code.OVERLOADED:  # not executed: the client will retry it
                     known[number] = result
             results.append(result)
         if type(batch.commands[-1]) is CloseSession:
-            # The session stays in the table: otherwise a late request could reopen it.
+            # Keep the session, with a floor above all its commands. If we removed it now, a delayed
+            # copy of its first batch would open it again, and execute that batch a second time.
             self._raise_floor(batch.session, session, batch.first + len(batch.commands))
         return results
 
@@ -123,7 +140,7 @@ class Sessions:
 
     def _keep_details(self, id: int, number: int, result: WriteResult) -> None:
         size = len(msgspec.msgpack.encode(result))
-        _, replaced = self._details.pop((id, number), (None, 0))  # of a session that was dropped
+        _, replaced = self._details.pop((id, number), (None, 0))  # left by an evicted session
         self._details[id, number] = result, size
         self._details_bytes += size - replaced
         _note(self._changed_details, (id, number))
@@ -136,26 +153,29 @@ class Sessions:
         """Find or open the session of a batch, and make it the most recently used."""
         session = self._sessions.pop(batch.session, None)
         if session is None:
+            # Only a session's first batch may open it. If the session was evicted, its results are
+            # lost, and we cannot tell a retry from a new command. Opening it again for a retry
+            # would execute the command twice, so the client must be told instead.
             if batch.first != 1 or type(batch.commands[0]) is not OpenSession:
-                raise error_for(Code.SESSION_EXPIRED, "there is no such session")
+                raise error_for(Code.SESSION_EXPIRED, _UNKNOWN_SESSION)
             self._make_room(now_ms)
             session = Session(now_ms, owner=owner)
         self._sessions[batch.session] = session
         _note(self._changed_sessions, batch.session)
-        if session.owner != owner:
-            raise error_for(Code.SESSION_EXPIRED, "there is no such session")
+        if session.owner != owner:  # the remembered results may contain another user's values
+            raise error_for(Code.SESSION_EXPIRED, _UNKNOWN_SESSION)
         session.used_ms = now_ms
         return session
 
     def _make_room(self, now_ms: int) -> None:
-        """Drop the least recently used session if a new one needs its place. Raises Overloaded."""
+        """Evict the least recently used session if the table is full. Raises Overloaded."""
         if not self.is_full:
             return
         oldest = next(iter(self._sessions))
         if self._sessions[oldest].used_ms + IDLE_MS > now_ms:
             if len(self._sessions) < OVERFLOW_FACTOR * SESSIONS_MAX:
                 return
-            raise Overloaded("there are too many sessions")
+            raise Overloaded(f"too many sessions (limit {OVERFLOW_FACTOR * SESSIONS_MAX})")
         del self._sessions[oldest]
         _note(self._changed_sessions, oldest)
 
@@ -167,13 +187,13 @@ class Sessions:
                 _note(self._changed_sessions, id)
 
     def track_changes(self) -> None:
-        """Note from now on what `take_changed_sessions` and `take_changed_details` return."""
+        """Start recording changes for `take_changed_sessions` and `take_changed_details`."""
         self._changed_sessions = {}
         self._changed_details = {}
 
     def take_changed_sessions(self) -> dict[int, tuple[int, Session] | None]:
-        """The entries of `snapshot` that have changed since the last call; None if one is gone.
-        Those that remain are its last ones, in the same order."""
+        """The entries of `snapshot` that have changed since the last call, with None for those
+        that were removed. The others are the last entries of `snapshot`, in the same order."""
         ids = self._changed_sessions or {}
         changed = {
             id: (id, _copy(self._sessions[id])) if id in self._sessions else None for id in ids
@@ -182,7 +202,7 @@ class Sessions:
         return changed
 
     def take_changed_details(self) -> dict[tuple[int, int], Details | None]:
-        """The same for `snapshot_details`."""
+        """Like `take_changed_sessions`, for the entries of `snapshot_details`."""
         keys = self._changed_details or {}
         changed = {
             key: (*key, self._details[key][0]) if key in self._details else None for key in keys
@@ -195,7 +215,7 @@ class Sessions:
         return [(id, _copy(session)) for id, session in self._sessions.items()]
 
     def snapshot_details(self) -> list[Details]:
-        """The whole results that are kept, oldest first."""
+        """The complete results that are remembered, oldest first."""
         return [(id, number, result) for (id, number), (result, _) in self._details.items()]
 
 

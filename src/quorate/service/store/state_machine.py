@@ -36,9 +36,9 @@ from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
 STORE_BYTES_MAX = 4 << 30
-"""The quota of a new store."""
+"""The default quota of a store."""
 RESERVE_BYTES = 8 << 20
-"""How far the service's own keys and leases may exceed the quota, so that locks keep working."""
+"""How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
 
@@ -69,8 +69,8 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
     Attributes:
         items: Items. A store is restored fastest if they are in key order.
         leases: Leases.
-        undo: Changes, oldest first, as key, revision and old item. Their new items follow from the
-            later changes and from the items, so that no value is stored twice.
+        undo: Changes, oldest first, as key, revision and old item. Their new items can be derived
+            from the later changes and the current items, so no value is stored twice.
     """
 
     items: cursor.Chunk = []
@@ -83,12 +83,12 @@ class StateMachine:
 
     Attributes:
         slot: The last slot of the log that was applied. The caller advances it.
-        members: The latest members in the log, encoded. They are here to be part of snapshots.
+        members: The latest membership in the log, encoded. Kept here to be included in snapshots.
         now_ms: The store's time.
-        stamp: How it was measured, unless leases may have been renewed since.
-        store_id: Tells this store from any other, including its restored copies.
-        quota_bytes: The memory for keys, values and leases beyond which the store may not grow.
-        user: The user whose batch is being applied; "" if authentication is off.
+        stamp: How `now_ms` was measured. Empty if leases may have been renewed since then.
+        store_id: Distinguishes this store from all others, including its restored copies.
+        quota_bytes: The maximum memory for keys, values and leases.
+        user: The user whose batch is being applied; "" if authentication is disabled.
     """
 
     def __init__(self) -> None:
@@ -122,16 +122,24 @@ class StateMachine:
         return self.keyspace.memory_bytes + self.leases.memory_bytes
 
     def has_room(self, *, reserved: bool) -> bool:
-        """Whether the store may grow, by a key of the service if `reserved`."""
+        """Whether the store may grow. Keys under the reserved prefix get some extra room."""
         return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
 
     def apply(self, entry: Entry) -> list[list[Result] | RequestFailed]:
-        """Apply an entry of the log. Returns the results of each batch, or why it had no effect."""
+        """Apply a log entry. Returns, for each batch, its results or the error that rejected it."""
         self.store_id = self.store_id or entry.origin
+        # An entry's time counts only if its leader had applied all earlier entries. Suppose that n1
+        # has applied slot 7, and proposes time 20 s for slot 9 before it is deposed. n2, whose
+        # count lags, puts a renewal at 12 s into slot 8: a lease of 5 s now lasts until 17 s. A
+        # third leader finds n1's proposal and decides it, as Paxos requires. If its time counted,
+        # the lease would expire moments after the renewal. See `replication/paxos/lease_clock.py`.
         if entry.stamp.slot == self.slot:
             self.now_ms = max(self.now_ms, entry.now_ms)
             self.stamp = entry.stamp
         elif entry.batches:
+            # The renewals in this entry count from `now_ms`, which may have been read seconds
+            # before they were sent. The replica that read it must not go on counting from that
+            # reading, or it would deduct those seconds from the renewed leases.
             self.stamp = Stamp()
         if entry.kind is EntryKind.NEW_STORE_ID:
             self._change_store_id(entry.origin)
@@ -150,8 +158,10 @@ class StateMachine:
         return outcomes
 
     def expire_leases(self, margin_ms: int = 0) -> None:
-        """End leases whose time has been up for `margin_ms`. If they are many, the next ticks end
-        the rest."""
+        """Expire the leases that have been due for at least `margin_ms`, and delete their keys.
+
+        If that exceeds the work limit, later entries expire the rest.
+        """
         budget = WorkLimit()
         until_ms = self.now_ms - margin_ms
         while (id := self.leases.next_expired(until_ms)) is not None and not budget.is_spent:
@@ -171,12 +181,15 @@ class StateMachine:
         self.store_id = store_id
         self.leases.last_id = max(self.leases.last_id, store_id)
 
-    def start_afresh(self, origin: int) -> None:
-        """Turn a backup into a store of its own. It keeps keys and users, but ends the sessions,
-        locks and group memberships, whose owners have gone on without it."""
+    def detach_from_original(self, origin: int) -> None:
+        """Turn a restored backup into an independent store.
+
+        Keys and users are kept. Sessions, locks and group memberships are dropped, because their
+        owners have continued with the original store since the backup was taken.
+        """
         self._change_store_id(origin)
         self.sessions = Sessions()
-        self.stamp = Stamp()  # other leases go on with the time that they had left
+        self.stamp = Stamp()  # the other leases keep the time that they had left
         for prefix in messages.LEASED_PREFIXES:
             held = {item[LEASE] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
             for id in sorted(held):
@@ -196,39 +209,48 @@ class StateMachine:
     ) -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
 
-        Batches that are applied without a pause in between share a `budget`. If a user was
-        authenticated, `caller` says for whom the batch was admitted, and replaces `owner`.
+        Args:
+            batch: The commands, with their session.
+            owner: The client to which the session must belong.
+            budget: The work limit, shared by all batches that are applied in one go.
+            caller: The authenticated user who sent the batch, if any. Overrides `owner`.
 
         Raises:
-            RequestFailed: If its session is unknown, is not `owner`'s, or cannot begin; or if the
-                user has lost a right or token since the batch was admitted.
+            RequestFailed: If the session is unknown, belongs to someone else, or cannot be opened;
+                or if the user has lost a permission or token since the batch was authorized.
         """
         self._caller = caller
         self.user = "" if caller is None else caller.user
         if caller is not None:
-            if not self.users.is_current(caller):  # the client sends it again, to a new check
-                raise Overloaded("the user's rights have changed meanwhile")
+            # The leader checks permissions before it proposes a write. If a revocation of Alice's
+            # token is already queued at that moment, her write passes the check but follows the
+            # revocation in the log, and would take effect after the administrator was told that
+            # she is locked out. Clients retry on Overloaded, and the retry is checked again.
+            if not self.users.is_current(caller):
+                raise Overloaded("the user's permissions changed while the write was in flight")
             owner = caller.user
         self._budget = budget or WorkLimit()
         return self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
 
     def is_foreign(self, lease: int) -> bool:
-        """Whether a live lease belongs to another user. To administrators, none does."""
+        """Whether a live lease belongs to another user. Always False for administrators."""
         user = self.user
         return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
-    def check_lease(self, lease: int, *, guest: bool = False) -> Code | None:
-        """Why the user may not use a live lease, or None if it may."""
+    def check_lease(self, lease: int, *, etcd_client: bool = False) -> Code | None:
+        """Why the user may not use a live lease, or None if that is allowed."""
         if self.is_foreign(lease):
             return Code.PERMISSION_DENIED
-        return Code.RESERVED_LEASE if guest and self.leases.is_reserved(lease) else None
+        # etcd's tools can list all leases. Revoking the lease of a native lock with one of them
+        # would hand the lock to the next waiter while the holder still relies on it.
+        return Code.RESERVED_LEASE if etcd_client and self.leases.is_reserved(lease) else None
 
     # Reads.
 
     def read(
         self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
     ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | list[int] | Code | None:
-        """The result of a valid read, or why there is none."""
+        """The result of a valid read, or an error code."""
         if isinstance(query, messages.Get):
             return self.keyspace.get(query.key)
         if not isinstance(query, messages.Range):
@@ -280,8 +302,9 @@ class StateMachine:
             history_bytes=history.bytes_max,
         )
 
-    # Commands. Those whose work depends on what the store holds wait if the budget is spent. The
-    # others never do: the size of an entry limits their number.
+    # Commands. Those whose cost depends on the contents of the store return OVERLOADED once the
+    # work limit is reached, and the client retries them. The others always run, because the size
+    # of an entry limits their number.
 
     def _execute(self, command: messages.Command) -> Result:
         return _EXECUTORS[type(command)](self, command)
@@ -296,7 +319,7 @@ class StateMachine:
         has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
         if has_options or keyspace.memory_bytes + self.leases.memory_bytes > self.quota_bytes:
             return TxnExecution(self).run(put)
-        # The most frequent command cannot fail from here on, and so needs no plan.
+        # Fast path: a plain put, the most frequent command, cannot fail and needs no planning.
         old = keyspace.put(put.key, put.value)
         if old is not None and old[LEASE]:
             self.leases.detach(put.key, old[LEASE])
@@ -336,9 +359,11 @@ class StateMachine:
         if command.lease not in self.leases:
             return self._result(False)
         lease = self.leases[command.lease]
+        # Native clients never choose ids. So this client's own lease has expired, and an etcd
+        # client has since chosen the same id. Success would tell it that it still holds its lock.
         if lease.is_chosen and not command.guest:
             return self._result(False)
-        if (code := self.check_lease(lease.id, guest=command.guest)) is not None:
+        if (code := self.check_lease(lease.id, etcd_client=command.guest)) is not None:
             return code
         self.leases.keep_alive(lease.id, self.now_ms)
         granted_ms = lease.ttl_ms if command.guest else 0
@@ -376,7 +401,7 @@ class StateMachine:
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if (code := self.check_lease(command.lease, guest=command.guest)) is not None:
+        if (code := self.check_lease(command.lease, etcd_client=command.guest)) is not None:
             return code
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED
@@ -415,7 +440,9 @@ class StateMachine:
         return self._result()
 
     def _change_users(self, command: messages.UserCommand) -> Result:
-        if self._caller is None:  # otherwise anybody could plant a token for the day it is on
+        # While authentication is disabled, anyone can connect. An attacker could add an admin token
+        # today, which would start to work on the day that the operator enables authentication.
+        if self._caller is None:
             return Code.AUTHENTICATION_OFF
         outcome = self.users.apply(command)
         return outcome if isinstance(outcome, Code) else self._result(outcome)
@@ -430,7 +457,7 @@ class StateMachine:
         return header
 
     def header_without_sessions(self) -> Header:
-        """The part of the header that takes no time for each session."""
+        """The header without the sessions, which take long to copy if there are many."""
         history = self.keyspace.history
         return Header(
             slot=self.slot,
@@ -462,15 +489,15 @@ class StateMachine:
 
     @staticmethod
     def restored(header: Header, chunks: Iterable[SnapshotChunk]) -> StateMachine:
-        """The state in a snapshot."""
+        """Build a state machine from a snapshot."""
         restorer = Restorer(header)
         for chunk in chunks:
             restorer.add(chunk)
         return restorer.finish()
 
     def install(self, other: StateMachine) -> None:
-        """Take over a restored state, so that all who hold this object see it. Open cursors go on
-        reading the former keyspace."""
+        """Replace this object's state with a restored one, so that all references to the object
+        see the new state. Open cursors continue to read the previous keyspace."""
         vars(self).update(vars(other))
 
 
@@ -487,7 +514,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.SetLimits: StateMachine._set_limits,
     messages.RaiseTokens: StateMachine._raise_tokens,
     **dict.fromkeys(get_args(messages.UserCommand), StateMachine._change_users),
-    # These three matter only to the session, which has dealt with them.
+    # These three affect only the session, and `Sessions.execute_once` has handled them.
     messages.OpenSession: lambda *_: _SUCCEEDED,
     messages.CloseSession: lambda *_: _SUCCEEDED,
     messages.NoOp: lambda *_: Code.ABANDONED,
@@ -526,8 +553,8 @@ class Restorer:
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
 
     def take_over(self, former: StateMachine, keys: Iterable[bytes], leases: Iterable[int]) -> None:
-        """Begin with the items and leases of another state, except for these, so that the chunks
-        need to have only what differs. That state cannot be used afterwards."""
+        """Start from the items and leases of `former`, except for the given `keys` and `leases`, so
+        that the chunks need to contain only the differences. `former` is unusable afterwards."""
         self._size_bytes = former.keyspace.size_bytes
         self._items = former.keyspace.release()
         self._leases, self._leased_keys = former.leases.release()
@@ -543,7 +570,7 @@ class Restorer:
             self._leases.pop(id, None)
 
     def add(self, chunk: SnapshotChunk) -> None:
-        """Take the next chunk."""
+        """Add the next chunk."""
         self._items.update(chunk.items)
         for key, item in chunk.items:
             self._size_bytes += len(key) + len(item[VALUE])
@@ -569,7 +596,8 @@ class Restorer:
             size_bytes=self._size_bytes,
             digest=header.digest,
         )
-        # What is salvaged of a damaged snapshot may have keys without their leases. They stay.
+        # Data salvaged from a damaged snapshot may include keys whose leases were lost. Keep those
+        # keys, under leases with the longest possible lifetime.
         for id in self._leased_keys.keys() - self._leases.keys():
             self._leases[id] = StoredLease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
         machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
@@ -578,7 +606,7 @@ class Restorer:
         return machine
 
     def _history(self) -> History:
-        """Walk back from the present: a change's new item is the one that the next replaced."""
+        """Rebuild the history backwards: a change's new item is the next change's old item."""
         changes: list[Change] = []
         earlier: dict[bytes, StoredItem | None] = {}
         for key, revision, old in reversed(self._undo):

@@ -1,7 +1,9 @@
-"""Puts, deletes and transactions, in two phases.
+"""Executes puts, deletes and transactions atomically, in two phases.
 
-The first phase decides all comparisons and finds all errors, and changes nothing. The second one
-cannot fail. So a command takes effect entirely or not at all.
+The planning phase evaluates all comparisons and detects all errors, but changes nothing. The
+execution phase cannot fail. There is no rollback, so every new check belongs in the first phase: if
+a transfer debited one key and then found that the other key's lease had expired, the debit would
+stay, although the client is told that the transaction failed.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ from quorate.service.store.leases import Leases
 from quorate.service.store.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
 
 RESULT_ITEM_BYTES = 48
-"""The most that an item takes in a result, without its key and value."""
+"""The maximum encoded size of an item in a result, not counting its key and value."""
 
 _ABSENT: StoredItem = (b"", 0, 0, 0, 0)
 _RELATIONS = {
@@ -38,7 +40,7 @@ _RELATIONS = {
 
 
 class _Branch(NamedTuple):
-    """A transaction whose comparisons have been decided."""
+    """The branch of a transaction that its comparisons have selected."""
 
     succeeded: bool
     steps: list[_Step]
@@ -56,8 +58,8 @@ class Machine(Protocol):
     now_ms: int
     user: str
 
-    def check_lease(self, lease: int, *, guest: bool) -> Code | None:
-        """Why the user may not use a live lease, or None if it may."""
+    def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
+        """Why the user may not use a live lease, or None if that is allowed."""
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow."""
@@ -73,7 +75,7 @@ class TxnExecution:
     """The execution of one command.
 
     Attributes:
-        work: What it has cost, in the units of a Budget, even if it was refused.
+        work: The work done so far, in the units of `WorkLimit`, even if the command was rejected.
     """
 
     def __init__(self, machine: Machine) -> None:
@@ -99,10 +101,13 @@ class TxnExecution:
         assert isinstance(result, WriteResult)
         return result
 
-    # The first phase.
+    # The planning phase.
 
     def _plan(self, operation: messages.Operation) -> _Step:
         store_id = self._machine.store_id
+        # Revisions are only meaningful within one store. After a restore from a backup, revision 90
+        # may name a different write than the one that the client read, and a comparison with it
+        # could succeed by coincidence.
         if not isinstance(operation, Range) and operation.store_id not in (0, store_id):
             raise error_for(Code.WRONG_STORE)
         match operation:
@@ -147,7 +152,7 @@ class TxnExecution:
     def _plan_attachment(self, put: Put) -> None:
         if put.lease not in self._leases:
             raise error_for(Code.LEASE_EXPIRED)
-        if (code := self._machine.check_lease(put.lease, guest=put.guest)) is not None:
+        if (code := self._machine.check_lease(put.lease, etcd_client=put.guest)) is not None:
             raise error_for(code)
         old = None if put.sequential else self._keyspace.get(put.key)
         if old is None or old[LEASE] != put.lease:
@@ -176,7 +181,7 @@ class TxnExecution:
         if self.work > KEYS_MAX:
             raise error_for(Code.TOO_MANY_KEYS)
 
-    # The second phase.
+    # The execution phase.
 
     def _perform(self, step: _Step) -> WriteResult | RangeResult:
         match step:
@@ -237,7 +242,7 @@ class TxnExecution:
         return result
 
     def _fitting(self, items: list[tuple[bytes, StoredItem]]) -> tuple[Item, ...]:
-        """The first items, as long as the result has room."""
+        """As many of the items as fit into the result."""
         fitting = []
         for key, item in items:
             if self._room <= 0:

@@ -1,7 +1,8 @@
 """The users, roles and tokens of a store. They are replicated like keys, but no range reaches them.
 
-Rights are not checked here, but before a write goes into the log; see `server/auth.py`. A Byzantine
-cluster checks them just before it applies a write; see `replication/pbft/access.py`.
+Permissions are not checked here. Under Paxos, the leader checks them before it proposes a write
+(`server/auth.py`). Under PBFT, each replica checks them just before it applies a write
+(`replication/pbft/access.py`).
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity
 
 
 class Caller(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
-    """The user for whom a write was admitted, and the version of that user's rights at the time."""
+    """The user who sent a write, and the version of that user's permissions when it was checked."""
 
     user: str
     version: int
@@ -35,10 +36,11 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         users: The users by name.
         roles: The roles by name, without the built-in one.
         tokens: The tokens by their hashes.
-        root_hashes: The hashes that were adopted from a configuration, oldest first. Each counts
-            once, so that a revoked token stays revoked although it is still in the file.
+        root_hashes: The hashes of the root tokens that were adopted from configuration files,
+            oldest first. Each is adopted only once, so that a revoked token stays revoked although
+            it is still in the file.
         version: The number of changes so far.
-        user_versions: For each user, the latest change that may have taken something away.
+        user_versions: For each user, the latest change that may have removed a permission or token.
         digest: A checksum of all changes so far.
     """
 
@@ -57,15 +59,15 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     # Reads.
 
     def user_of(self, token_hash: str, now_s: float) -> str:
-        """The user that a token names at a time, in seconds since 1970. Raises Unauthenticated."""
+        """The user whom a token identifies at `now_s` (Unix time). Raises Unauthenticated."""
         token = self.tokens.get(token_hash)
         if token is None:
             raise Unauthenticated(
-                f"this cluster has no token with the id {token_id(token_hash)}: it is mistyped, "
-                "was revoked, or belongs to another cluster"
+                f"unknown token (id {token_id(token_hash)}): it is mistyped, was revoked, or "
+                "belongs to another cluster"
             )
         if token.expires is not None and token.expires <= now_s:
-            raise Unauthenticated(f"the token with the id {token.id} has expired")
+            raise Unauthenticated(f"token {token.id} has expired: ask an administrator for another")
         return token.user
 
     def next_expiry(self, now_s: float) -> float:
@@ -74,19 +76,19 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return min((time for time in times if time > now_s), default=math.inf)
 
     def caller(self, name: str) -> Caller:
-        """The caller of a write that is admitted now for this user."""
+        """The caller to store with a write of this user that is authorized now."""
         return Caller(name, self.user_versions.get(name, 0))
 
     def is_current(self, caller: Caller) -> bool:
-        """Whether the user still has every right and token that it had then."""
+        """Whether the user still has all permissions and tokens that the write was checked with."""
         return self.user_versions.get(caller.user, 0) == caller.version
 
     def is_admin(self, name: str) -> bool:
-        """Whether a user exists, and may do anything."""
+        """Whether a user exists and has the admin role."""
         return name in self.users and ADMIN_ROLE in self.users[name].roles
 
     def identity(self, name: str) -> Identity:
-        """The rights of a user. An unknown one has none."""
+        """The permissions of a user. An unknown user has none."""
         user = self.users.get(name, User(name))
         roles = [self.roles[role] for role in user.roles if role != ADMIN_ROLE]
         return Identity(
@@ -108,7 +110,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     # Commands.
 
     def apply(self, command: messages.UserCommand) -> bool | Code:
-        """Apply a valid command. Returns whether it found what it was to remove, or an error."""
+        """Apply a valid command. Returns an error code, or False if it had nothing to do."""
         self.version += 1
         self.digest = crc32(messages.encode_body(command), self.digest)
         match command:
@@ -165,7 +167,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def _adopt_root_token(self, hash: str) -> bool:
         if hash in self.root_hashes:
             return False
-        if self.root_hashes:  # that token was lost, or belongs to the cluster of a backup
+        if self.root_hashes:  # the previous token was lost, or came with a restored backup
             self._revoke_token(token_id(self.root_hashes[-1]))
         self.root_hashes.append(hash)
         self._set_user(User(ROOT_USER, (ADMIN_ROLE,)))
@@ -176,5 +178,6 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return [user for user in self.users.values() if role in user.roles]
 
     def _invalidate(self, name: str) -> None:
-        """Keep the writes that were admitted for a user from being applied after this change."""
+        """Reject the user's writes that were authorized before this change but follow it in the
+        log; see `StateMachine.write`."""
         self.user_versions[name] = self.version

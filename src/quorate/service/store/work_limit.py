@@ -1,7 +1,8 @@
-"""The limit on the work for one entry of the log, during which a replica answers nobody.
+"""Limits the work for one log entry, because a replica cannot respond while it applies the entry.
 
-Work is counted, not timed, so that all replicas stop at the same command. Its unit is the time to
-change one key, a few microseconds.
+Work is counted, not timed. With a time limit, a fast replica would execute a command that a slow
+one rejects, and their states would diverge. One unit is the work of changing one key, which takes a
+few microseconds.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ within one frame."""
 
 
 class WorkLimit:
-    """The work that is left. A command that begins before it is spent runs to its end."""
+    """The remaining work. A command that starts before the limit is reached runs to completion."""
 
     def __init__(self) -> None:
         self._left = ENTRY_WORK

@@ -51,5 +51,5 @@ async def test_a_member_exists_as_long_as_its_process(world: World) -> None:
 async def test_a_membership_cannot_last_forever(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        with pytest.raises(UsageError, match="a lease lasts"):
+        with pytest.raises(UsageError, match="ttl"):
             await client.join_group("web", "me", ttl=math.inf).__aenter__()

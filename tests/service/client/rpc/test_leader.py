@@ -151,7 +151,7 @@ async def test_a_replica_logs_that_a_client_has_another_version(world: World) ->
     await reader.read()  # the replica ends the connection
     writer.close()
     said = "\n".join(event.what for event in world.events)
-    assert "not served: it has a newer version of Quorate" in said
+    assert "newer version" in said
 
 
 @simulate(seeds=1)

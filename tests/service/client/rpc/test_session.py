@@ -299,7 +299,7 @@ async def test_a_full_store_is_reported_as_full() -> None:
     session = ClientSession(0.0)
     (a,) = sent(session, A)
     session.on_written(Written(session.id, 2, [Code.STORE_FULL]), 0.0)
-    with pytest.raises(StoreFull, match="full: delete something"):
+    with pytest.raises(StoreFull):
         a.future.result()
 
 

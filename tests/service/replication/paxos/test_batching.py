@@ -10,7 +10,7 @@ def test_a_round_waits_briefly_for_as_many_requests_as_before() -> None:
     batcher = Batcher(Histogram())
     assert batcher.delay_s(0.0, 1) == 0
     batcher.begin(0.0)
-    batcher.end(0.002, answered=2, waiting=1)
+    batcher.end(0.002, completed=2, waiting=1)
     assert 0 < batcher.delay_s(0.002, 2) < 0.01
     assert batcher.delay_s(0.002, 3) == 0
     assert batcher.delay_s(0.02, 1) == 0
@@ -29,7 +29,7 @@ def test_a_round_stalls_if_it_takes_much_longer_than_usual() -> None:
     assert stalled(batcher, 101.0)
     for began in range(20):  # a disk or a distance for which this is usual
         batcher.begin(began)
-        batcher.end(began + 1.0, answered=1, waiting=0)
+        batcher.end(began + 1.0, completed=1, waiting=0)
     batcher.begin(100.0)
     assert not stalled(batcher, 102.0)
 
@@ -38,5 +38,5 @@ def test_a_stuck_round_is_reported_at_intervals() -> None:
     batcher = Batcher(Histogram())
     batcher.begin(100.0)
     assert [now for now in range(100, 110) if batcher.report_stuck(now)] == [103, 106, 109]
-    batcher.end(110.0, answered=1, waiting=0)
+    batcher.end(110.0, completed=1, waiting=0)
     assert not batcher.report_stuck(120.0)

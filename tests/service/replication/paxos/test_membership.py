@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import re
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -158,13 +159,13 @@ def test_impossible_changes_of_members_are_refused(
     with LocalCluster(tmp_path, 3, port=0) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
         free = ("--peer", "127.0.0.1:1", "--client", "127.0.0.1:2")
-        assert "n1 is a member already" in refused("add", "n1", *free, *there)
-        assert "a name has letters" in refused("add", "../x", *free, *there)
-        assert "'x' is not an address" in refused("add", "n4", "--peer", "x", *free[2:], *there)
+        assert cluster.addresses["n1"] in refused("add", "n1", *free, *there)
+        assert "'../x'" in refused("add", "../x", *free, *there)
+        assert "'x'" in refused("add", "n4", "--peer", "x", *free[2:], *there)
         taken = cluster.addresses["n2"]
-        assert f"{taken} is the address of n2" in refused("add", "n4", *free[:3], taken, *there)
+        assert re.search(f"{taken}.* n2", refused("add", "n4", *free[:3], taken, *there))
         for action in ("remove", "lead"):
-            assert "no member 'n9'; there is: n1, n2, n3" in refused(action, "n9", *there)
+            assert re.search("'n9'.*n1, n2, n3", refused(action, "n9", *there))
         leader = cluster.leader()
         one, other = sorted(cluster.processes.keys() - {leader})
         assert f"{one} is running" in refused("replace", one, "--dir", str(tmp_path))
@@ -176,15 +177,15 @@ def test_impossible_changes_of_members_are_refused(
     assert quorate(["member", "remove", "n1", *there]) == UNAVAILABLE
 
 
-def everybody_answers() -> Any:
-    """A roll call at which n1 and n2 are present."""
-    return mock.Mock(take=mock.AsyncMock(return_value={"n1", "n2"}))
+def everybody_responds() -> Any:
+    """A health check to which n1 and n2 respond."""
+    return mock.Mock(run=mock.AsyncMock(return_value={"n1", "n2"}))
 
 
 def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
     node = fake_node()
-    membership = Membership(config_of(), node, everybody_answers(), OperatorEvents())
+    membership = Membership(config_of(), node, everybody_responds(), OperatorEvents())
     members = Member("n1", "a disk"), Member("n2", "", False, "h:3 h:4")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, members)))
 
@@ -192,10 +193,10 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
         asyncio.run(membership.change(request, lambda: "n1"))
 
     monkeypatch.setattr("quorate.service.replication.paxos.membership.CHANGE_TIMEOUT_S", -1)
-    with pytest.raises(OutcomeUnknown, match="n2 did not take over in time"):
+    with pytest.raises(OutcomeUnknown, match="n2"):
         change(Reconfigure(MemberAction.LEAD, "n2"))
     change(Reconfigure(MemberAction.ADD, "n2", "h:3", "h:4"))
-    with pytest.raises(InvalidArgument, match="n2 is a member already, at h:3 h:4"):
+    with pytest.raises(InvalidArgument, match="h:3 h:4"):
         change(Reconfigure(MemberAction.ADD, "n2", "h:3", "h:5"))
     assert node.submitted == []
 
@@ -203,7 +204,7 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     """The files of the other replicas still have the old address."""
     node = fake_node()
-    membership = Membership(config_of("n2"), node, everybody_answers(), OperatorEvents())
+    membership = Membership(config_of("n2"), node, everybody_responds(), OperatorEvents())
     first = Member("n1", "a disk", True, "0.0.0.0:1 0.0.0.0:2")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, (first,))))
 

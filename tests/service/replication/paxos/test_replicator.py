@@ -134,7 +134,7 @@ def test_nothing_is_read_for_a_disconnected_client(tmp_path: Path) -> None:
             client.unsent_bytes = 0
             leader.forget(client)
             leader.on_output("n1", multi_paxos.ReadIndexReady(2, 0))
-            leader._answers._resume()
+            leader._responder._resume()
         assert read.call_count == 1
 
     asyncio.run(body())

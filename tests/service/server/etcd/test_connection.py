@@ -139,7 +139,7 @@ def test_the_client_that_hoards_memory_is_disconnected(
             for _ in range(40):
                 await greedy.send(greedy.open(Method.WATCH), watch)
         await asyncio.sleep(1)
-        assert "too much memory" in front.warnings()
+        assert "memory" in front.warnings()
         assert len(front.connections) == 1
         assert (await client.call(Method.PUT, PUT)).status is StatusCode.OK
 

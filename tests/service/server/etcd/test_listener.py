@@ -71,7 +71,7 @@ def test_it_is_refused_with_pbft_without_tls_and_without_the_extra(
         load_config(file)
 
     config = load_config(*prepare(tmp_path / "paxos", 1, 0, None, False, etcd=True))
-    with pytest.raises(UsageError, match="needs TLS"):
+    with pytest.raises(UsageError, match="insecure = true"):
         load_tls(replace(config, listen=Listen(etcd="*")))
     monkeypatch.setitem(sys.modules, "h2", None)
     with pytest.raises(UsageError, match=r"quorate\[etcd\]"):

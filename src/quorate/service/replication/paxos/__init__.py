@@ -1,1 +1,20 @@
-"""Replication by Multi-Paxos."""
+"""Replication with Multi-Paxos, which tolerates crashes of a minority of the replicas.
+
+The protocol itself is in `quorate.protocols.reconfigurable_paxos`. `replicator` connects it to:
+
+- `proposals`, which batches writes into log entries, and responds once they are applied;
+- `read_index`, which makes reads linearizable without writing to the log;
+- `batching`, which times the rounds of both, and detects stalled rounds;
+- `lease_clock`, which measures the time by which leases expire;
+- `membership` and `health_check`, which add and remove members;
+- `state_transfer`, which copies a snapshot to a replica that has fallen behind;
+- `scrubbing` and `corruption`, which detect damaged files and diverged stores.
+
+Invariants:
+
+- Only the leader serves reads, writes and watches. A deposed leader may not know that it was
+  deposed, so each read and write waits for a quorum that was contacted after the request arrived.
+- A write is reported as failed only if this attempt can never be applied. Once the write has been
+  proposed, a leader that steps down reports its outcome as unknown.
+- The store's time never advances faster than real time, so a lease never expires early.
+"""

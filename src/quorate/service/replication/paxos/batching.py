@@ -1,4 +1,4 @@
-"""When the next batch of requests goes through the protocol, and when a batch has stalled."""
+"""Decides when the next round of batched requests starts, and detects rounds that have stalled."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ STUCK_S = 3.0
 class Batcher:
     """Times rounds of the protocol, each of which carries all requests that have arrived.
 
-    Many callers ask again as soon as they are answered, but their requests arrive one by one. A
-    round costs every replica more than a few requests do, and later requests would have to wait for
-    its end. So a round begins only when as many requests as last time have arrived, or after about
-    as long as the last round took. All times are in seconds, on the caller's clock.
+    Many clients send their next request as soon as they get a response, but those requests arrive
+    one by one. A round costs every replica more than a few requests do, and later requests would
+    have to wait for it to finish. So a round starts only when as many requests as last time have
+    arrived, or after a short delay. All times are in seconds, on the caller's clock.
 
     Args:
-        latency: Gets the duration of each round, once for each request in it.
+        latency: Records the duration of each round, once for each request in it.
 
     Attributes:
-        stalled: Whether the round takes so much longer than usual that the other replicas may have
-            a new leader, because the disk is stuck or the links are cut. Set by `check`.
+        stalled: Whether the round is taking so much longer than usual that the other replicas may
+            have elected a new leader, because of a stuck disk or a partition. Set by `check`.
     """
 
     def __init__(self, latency: Histogram) -> None:
@@ -40,17 +40,17 @@ class Batcher:
         self._reported_stuck = 0.0
 
     def begin(self, now: float) -> None:
-        """Note that a round begins."""
+        """Record the start of a round."""
         self._began = now
 
-    def end(self, now: float, answered: int, waiting: int) -> None:
-        """Note that the round ended with `answered` requests, and that `waiting` have arrived."""
+    def end(self, now: float, completed: int, waiting: int) -> None:
+        """Record that a round has completed some requests, and that `waiting` more have arrived."""
         took_s = 0.0 if self._began is None else now - self._began
         self._began = None
         self.stalled = False
-        self._latency.observe(took_s, answered)
+        self._latency.observe(took_s, completed)
         self._usual_s += (took_s - self._usual_s) / 4
-        self._expected = answered + waiting
+        self._expected = completed + waiting
         self._wait_until = now + min(max(took_s, DELAY_S_MIN), DELAY_S_MAX)
 
     def delay_s(self, now: float, waiting: int) -> float:

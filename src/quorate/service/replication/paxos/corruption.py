@@ -10,13 +10,13 @@ from quorate.runtime import Node
 log = logging.getLogger(__name__)
 
 COMPARE_EVERY = 256
-"""How many slots there are between two comparisons."""
+"""The number of slots between two comparisons."""
 COMPARISONS_KEPT = 8
-"""For how many of these slots digests are kept, because replicas reach them at different times."""
+"""How many comparisons are kept open, because replicas reach a slot at different times."""
 
 
 class Digest(Message, frozen=True):
-    """Backend → backends: the digest of the store at `slot`."""
+    """Replica → other replicas: the digest of the sender's store at `slot`."""
 
     slot: int
     digest: int
@@ -26,7 +26,7 @@ class CorruptionDetector:
     """Exchanges digests with the other replicas.
 
     Attributes:
-        warning: Says which replica differs, until all agree again.
+        warning: Names a replica whose state differs. Reset to None when all replicas agree again.
     """
 
     def __init__(self, me: NodeId, node: Node) -> None:
@@ -37,7 +37,7 @@ class CorruptionDetector:
         self._last_mismatch = 0  # a slot
 
     def applied(self, slot: int, digest: int) -> None:
-        """Note the digest of this replica's store at a slot."""
+        """Record the digest of this replica's store, and send it if a comparison is due."""
         if slot % COMPARE_EVERY == 0:
             own = Digest(slot, digest)
             for peer in sorted(self._node.transport.peers):
@@ -52,8 +52,8 @@ class CorruptionDetector:
         if len(set(digests.values())) > 1:
             self._last_mismatch = max(self._last_mismatch, slot)
             if self.warning is None:
-                self.warning = f"the state of {replica} differs from that of others at slot {slot}"
-                log.critical("%s; `quorate member replace` the one that is wrong", self.warning)
+                self.warning = f"the state of {replica} differs from other replicas at slot {slot}"
+                log.critical("%s: run `quorate member replace` on the diverged one", self.warning)
         elif slot > self._last_mismatch and len(digests) > len(self._node.transport.peers):
             self.warning = None  # all agree: the replica has been replaced
         while len(self._digests) > COMPARISONS_KEPT:

@@ -1,4 +1,4 @@
-"""Finds out which members are working right now, before the members are changed."""
+"""Checks which members are working right now, before a membership change."""
 
 from __future__ import annotations
 
@@ -11,28 +11,28 @@ from quorate.kernel import Message, NodeId
 from quorate.runtime import Node
 
 TIMEOUT_S = 2.0
-"""How long members have to answer. A connection proves nothing: its other end may be paused."""
+"""How long members have to respond. An open connection proves nothing: the peer may be paused."""
 RESEND_S = 0.25
 
 
 class HealthPing(Message, frozen=True, tag="Call"):
-    """Leader → backends: asks whether they are running, and may vote."""
+    """Leader → other replicas: asks whether they are running and can vote."""
 
     number: int
 
 
 class HealthPong(Message, frozen=True, tag="Present"):
-    """Backend → leader: it is, and may."""
+    """Replica → leader: the sender is running and can vote."""
 
     number: int
 
 
 class HealthCheck:
-    """Asks the other members whether they can vote, and answers when they ask.
+    """Asks the other members whether they can vote, and responds when they ask.
 
     Args:
         me: The name of this replica.
-        node: Its node.
+        node: This replica's node.
         may_vote: Returns whether this replica may vote.
     """
 
@@ -41,30 +41,30 @@ class HealthCheck:
         self._node = node
         self._may_vote = may_vote
         self._numbers = itertools.count(1)
-        self._answers: dict[int, asyncio.Queue[NodeId]] = {}  # by the number of the call
+        self._responses: dict[int, asyncio.Queue[NodeId]] = {}  # by the number of the ping
 
-    async def take(self, is_enough: Callable[[set[NodeId]], bool]) -> set[NodeId]:
-        """Return this replica and those that answer, once they are enough or the time is up."""
+    async def run(self, is_enough: Callable[[set[NodeId]], bool]) -> set[NodeId]:
+        """Return this replica and the members that respond, once `is_enough` or on timeout."""
         number = next(self._numbers)
-        answers = self._answers[number] = asyncio.Queue()
-        present = {self._me}
+        responses = self._responses[number] = asyncio.Queue()
+        healthy = {self._me}
         try:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(TIMEOUT_S):
-                    while not is_enough(present):
-                        for peer in sorted(self._node.transport.peers - present):
+                    while not is_enough(healthy):
+                        for peer in sorted(self._node.transport.peers - healthy):
                             self._node.tell(peer, HealthPing(number))
                         with contextlib.suppress(TimeoutError):
                             async with asyncio.timeout(RESEND_S):
-                                present.add(await answers.get())
+                                healthy.add(await responses.get())
         finally:
-            del self._answers[number]
-        return present
+            del self._responses[number]
+        return healthy
 
     def on_message(self, peer: NodeId, message: HealthPing | HealthPong) -> None:
         """Handle a message from another replica."""
         if isinstance(message, HealthPing):
             if self._may_vote():
                 self._node.tell(peer, HealthPong(message.number))
-        elif message.number in self._answers:
-            self._answers[message.number].put_nowait(peer)
+        elif message.number in self._responses:
+            self._responses[message.number].put_nowait(peer)

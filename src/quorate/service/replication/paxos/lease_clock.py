@@ -1,8 +1,28 @@
-"""A replica's view of the store's time, by which leases end.
+"""Measures the store's time, by which leases expire, on one Paxos replica.
 
-The store's time may fall behind real time, which prolongs leases. It must never gain on it, because
-a lease would end while its holder relies on it. So it is advanced only by time that has certainly
-passed since the latest entry of the log, as measured on the boot clock of one machine.
+The store has no clock of its own. The leader writes a time into each log entry, and a lease expires
+when an entry's time reaches the time of the last renewal plus the TTL (see `store/leases.py`).
+
+Why a lease cannot expire early
+-------------------------------
+The holder of a lock stops relying on its lease before one TTL has passed since it SENT its last
+successful renewal; `client/recipes/lease.py` has that half of the argument. The replicas must
+therefore keep the lease for at least one TTL of real time from that moment. The leader reads the
+time for an entry only after the renewals in it have arrived, so it is enough that:
+
+    From any renewal on, the store's time advances no faster than real time.
+
+The store's time may fall behind, which only delays an expiry. Four rules keep it from running
+ahead, and each has a comment where it is enforced:
+
+1. Time is measured on the boot clock, which, unlike the time of day, never jumps (`_boot_ms`).
+2. Readings of two different boot clocks are never compared (`_clock_id`).
+3. A replica counts from the latest entry, and discards its earlier estimate (`synchronize`).
+4. An entry's time counts only if its leader had applied all earlier entries
+   (`StateMachine.apply`).
+
+Boot clocks may run at slightly different rates; the holder's safety margin covers that. ADR 29 has
+the alternatives that were rejected.
 """
 
 from __future__ import annotations
@@ -19,20 +39,23 @@ from quorate.service.store.log_entry import Stamp
 from quorate.service.store.state_machine import StateMachine
 
 CHECKPOINT_MS = 1_000
-"""While there are leases, the time is written into the log at least this often. A replica that has
-to start counting again, as after a reboot, loses no more of the time that a leader had counted."""
+"""While there are leases, the leader writes the time into the log at least this often. A replica
+that has to restart its count, as after a reboot, loses at most this much of the counted time."""
 TIMER_MARGIN_S = 0.001
-"""Added to the timer, so that the time in whole milliseconds has reached the expiry."""
+"""Added to the timer, so that the time, rounded down to milliseconds, has reached the expiry."""
 
 
 class LeaseClock:
-    """Continues the store's time from the latest entry, on followers as well as on the leader.
+    """Extrapolates the store's time from the latest entry.
+
+    Followers count as well as the leader, so that an election loses little time. If each new leader
+    started from zero, frequent elections would keep the lock of a dead holder alive forever.
 
     Args:
         me: The name of this replica.
         machine: The store.
-        leads: Whether this replica leads. That may be so before `start` is called, because the
-            protocol's outputs wait for the disk.
+        leads: Returns whether this replica is the leader. It may return True before `start` is
+            called, because the protocol's outputs are delayed until the log has been synced.
         on_due: Called when the leader must write the time into the log.
     """
 
@@ -47,42 +70,47 @@ class LeaseClock:
         self._machine = machine
         self._leads = leads
         self._on_due = on_due
-        self._zero_ms = _boot_ms()  # the reading of the boot clock at the store's time 0
-        self._started_ms = 0  # its reading when this replica began to lead
+        self._zero_ms = _boot_ms()  # the boot clock's reading when the store's time was 0
+        self._started_ms = 0  # the boot clock's reading when this replica became the leader
         self._timer: asyncio.Handle | None = None
         # Kept here because uvloop returns a plain Handle, without when(), for a time that is past.
         self._timer_at = math.inf
 
     def synchronize(self) -> None:
-        """Count from the store's time, after an entry was applied or a snapshot installed."""
+        """Restart the count from the store's time. Call this after each entry and snapshot."""
         stamp = self._machine.stamp
-        if stamp.clock == self._id:  # even if an earlier process wrote it, hours ago
+        if stamp.clock == self._id:
+            # The latest time in the log was read from this same boot clock, so we know exactly how
+            # long ago that was, even if an earlier process wrote the entry hours ago.
             self._zero_ms = stamp.zero_ms
         else:
-            # An earlier estimate may be further ahead, but it would shorten the leases that the
-            # entry has renewed.
+            # We cannot know how long ago the entry's time was read, only that it was before now.
+            # So count from now, even if that sets our estimate back. Suppose that follower n2
+            # estimates 15 s when it applies an entry of n1, whose count lags at 11 s. The entry
+            # renews a lease of 10 s, until 21 s. If n2 kept its estimate and then became the
+            # leader, it would expire the lease after 6 s, while the holder still uses the lock.
             self._zero_ms = _boot_ms() - self._machine.now_ms
 
     def read(self) -> tuple[int, Stamp]:
-        """The time for the next entry, and how it was measured."""
+        """The time for the next entry, and a stamp that records how it was measured."""
         return self._now_ms(), Stamp(self._machine.slot + 1, self._id, self._zero_ms)
 
     def _now_ms(self) -> int:
         return _boot_ms() - self._zero_ms
 
     def start(self) -> None:
-        """Note that this replica has become the leader."""
+        """Record that this replica has become the leader."""
         self._started_ms = _boot_ms()
         self.schedule()
 
     @property
     def has_overdue_leases(self) -> bool:
-        """Whether the store still has leases that were due before this replica began to lead."""
+        """Whether the store still has leases that were due before this replica became leader."""
         leases = self._machine.leases
         return 0 < leases.next_expiry_ms <= self._started_ms - self._zero_ms and bool(leases)
 
     def schedule(self) -> None:
-        """As the leader, set the timer for the next expiry or checkpoint."""
+        """If this replica is the leader, set the timer for the next expiry or checkpoint."""
         if not (self._machine.leases and self._leads()):
             return
         loop = asyncio.get_running_loop()
@@ -108,13 +136,18 @@ class LeaseClock:
 
 
 def _boot_ms() -> int:
+    # Never use the time of day here. If NTP or an operator set it forward by a minute, every lease
+    # with a shorter TTL would expire at once, while the holders still rely on their locks.
     return int(clock.now() * 1000)
 
 
 def _clock_id(me: NodeId) -> int:
     """A number that stays the same as long as readings of this replica's boot clock are comparable.
 
-    It depends on the replica's name, because clones of a virtual machine share their boot id.
+    A boot clock starts at an arbitrary value. If n2, which has been up for a day, counted from a
+    reading of n1, which has been up for an hour, the store's time would jump by 23 hours and expire
+    all leases. The id includes the replica's name, because clones of a virtual machine share their
+    boot id. On a system without boot ids, each process counts as a clock of its own.
     """
     boot = clock.boot_id() or secrets.token_hex()
     return int.from_bytes(hashlib.blake2b(f"{me} {boot}".encode(), digest_size=8).digest())

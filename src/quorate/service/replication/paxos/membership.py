@@ -22,12 +22,12 @@ from quorate.service.replication.replicator import not_leader
 
 CHANGE_TIMEOUT_S = 20.0
 RESUBMIT_S = 0.2
-"""The interval at which a change is submitted until it is made. The protocol ignores a change while
-an earlier one is under way."""
+"""The interval at which a change is resubmitted until it takes effect. The protocol ignores a
+change while an earlier one is in progress."""
 VALID_NAME = re.compile(r"\w([\w.-]*\w)?")
 ADDED = " added"
-"""Marks the addresses of a member that an operator has added. Configuration files may still have
-those of a former member with the same name."""
+"""Marks the addresses of a member that an operator has added. They override configuration files,
+which may still list a former member with the same name."""
 
 
 class Membership:
@@ -38,17 +38,17 @@ class Membership:
     """
 
     def __init__(
-        self, config: Config, node: Node, roll_call: HealthCheck, events: OperatorEvents
+        self, config: Config, node: Node, health_check: HealthCheck, events: OperatorEvents
     ) -> None:
         self._events = events
         self._config = config
         self._node = node
-        self._roll_call = roll_call
+        self._health_check = health_check
         self._members = reconfigurable_paxos.Members()
         self._changed = asyncio.Event()
 
     def adopt(self, value: bytes) -> None:
-        """Use the members in a value of the log, if they are newer, and connect to them."""
+        """Adopt the membership in a log value if it is newer, and connect to its members."""
         members = reconfigurable_paxos.members_in(value)
         if members is None or members.version <= self._members.version:
             return
@@ -70,11 +70,11 @@ class Membership:
         return Replica(*member.address.removesuffix(ADDED).split())
 
     def peers(self) -> dict[NodeId, str]:
-        """The address of each member for other members."""
+        """The peer address of each member."""
         return {member.name: self._addresses(member).peer for member in self._members.all}
 
     def endpoints(self) -> dict[NodeId, str]:
-        """The address of each member for clients; the configured ones until the log names any."""
+        """The client address of each member; from the configuration until the log has members."""
         known = {member.name: self._addresses(member).client for member in self._members.all}
         return known or self._config.clients()
 
@@ -87,14 +87,14 @@ class Membership:
 
         Args:
             request: The change.
-            leader: Returns the name of the present leader, or "" if there is none.
+            leader: Returns the name of the current leader, or "" if there is none.
 
         Raises:
-            UsageError: If the change is impossible.
-            RequestFailed: If too few members answer, or this replica does not lead.
-            OutcomeUnknown: If this replica stops leading, or the change takes too long.
+            UsageError: If the change is invalid.
+            RequestFailed: If too few members respond, or this replica is not the leader.
+            OutcomeUnknown: If this replica loses leadership, or the change times out.
         """
-        self._message_for(request)  # an impossible change is refused without a roll call
+        self._message_for(request)  # reject an invalid change before the health check
         if self._is_made(request, leader()):
             return
         await self._require_members(request)
@@ -104,25 +104,28 @@ class Membership:
 
     async def _require_members(self, request: Reconfigure) -> None:
         """Raise Unavailable unless the members that a change needs are working."""
+        # Suppose that n3 is down, and an operator removes n2 by mistake. n1 and n2 can still decide
+        # that change. But a majority of the remaining members, n1 and n3, needs n3, so the cluster
+        # would stop, and could not even decide to undo the change.
         voters = set(self._members.voters)
         remaining = voters - {request.node} if request.action is MemberAction.REMOVE else voters
 
-        def obstacle(present: set[NodeId]) -> str | None:
-            if request.action is MemberAction.LEAD and request.node not in present:
-                return f"{request.node} does not answer, or has no vote"
+        def obstacle(healthy: set[NodeId]) -> str | None:
+            if request.action is MemberAction.LEAD and request.node not in healthy:
+                return f"{request.node} is not responding, or cannot vote"
             for group in (remaining, voters):
-                if 2 * len(group & present) <= len(group):
+                if 2 * len(group & healthy) <= len(group):
                     return (
-                        f"this would leave no working majority of {', '.join(sorted(group))}: "
-                        f"there is no answer from {', '.join(sorted(group - present))}"
+                        f"this change requires a working majority of {', '.join(sorted(group))}, "
+                        f"but there is no response from {', '.join(sorted(group - healthy))}"
                     )
             return None
 
-        if problem := obstacle(await self._roll_call.take(lambda it: obstacle(it) is None)):
+        if problem := obstacle(await self._health_check.run(lambda it: obstacle(it) is None)):
             raise Unavailable(problem)
 
     async def _submit_until_made(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
-        """Hand a change to the protocol. It cannot be taken back, so no later error is definite."""
+        """Submit a change. It cannot be withdrawn, so every later error is OutcomeUnknown."""
         message = self._message_for(request)
         deadline = time.monotonic() + CHANGE_TIMEOUT_S
         while not self._is_made(request, leader()):
@@ -139,7 +142,7 @@ class Membership:
                     await self._changed.wait()
 
     def _message_for(self, request: Reconfigure) -> Message:
-        """The protocol's message for a change. Raises UsageError if it is impossible."""
+        """The protocol's message for a change. Raises UsageError if the change is invalid."""
         name = request.node
         if request.action is MemberAction.ADD:
             addresses = f"{request.peer} {request.client}"
@@ -147,26 +150,29 @@ class Membership:
             return reconfigurable_paxos.AddLearner(name, addresses + ADDED)
         if self._members.get(name) is None:
             names = ", ".join(self._members.names)
-            raise InvalidArgument(f"there is no member {name!r}; there is: {names}")
+            raise InvalidArgument(f"no member named {name!r} (members: {names})")
         if request.action is MemberAction.LEAD:
             return reconfigurable_paxos.TransferLeadership(name)
         if self._members.voters == (name,):
-            raise InvalidArgument(f"{name} is the only member that votes")
+            raise InvalidArgument(f"cannot remove {name}: it is the only voting member")
         return reconfigurable_paxos.RemoveMember(name)
 
     def _validate_addition(self, request: Reconfigure, addresses: str) -> None:
         if (member := self._members.get(request.node)) is not None:
             present = member.address.removesuffix(ADDED)
             if present != addresses:
-                raise InvalidArgument(f"{request.node} is a member already, at {present}")
-            return  # the caller repeats a request that has succeeded
+                raise InvalidArgument(f"{request.node} is already a member, at {present}")
+            return  # this is a retry of a request that has succeeded
         if not VALID_NAME.fullmatch(request.node):
-            raise InvalidArgument("a name has letters and digits, and between them also . and -")
+            raise InvalidArgument(
+                "member name must consist of letters, digits and '_', with '.' and '-' allowed in "
+                f"between, got {request.node!r}"
+            )
         for text in (request.peer, request.client):
             address(text)  # raises UsageError
         for name, endpoint in self.endpoints().items():
             if endpoint == request.client:
-                raise InvalidArgument(f"{request.client} is the address of {name}")
+                raise InvalidArgument(f"address {request.client} is already used by {name}")
 
     def _is_made(self, request: Reconfigure, leader: NodeId) -> bool:
         if request.action is MemberAction.LEAD:
@@ -183,5 +189,5 @@ def _role_of(member: Member) -> MemberRole:
 
 def _timeout_error(request: Reconfigure) -> OutcomeUnknown:
     if request.action is MemberAction.LEAD:
-        return OutcomeUnknown(f"{request.node} did not take over in time")
-    return OutcomeUnknown("most members did not answer in time")
+        return OutcomeUnknown(f"timed out waiting for {request.node} to become the leader")
+    return OutcomeUnknown("timed out waiting for a majority to accept the membership change")

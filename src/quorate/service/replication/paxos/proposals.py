@@ -1,7 +1,7 @@
-"""The writes of a Paxos leader, from their arrival until they are answered.
+"""The writes at a Paxos leader, from their arrival until the response is sent.
 
-Writes that arrive while earlier ones are being decided become one entry of the log. So under load
-there are larger entries, not more of them.
+Writes that arrive while an entry is being decided are batched into the next entry. Under load,
+entries therefore become larger instead of more numerous.
 """
 
 from __future__ import annotations
@@ -29,10 +29,10 @@ from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entr
 from quorate.service.store.users import Caller
 
 COMMAND_BYTES = 100
-"""The time to apply a command, whatever its size, as the number of bytes sent in that time. It
-counts towards the size of an entry, because replicas do not answer while they apply one."""
+"""The fixed cost of applying a command, as the number of bytes that could be sent in that time. It
+counts towards the size of an entry, because replicas cannot respond while they apply an entry."""
 PURGE_INTERVAL_S = 1.0
-"""The least time between two proposals to drop closed sessions, or the history."""
+"""The minimum time between two proposals to drop closed sessions, or to drop the history."""
 
 
 class _Pending(NamedTuple):
@@ -47,12 +47,12 @@ class Proposals:
     """Queues writes, and proposes them one entry at a time.
 
     Args:
-        submit: Sends a message to the protocol's replica.
-        read_clock: The store's time for a new entry, and how it was measured.
-        is_restored_copy: Whether the store was restored from a copy, whose original may be in use.
-            It then gets a new id before anything is written.
+        submit: Sends a message to the protocol's actor.
+        read_clock: Returns the store's time for a new entry, and how it was measured.
+        is_restored_copy: Returns whether the data directory is a copy, whose original may still be
+            in use. The store then gets a new id before anything is written.
         statistics: Counts the writes that fail, and times the others.
-        queued_bytes_max: Beyond this, writes are refused.
+        queued_bytes_max: The size of the queue beyond which writes are rejected.
 
     Attributes:
         batcher: Times the entries.
@@ -76,7 +76,7 @@ class Proposals:
         self._queued_bytes_max = queued_bytes_max
         self._changed_store_id = False
         self._origin = new_origin()
-        self._number = 0  # of the latest entry of writes, or tick
+        self._number = 0  # the number of the latest write entry or tick
         self._queue: deque[_Pending] = deque()
         self._queued_bytes = 0
         self._proposed: list[_Pending] = []  # the writes in that entry
@@ -90,15 +90,15 @@ class Proposals:
 
     @property
     def pending(self) -> int:
-        """How many batches of writes are queued or in flight."""
+        """The number of write batches that are queued or in flight."""
         return len(self._queue) + len(self._proposed)
 
     def admit(self, write: Write) -> None:
-        """Raise RequestFailed if a write has expired, or too many are queued."""
+        """Raise RequestFailed if the write's deadline has passed, or the queue is full."""
         if _has_expired(write):
             raise _deadline_exceeded()
         if self._queued_bytes > self._queued_bytes_max:
-            raise Overloaded("too many writes are waiting")
+            raise Overloaded("the leader's write queue is full")
 
     def add(
         self, requester: Requester, write: Write, encoded: bytes, caller: Caller | None = None
@@ -113,7 +113,7 @@ class Proposals:
         return self.batcher.delay_s(now, len(self._queue))
 
     def propose_writes(self, entry_bytes_max: int) -> None:
-        """Propose an entry with the oldest writes, which exceeds this size by at most one."""
+        """Propose an entry with the oldest writes. Only the last may exceed the size limit."""
         taken = []
         size = 0
         while self._queue and (not size or size < entry_bytes_max):
@@ -127,7 +127,7 @@ class Proposals:
         if not taken:
             return
         self._begin_round(taken)
-        self.propose_store_id()  # the news that this replica leads may not have come yet
+        self.propose_store_id()  # the Leading output, which also does this, may still be pending
         batches = [pending.encoded for pending in taken]
         callers = [pending.caller for pending in taken if pending.caller is not None]
         self._propose(EntryKind.WRITES, self._number, batches, callers)
@@ -145,14 +145,18 @@ class Proposals:
         self._proposed = writes
 
     def propose_drop_history(self) -> None:
-        """Propose an entry that forgets the history, unless that was done a moment ago."""
+        """Propose an entry that discards the history, unless one was proposed a moment ago."""
         now = time.monotonic()
         if now > self._dropped_history_s + PURGE_INTERVAL_S:
             self._dropped_history_s = now
             self._propose(EntryKind.DROP_HISTORY)
 
     def propose_store_id(self) -> None:
-        """Propose a new id for the store if it needs one."""
+        """Propose a new id for the store if it was restored from a copy.
+
+        The original may have issued revisions and fencing tokens after the copy was taken. Under
+        the same id, the copy would issue them again, to different writes and lock holders.
+        """
         if not self._changed_store_id and self._is_restored_copy():
             self._propose(EntryKind.NEW_STORE_ID)
 
@@ -163,29 +167,33 @@ class Proposals:
         batches: Sequence[bytes] = (),
         callers: Sequence[Caller] = (),
     ) -> None:
+        # Read the clock now, after all writes of the entry have arrived. A renewal then counts from
+        # a moment after its holder sent it; see `lease_clock.py`.
         now_ms, stamp = self._read_clock()
         value = encode_entry(kind, self._origin, now_ms, stamp, number, batches, callers)
         self._submit(multi_paxos.Propose(value))
 
     def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
-        """Answer the clients that wait for an entry, which had these outcomes."""
+        """Send the outcomes of an applied entry to the clients that are waiting for it."""
+        # Recognize our entry by its origin and number, never by its slot. Another leader may have
+        # filled the slot that we proposed it for, and our clients would get that leader's results.
         if entry.origin != self._origin:
-            return  # even its NEW_STORE_ID does not count: it may be older than the copy
+            return  # another process's NEW_STORE_ID does not count: it may be older than the copy
         if entry.kind is EntryKind.NEW_STORE_ID:
             self._changed_store_id = True
         if not entry.number or entry.number != self._number:
             return
-        answered = self._proposed  # empty after `abort`
+        completed = self._proposed  # empty after `abort`
         self._proposed = []
         self.in_flight = False
-        for (requester, write, _, _, _), outcome in zip(answered, outcomes, strict=False):
+        for (requester, write, _, _, _), outcome in zip(completed, outcomes, strict=False):
             if isinstance(outcome, RequestFailed):
                 if outcome.code is Code.OVERLOADED:
                     self._purge_sessions()
                 requester.send(ErrorResponse.of(write, outcome))
             else:
                 requester.send(Written(write.session, write.first, outcome))
-        self.batcher.end(time.monotonic(), len(answered), len(self._queue))
+        self.batcher.end(time.monotonic(), len(completed), len(self._queue))
 
     def _purge_sessions(self) -> None:
         now = time.monotonic()
@@ -194,9 +202,11 @@ class Proposals:
             self._propose(EntryKind.PURGE_SESSIONS)
 
     def abort(self, leader: str) -> None:
-        """Refuse all writes, and refer their clients to the address `leader`."""
+        """Fail all pending writes, and redirect their clients to the address `leader`."""
         self._statistics.failed_writes += self.pending
-        # Another leader may still decide what this one has proposed.
+        # A proposed write must not be reported as rejected. A follower may have accepted it, and
+        # the next leader would then decide it, after the client was told that it had no effect.
+        # Queued writes never left this process, so those can be rejected.
         unknown = OutcomeUnknown("the leader stepped down")
         for pending in self._proposed:
             pending.requester.send(ErrorResponse.of(pending.write, unknown, leader))
@@ -213,4 +223,4 @@ def _has_expired(write: Write) -> bool:
 
 
 def _deadline_exceeded() -> ServiceError:
-    return error_for(Code.DEADLINE_EXCEEDED, "the write arrived too late")
+    return error_for(Code.DEADLINE_EXCEEDED, "the write's deadline passed before it was proposed")

@@ -1,9 +1,14 @@
 """Linearizable reads without an entry in the log.
 
-The leader asks a quorum to confirm that it still leads, and gets the slot that was decided by then:
-the read index. Once the store has reached that slot, it has every acknowledged write. One
-confirmation serves all reads that arrived before it was asked for. Source: Ongaro, Consensus
-(thesis) 2014, section 6.4.
+A leader cannot simply respond from its own store, because it may have been deposed without knowing.
+Suppose that n1 is cut off, n2 is elected, and a client writes x = 2 through n2. A read of x at n1
+would return the overwritten value 1.
+
+So the leader first asks a quorum to confirm its leadership, and obtains the read index: a slot that
+covers every write acknowledged before the leader asked. Once the store has applied that slot, the
+read can be served. One confirmation serves all reads that arrived before it was requested.
+
+Source: Ongaro, Consensus (thesis) 2014, section 6.4.
 """
 
 from __future__ import annotations
@@ -20,19 +25,19 @@ from quorate.service.replication.replicator import Requester, not_leader
 
 Read = Query | Watch
 _ByClient = dict[Requester, dict[tuple[type, int], Read]]
-"""The reads of each client, by type and id. Removing a client is fast: thousands may leave at the
-same moment."""
+"""The reads of each client, by type and id. Grouping by client makes removing one fast, which
+matters when thousands disconnect at once."""
 
 
 class PendingReads:
     """Holds reads back until the store is known to be current, one round at a time.
 
     Args:
-        submit: Sends a message to the protocol's replica.
-        latency: Gets the durations of the rounds.
+        submit: Sends a message to the protocol's actor.
+        latency: Records the durations of the rounds.
 
     Attributes:
-        batcher: Times the rounds. It counts clients, not reads.
+        batcher: Times the rounds. Its counts are of clients, not of reads.
     """
 
     def __init__(self, submit: Callable[[Message], None], latency: Histogram) -> None:
@@ -41,11 +46,11 @@ class PendingReads:
         self._queued: _ByClient = {}
         self._in_flight: _ByClient = {}
         self._tag = 0  # of the latest round
-        self._index: int | None = None  # its read index, once confirmed
+        self._index: int | None = None  # the read index of that round, once confirmed
 
     @property
     def in_flight(self) -> bool:
-        """Whether clients wait for a round to end."""
+        """Whether clients are waiting for the current round to finish."""
         return bool(self._in_flight)
 
     @property
@@ -54,11 +59,15 @@ class PendingReads:
         return bool(self._queued) and not self._in_flight
 
     def add(self, requester: Requester, read: Read) -> None:
-        """Queue a read for the next round."""
+        """Queue a read for the next round.
+
+        A read must never join the round in flight. The quorum may have confirmed that round
+        already, and a new leader may have acknowledged a write before this read was sent.
+        """
         self._queued.setdefault(requester, {})[type(read), read.id] = read
 
     def cancel_watch(self, requester: Requester, id: int) -> None:
-        """Drop a watch that has not begun yet."""
+        """Drop a watch that has not started yet."""
         for reads in (self._queued, self._in_flight):
             reads.get(requester, {}).pop((Watch, id), None)
 
@@ -72,7 +81,7 @@ class PendingReads:
         return self.batcher.delay_s(now, len(self._queued))
 
     def request_index(self, now: float) -> None:
-        """Begin a round with all queued reads."""
+        """Start a round for all queued reads."""
         self.batcher.begin(now)
         self._tag += 1
         self._in_flight = self._queued
@@ -81,13 +90,17 @@ class PendingReads:
         self._submit(multi_paxos.ReadIndex(self._tag))
 
     def confirm(self, tag: int, slot: int) -> None:
-        """Take the read index of a round. That of an earlier round is too old for this one."""
+        """Accept the read index for the round with this tag."""
+        # Ignore the confirmation of an earlier round. Suppose that a quorum confirms round 1, but
+        # the responses are delayed and the round's only client disconnects. A new leader
+        # acknowledges a write, and then a read starts round 2 here. Taking the old confirmation for
+        # round 2 would serve that read without the write.
         if tag == self._tag:
             self._index = slot
 
     def release(self, applied_slot: int, serve: Callable[[Requester, Read], None]) -> bool:
-        """End the round if the store has reached its read index, and pass its reads to `serve`.
-        Returns whether it has ended."""
+        """If the store has reached the read index, finish the round and pass its reads to `serve`.
+        Returns whether the round has finished."""
         if self._index is None or self._index > applied_slot:
             return False
         released = self._in_flight
@@ -99,8 +112,8 @@ class PendingReads:
         return True
 
     def abort(self, leader: str) -> None:
-        """Refuse all reads, and refer their clients to the address `leader`. The round itself goes
-        on: its end shows that a stalled leader works again."""
+        """Reject all reads, and redirect their clients to the address `leader`. The round itself
+        continues, because its completion shows that a stalled leader has recovered."""
         for requester, read in _flatten(self._queued) + _flatten(self._in_flight):
             requester.send(ErrorResponse.of(read, not_leader(), leader))
         self._queued = {}

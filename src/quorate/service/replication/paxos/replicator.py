@@ -1,4 +1,4 @@
-"""The backend on Multi-Paxos: the leader serves all clients, and the others refer them to it."""
+"""The replicator for Multi-Paxos. The leader serves all clients; followers redirect them to it."""
 
 from __future__ import annotations
 
@@ -45,18 +45,18 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 STALL_CHECK_S = 0.1
-"""The interval at which a running round is checked."""
+"""The interval at which a round in flight is checked for a stall."""
 TAKEOVER_S = 0.5
-"""How long another replica has to take over from a leader whose disk is full."""
+"""How long a leader whose disk is full waits for another replica to take over."""
 TAKEOVER_RETRY_S = 60.0
-"""How long a leader with a full disk waits before it tries that again."""
+"""How long a leader whose disk is full waits before it tries to transfer leadership again."""
 HISTORY_WORTH_DROPPING_BYTES = 64 << 10
-"""A larger history is forgotten before a write is refused for lack of disk space."""
+"""A larger history is discarded before a write is rejected for lack of disk space."""
 
 
 class PaxosReplicator(Replicator, RequestServer):
-    """Connects the parts of a Paxos replica: it routes the requests of clients and the outputs of
-    the protocol to them, and decides when the next round of writes or reads begins."""
+    """Connects the parts of a Paxos replica. It routes client requests and protocol outputs to
+    those parts, and decides when the next round of writes or reads starts."""
 
     host_messages = (FetchRecord, Record, Digest, HealthPing, HealthPong)
 
@@ -76,10 +76,10 @@ class PaxosReplicator(Replicator, RequestServer):
         self._streams = BackupStreams(machine)
         self._corruption = CorruptionDetector(me, node)
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
-        self._roll_call = HealthCheck(me, node, lambda: self.replica.ready)
-        self._membership = Membership(config, node, self._roll_call, events)
+        self._health_check = HealthCheck(me, node, lambda: self.replica.ready)
+        self._membership = Membership(config, node, self._health_check, events)
 
-        # These work only while it leads.
+        # These parts are used only while the replica is the leader.
         self._proposals = Proposals(
             self.submit,
             self._lease_clock.read,
@@ -88,7 +88,7 @@ class PaxosReplicator(Replicator, RequestServer):
             config.limits.queued_write_bytes,
         )
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
-        self._answers = ReadResponder(machine)
+        self._responder = ReadResponder(machine)
         self._watchers = Watchers(machine)
 
         self._disk_is_copy = False
@@ -123,8 +123,10 @@ class PaxosReplicator(Replicator, RequestServer):
         except OSError as error:
             raise StorageError(f"cannot read {error.filename}: {error.strerror}") from error
         directory = Path(self.config.directory)
-        if self.machine.slot and not any(directory.glob("*.wal")):  # a new log would begin at 1
-            raise DataLost(f"{directory} has a snapshot, but its log is gone", self.config.node)
+        # A new log would start at slot 1, and the store would skip its entries as already included
+        # in the snapshot. The votes in the old log, which Paxos depends on, are lost as well.
+        if self.machine.slot and not any(directory.glob("*.wal")):
+            raise DataLost(f"{directory} has a snapshot, but its log is missing", self.config.node)
         self._lease_clock.synchronize()
 
     def start(self) -> None:
@@ -147,8 +149,8 @@ class PaxosReplicator(Replicator, RequestServer):
 
     def _gap_before(self, slot: int) -> DataLost:
         return DataLost(
-            f"the store is at slot {self.machine.slot}, but the log begins at {slot}: "
-            "a part is lost",
+            f"log entries are missing: the store is at slot {self.machine.slot}, but the log "
+            f"begins at {slot}",
             self.config.node,
         )
 
@@ -167,7 +169,7 @@ class PaxosReplicator(Replicator, RequestServer):
 
     @property
     def serves(self) -> bool:
-        """Whether this replica serves clients: it leads, and has not stalled."""
+        """Whether this replica serves clients: it is the leader, and no round has stalled."""
         return self.leads and not (self._proposals.batcher.stalled or self._reads.batcher.stalled)
 
     def status(self) -> ProtocolStatus:
@@ -238,13 +240,15 @@ class PaxosReplicator(Replicator, RequestServer):
         self._flush_soon()
 
     def _handle_full_disk(self) -> ServiceError:
-        """Hand over to another replica, whose disk may have room, unless that was tried recently.
-        Returns the error for the client."""
+        """Try to free disk space, or to transfer leadership to a replica that may have some.
+
+        Returns the error for the client whose write did not fit.
+        """
         self.node.recheck_free_space()
         if self.machine.keyspace.history.size_bytes > HISTORY_WORTH_DROPPING_BYTES:
-            self._proposals.propose_drop_history()  # it holds the values that were deleted
+            self._proposals.propose_drop_history()  # the history still holds deleted values
             return Overloaded("the leader is freeing disk space")
-        advice = "delete something, or add disk space"
+        advice = "delete keys or add disk space"
         if not self.replica.others:
             return StoreFull(f"the disk is full: {advice}")
         now = time.monotonic()
@@ -262,7 +266,9 @@ class PaxosReplicator(Replicator, RequestServer):
         self._queue_read(requester, query)
 
     def watch(self, requester: Requester, watch: messages.Watch) -> None:
-        # It waits for a read index, too. Otherwise a new leader might report an older state.
+        # A watch waits for a read index like any read. A new leader may not have applied all the
+        # writes that its predecessor acknowledged, and would start the watch from an older state
+        # than the client has already seen.
         self._queue_read(requester, watch)
 
     def _queue_read(self, requester: Requester, read: Read) -> None:
@@ -281,7 +287,7 @@ class PaxosReplicator(Replicator, RequestServer):
     def forget(self, requester: Requester) -> None:
         self._streams.forget(requester)
         self._watchers.forget(requester)
-        self._answers.forget(requester)
+        self._responder.forget(requester)
         self._reads.forget(requester)
 
     async def reconfigure(self, request: messages.Reconfigure) -> None:
@@ -295,13 +301,13 @@ class PaxosReplicator(Replicator, RequestServer):
     # Rounds: at most one of reads and one of writes at a time.
 
     def _flush_soon(self) -> None:
-        """Flush at the end of this turn of the event loop, when more requests may have arrived."""
+        """Flush in the next iteration of the event loop, when more requests may have arrived."""
         if not self._flush_scheduled:
             self._flush_scheduled = True
             asyncio.get_running_loop().call_soon(self._flush)
 
     def _flush(self) -> None:
-        """Begin the rounds for which requests are waiting, now or a little later."""
+        """Start the rounds for which requests are waiting, now or after a short delay."""
         self._flush_scheduled = False
         if not self.leads:
             return
@@ -315,15 +321,17 @@ class PaxosReplicator(Replicator, RequestServer):
         if self._proposals.ready:
             replica = self.replica
             if self.machine.slot < replica.decided + len(replica.in_flight):
-                # The store ignores the time of an entry that was proposed before the earlier ones
-                # were applied. If that entry had writes, the lease clock would also lose the time
-                # that it has counted. So catch up with a tick first.
+                # Earlier entries, such as those inherited from the previous leader, have not been
+                # applied yet, so the store would ignore the time in our entry (see
+                # `StateMachine.apply`). If the entry had writes, the lease clock would also have to
+                # discard the time that it has counted, and a dead holder's lock would last longer
+                # with each election. So catch up with a tick first.
                 self._proposals.propose_tick()
             elif delay_s := self._proposals.delay_s(now):
                 delays_s.append(delay_s)
             else:
                 self._proposals.propose_writes(self._quota.entry_bytes_max)
-                if self._proposals.ready:  # all that it took had expired
+                if self._proposals.ready:  # the deadlines of all writes taken had passed
                     self._flush_soon()
         if self._stall_check is None:
             self._check_for_stall()
@@ -336,7 +344,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._flush()
 
     def _check_for_stall(self) -> None:
-        """Send clients elsewhere if a round has stalled. Repeats while one is running."""
+        """Redirect clients if a round has stalled. Repeats while a round is in flight."""
         self._stall_check = None
         now = time.monotonic()
         stuck = False
@@ -344,9 +352,9 @@ class PaxosReplicator(Replicator, RequestServer):
             batcher.check(now)
             stuck |= batcher.report_stuck(now)
         serves = self.serves
-        if not serves:  # perhaps another replica leads, and a slow disk delays the news
+        if not serves:  # there may be a new leader, of which a slow disk keeps us from learning
             self._abort_requests()
-        if stuck and self.replica.others:  # their disks may be too full to accept entries
+        if stuck and self.replica.others:  # the followers' disks may be too full to accept entries
             self._transfer_leadership()
         if self.leads and (self._proposals.in_flight or self._reads.in_flight or not serves):
             loop = asyncio.get_running_loop()
@@ -393,8 +401,8 @@ class PaxosReplicator(Replicator, RequestServer):
     def _apply(self, slot: int, value: bytes) -> None:
         machine = self.machine
         if slot <= machine.slot:
-            return  # a snapshot included it
-        if slot != machine.slot + 1:
+            return  # the slot is included in the snapshot
+        if slot != machine.slot + 1:  # stop: skipping an entry would make this replica diverge
             raise self._gap_before(slot)
         machine.slot = slot
         if value:  # otherwise it is a no-op, with which a new leader filled a gap
@@ -414,8 +422,11 @@ class PaxosReplicator(Replicator, RequestServer):
         self._release_reads()
 
     def _release_reads(self) -> None:
+        # Leases that became due while there was no leader are still in the store. Wait for the tick
+        # that is about to expire them. Otherwise the first read from a folder that has been unused
+        # for a day would show a lock whose holder died yesterday.
         if self._reads.in_flight and self._lease_clock.has_overdue_leases:
-            return  # a tick is about to end them
+            return
         if self._reads.release(self.machine.slot, self._serve_read) and self._reads.ready:
             self._flush_soon()
 
@@ -423,20 +434,23 @@ class PaxosReplicator(Replicator, RequestServer):
         if isinstance(read, messages.Watch):
             self._watchers.add(requester, read)
         else:
-            self._answers.add(requester, read)
+            self._responder.add(requester, read)
 
     def _install(self, fetched: StateMachine) -> None:
         """Continue from a newer state that was fetched from another replica."""
         self.machine.install(fetched)
         self._lease_clock.synchronize()
         self._membership.adopt(fetched.members)
+        # The snapshot replaces entries that this replica never applies. If one of them revoked
+        # Alice's role, her cached permissions would stay valid here, and she could use them once
+        # this replica becomes the leader.
         self.on_users_changed()
-        self._watchers.abort("")
+        self._watchers.abort("")  # they have missed the changes in those entries
 
     def on_message(self, peer: NodeId, message: Message) -> None:
         if isinstance(message, Digest):
             self._corruption.compare(peer, message)
         elif isinstance(message, HealthPing | HealthPong):
-            self._roll_call.on_message(peer, message)
+            self._health_check.on_message(peer, message)
         else:
             self._transfer.on_message(peer, message)

@@ -1,7 +1,7 @@
-"""Reads a replica's files again while it runs, and rewrites damaged ones from memory.
+"""Periodically verifies a running replica's files, and rewrites corrupted ones from memory.
 
-Otherwise damage would show only at the next start. After a power failure, that is when all replicas
-need their files at once, and none has the store in memory any more.
+Otherwise corruption would be noticed only at the next start. After a power failure, all replicas
+need their files at once, and none of them has the store in memory any more.
 """
 
 from __future__ import annotations
@@ -25,12 +25,12 @@ from quorate.service.replication.snapshots import SnapshotStore
 log = logging.getLogger(__name__)
 
 INTERVAL_S = 3600.0
-"""The pause between two passes, unless one is asked for."""
+"""The interval between two passes, unless an operator requests one."""
 BYTES_PER_S = 16 << 20
 STEP_BYTES = 256 << 10
-"""How much is read between two pauses."""
+"""How much is read before sleeping, to keep to BYTES_PER_S."""
 REPORT_S = 3600.0
-"""How long damage is reported after it was found, although it has been repaired."""
+"""How long a corrupted file is still reported after it was found and repaired."""
 
 
 class Scrubber:
@@ -53,13 +53,13 @@ class Scrubber:
         self._timer = asyncio.get_running_loop().call_later(INTERVAL_S, self.request)
 
     async def stop(self) -> None:
-        """Abandon a pass, and make no more."""
+        """Cancel the current pass and all future ones."""
         if self._timer is not None:
             self._timer.cancel()
         await self._tasks.cancel()
 
     def request(self) -> None:
-        """Make a pass now, or after the present one."""
+        """Start a pass now, or as soon as the current one has finished."""
         self._is_requested = True
         if not self._is_running:
             self._is_running = True
@@ -97,7 +97,7 @@ class Scrubber:
             self._node.compact()
 
     async def _is_damaged(self, path: Path, end: int) -> bool:
-        """Read a file up to `end`, and note if it is damaged."""
+        """Verify the first `end` bytes of a file, and record it if they are corrupted."""
         try:
             if await _intact_bytes(path, end) >= end:
                 return False
@@ -108,9 +108,9 @@ class Scrubber:
             if error.errno != errno.EIO:  # such as too many open files
                 log.warning("cannot check %s: %s", path, error.strerror)
                 return False
-        except StorageError:  # in its header
+        except StorageError:  # the file's header is corrupted
             pass
-        log.error("%s is damaged, and is rewritten from memory: check the disk", path)
+        log.error("%s is damaged and will be rewritten from memory: check the disk", path)
         self._found_at[path] = time.monotonic()
         return True
 

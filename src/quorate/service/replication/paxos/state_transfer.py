@@ -1,4 +1,4 @@
-"""Brings a snapshot, record by record, to a replica that has fallen behind the others' logs."""
+"""Copies a snapshot to a replica that needs entries which the others have already truncated."""
 
 from __future__ import annotations
 
@@ -21,26 +21,26 @@ from quorate.service.store.state_machine import StateMachine
 log = logging.getLogger(__name__)
 
 RETRY_S = 2.0
-"""How long to wait for a record before asking again."""
+"""How long to wait for a record before resending the request."""
 SILENCE_S_MIN = 6.0
 SILENCE_S_MAX = KEEP_FETCHED_S
-"""How long a source may be silent before it is given up. Within these limits, the wait is as long
-as the transfer has taken so far, because it would have to start again."""
+"""The bounds of the timeout after which a silent source is abandoned. Between them, the timeout is
+the duration of the transfer so far, because another source would have to start from scratch."""
 
 
 class StateTransfer:
-    """Fetches snapshots from other replicas, and serves this one's to them.
+    """Fetches snapshots from other replicas, and serves this replica's snapshot to them.
 
     Args:
         me: The name of this replica.
-        node: Its node.
-        machine: Its store.
-        snapshots: Its snapshots.
+        node: This replica's node.
+        machine: This replica's store.
+        snapshots: This replica's snapshot files.
         install: Called with a fetched state that is newer than the store.
-        events: Is told of each transfer.
+        events: Records each transfer.
 
     Attributes:
-        progress: How far the current transfer has come, or None if there is none.
+        progress: The progress of the current transfer, or None if there is none.
     """
 
     def __init__(
@@ -67,12 +67,12 @@ class StateTransfer:
         await self._tasks.cancel()
 
     def fetch(self, source: NodeId, slot: int) -> None:
-        """Begin to fetch a snapshot of at least `slot` from another replica."""
+        """Start fetching a snapshot of `slot` or later from another replica."""
         self._events.record(EventKind.SNAPSHOT, f"fetching a snapshot from {source} to catch up")
         self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
 
     async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
-        log_progress = progress_lines(log.info)  # not events, which it would crowd out
+        log_progress = progress_lines(log.info)  # as events, these would crowd out all others
 
         async def ask(request: FetchRecord) -> Record | None:
             record = await self._request(source, began, request)
@@ -83,6 +83,8 @@ class StateTransfer:
 
         try:
             fetched = await self._snapshots.fetch(ask, slot)
+            # The store may have advanced through the log during the transfer. Installing an older
+            # snapshot would undo entries that the protocol will not deliver a second time.
             if fetched is not None and fetched.slot > self._machine.slot:
                 self._install(fetched)
                 text = f"installed a snapshot of slot {self._machine.slot} from {source}"
@@ -90,7 +92,7 @@ class StateTransfer:
         except (OSError, QuorateError) as error:
             text = f"cannot save the snapshot from {source}: {error}"
             self._events.record(EventKind.DISK, text, logging.ERROR)
-            await asyncio.sleep(RETRY_S)  # otherwise it would fail again at once
+            await asyncio.sleep(RETRY_S)  # an immediate retry would fail in the same way
         finally:
             self.progress = None
             # The protocol waits for this even after a failure, and then asks again.
@@ -98,16 +100,16 @@ class StateTransfer:
             self._node.submit(self._me, done)
 
     async def _request(self, source: NodeId, began: float, request: FetchRecord) -> Record | None:
-        """The source's answer, or None if it stays silent."""
+        """Send a request until the source responds. Returns None on timeout."""
         asked = time.monotonic()
         timeout_s = min(max(asked - began, SILENCE_S_MIN), SILENCE_S_MAX)
         while time.monotonic() - asked < timeout_s:
-            answer: asyncio.Future[Record] = asyncio.get_running_loop().create_future()
-            self._awaited[source] = request, answer
+            response: asyncio.Future[Record] = asyncio.get_running_loop().create_future()
+            self._awaited[source] = request, response
             self._node.tell(source, request)
             try:
                 async with asyncio.timeout(RETRY_S):
-                    return await answer
+                    return await response
             except TimeoutError:
                 continue
         return None
@@ -117,6 +119,6 @@ class StateTransfer:
         if isinstance(message, FetchRecord):
             self._node.tell(peer, self._snapshots.serve(message))
         elif isinstance(message, Record) and peer in self._awaited:
-            request, answer = self._awaited[peer]
-            if message.answers(request) and not answer.done():
-                answer.set_result(message)
+            request, response = self._awaited[peer]
+            if message.responds_to(request) and not response.done():
+                response.set_result(message)
