@@ -87,7 +87,7 @@ class SimulatedCluster:
         if self.root_token:
             config = replace(config, auth=Auth(hash_token(self.root_token)))
         errors: asyncio.Queue[BaseException | None] = asyncio.Queue()
-        server = self.servers[name] = Server(config, errors.put_nowait)
+        server = self.servers[name] = Server(config, errors.put_nowait, check_invariants=True)
         if name in self._liars:
             self._liars[name](server)
         await server.start()

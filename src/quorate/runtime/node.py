@@ -181,7 +181,7 @@ class Node:
         self._disk = disk
         self._opened_wal: Wal | NoWal | None = None
         self._commit = GroupCommit(
-            lambda: self._wal.prepare_sync(), self._drain, self._fail, on_sync
+            lambda: self._wal.prepare_sync(), self._drain, self.fail, on_sync
         )
         self._compaction: asyncio.Task[None] | None = None
         self._record = record
@@ -245,7 +245,7 @@ class Node:
                 return  # it failed meanwhile, and has called `on_stop`
             self._wal.sync()
         except StorageError as error:
-            return self._fail(error)
+            return self.fail(error)
         self._close()
         await self.transport.stop()
         self._on_stop(None)
@@ -333,7 +333,7 @@ class Node:
             finally:
                 self._commit.resume()
         except StorageError as error:
-            self._fail(error)
+            self.fail(error)
         finally:
             self._compaction = None
 
@@ -379,7 +379,7 @@ class Node:
                 else:
                     break
         except Exception as error:
-            self._fail(error)
+            self.fail(error)
         finally:
             self._draining = False
         if self._commit.unsynced or self.transport.pending or self._local:
@@ -442,7 +442,7 @@ class Node:
 
     # Stopping.
 
-    def _fail(self, error: BaseException) -> None:
+    def fail(self, error: BaseException) -> None:
         """Stop for good. Messages and outputs that have not left yet are dropped."""
         if not self._running:
             return

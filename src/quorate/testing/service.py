@@ -67,7 +67,7 @@ async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
     if etcd:
         config = msgspec.structs.replace(config, etcd=Etcd())
     try:
-        await serve(config)
+        await serve(config, check_invariants=True)
     except ProtocolBug:
         raise  # fail the run: a restart would hide the violated invariant
     except QuorateError as error:

@@ -174,6 +174,7 @@ class Comparison:
 
     def check(self) -> None:
         store, twin = self.stores
+        store.check_invariants()
         history = store.keyspace.history
         assert store.revision == len(self.past) - 1
         assert len(history) <= history.changes_max

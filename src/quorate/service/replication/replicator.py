@@ -17,6 +17,7 @@ from typing import Any, Protocol
 
 import msgspec
 
+from quorate.errors import ProtocolBug
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
@@ -24,6 +25,7 @@ from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.config import Config
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.statistics import Statistics
+from quorate.service.store.invariants import InvariantChecker
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -137,6 +139,7 @@ class Replicator(abc.ABC):
         statistics: Counters and latencies for status reports and metrics.
         on_users_changed: Called when users, roles or tokens have changed, before any later change
             to the store is sent to a client.
+        invariants: Checks the whole store as entries are applied. None except in simulations.
     """
 
     host_messages: tuple[type[Message], ...] = ()
@@ -149,6 +152,7 @@ class Replicator(abc.ABC):
         self.statistics = Statistics()
         self._noted_leader: NodeId = ""
         self.on_users_changed: Callable[[], None] = lambda: None
+        self.invariants: InvariantChecker | None = None
         self.node = make_node(self)
 
     # Life cycle.
@@ -178,6 +182,14 @@ class Replicator(abc.ABC):
 
     def scrub(self) -> None:  # noqa: B027
         """Start checking the data files for corruption, if this replicator supports that."""
+
+    def check_installed_snapshot(self) -> None:
+        """In a simulation, stop the node if a snapshot has left the store inconsistent."""
+        if self.invariants is not None:
+            try:
+                self.machine.check_invariants()
+            except ProtocolBug as error:  # in a background task, raising would not stop the node
+                self.node.fail(error)
 
     # Callbacks of the node.
 

@@ -58,6 +58,8 @@ async def serve(
     ready: Callable[[], None] | None = None,
     wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
+    *,
+    check_invariants: bool = False,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
@@ -67,6 +69,7 @@ async def serve(
         ready: Called once the replica accepts clients.
         wrap_actor: Replaces the replica's actor, for example by a Byzantine one.
         with_parent: Whether to also stop when stdin is closed, as happens when the parent exits.
+        check_invariants: Whether to check the whole store as entries are applied; see `Server`.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
@@ -80,7 +83,7 @@ async def serve(
             else:
                 ended.set_exception(error)
 
-    server = Server(config, on_stop, record, wrap_actor)
+    server = Server(config, on_stop, record, wrap_actor, check_invariants=check_invariants)
     http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
     for number in (signal.SIGTERM, signal.SIGINT):

@@ -31,6 +31,7 @@ from quorate.service.replication.replicator import Replicator
 from quorate.service.server.connections import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
+from quorate.service.store.invariants import InvariantChecker
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
@@ -67,6 +68,8 @@ class Server:
         on_stop: Called when the node stops, with the error that stopped it, if any.
         record: A file in which to record the steps of the protocol.
         wrap_actor: Replaces the protocol's actor, for example by a Byzantine one.
+        check_invariants: Whether to check the whole store as entries are applied, which is
+            affordable only in simulations.
     """
 
     def __init__(
@@ -75,6 +78,8 @@ class Server:
         on_stop: Callable[[BaseException | None], None],
         record: Path | None = None,
         wrap_actor: Callable[[Actor], Actor] | None = None,
+        *,
+        check_invariants: bool = False,
     ) -> None:
         self.config = config
         self._host, self._port = config.client_listener()  # a folder has no port
@@ -112,6 +117,8 @@ class Server:
             )
 
         self.backend = backend_class(config)(config, make_node)
+        if check_invariants:
+            self.backend.invariants = InvariantChecker(self.backend.machine)
         self.node = self.backend.node
         self.keys: ReplicaKeys | None = None
         if config.protocol == "pbft":

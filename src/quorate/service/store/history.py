@@ -7,13 +7,14 @@ read the past, so replicas that disagreed on the oldest revision would diverge.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from operator import itemgetter
 
 from quorate.service.store.cursor import (
     VALUE,
     StoredItem,
 )
+from quorate.service.store.invariants import require
 
 HISTORY_MAX = 100_000
 HISTORY_BYTES_MAX = 64 << 20
@@ -109,6 +110,34 @@ class History:
         del self._changes[:cut]
         self.compacted = max(self.compacted, revision)
         self.known_since = max(self.known_since, last)
+
+    def check_invariants(self, revision: int, get: Callable[[bytes], StoredItem | None]) -> None:
+        """Raise ProtocolBug unless the history leads up to the store's `revision`, and to the items
+        that `get` returns. Call this between commands."""
+        require(
+            self.compacted - 1 <= self.known_since <= self.compacted <= revision,
+            "the oldest readable revision is known, and not in the future",
+        )
+        revisions = [self.known_since + 1, *map(_revision_of, self._changes)]
+        require(
+            revisions == sorted(revisions) and (not self._changes or revisions[-1] <= revision),
+            "changes are in revision order, between the oldest known revision and the latest",
+        )
+        size_bytes = sum(map(change_size, self._changes))
+        require(self.size_bytes == size_bytes, "the history's size equals a recount")
+        require(
+            len(self) <= self.changes_max
+            and size_bytes + CHANGE_BYTES * len(self) <= self.bytes_max,
+            "the history is within its limits",
+        )
+        latest: dict[bytes, StoredItem | None] = {}
+        for key, new, _, old in self._changes:
+            require(latest.get(key, old) == old, "a change replaces what the previous one wrote")
+            latest[key] = new
+        require(
+            all(get(key) == item for key, item in latest.items()),
+            "each key holds what its latest change wrote",
+        )
 
 
 def change_size(change: Change) -> int:

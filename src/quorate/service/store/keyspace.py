@@ -16,6 +16,7 @@ from quorate.service.api.messages import PAGE_MAX, Range
 from quorate.service.store.cursor import (
     CREATE_REVISION,
     LEASE,
+    MOD_REVISION,
     VALUE,
     VERSION,
     Chunk,
@@ -23,6 +24,7 @@ from quorate.service.store.cursor import (
     StoredItem,
 )
 from quorate.service.store.history import History
+from quorate.service.store.invariants import require
 
 ITEM_BYTES = 300
 """The approximate memory that an item uses, not counting its key and value."""
@@ -129,6 +131,27 @@ class Keyspace:
         self.digest = digest & 0xFFFFFFFF
         self.revision = self.next_revision
         self.history.append((key, new, self.revision, old), old_size)
+
+    def check_invariants(self) -> None:
+        """Raise ProtocolBug unless the items are consistent. Call this between commands."""
+        require(self.next_revision == self.revision + 1, "each command commits its revision")
+        # `_replace` bypasses SortedDict for existing keys, so the dict and the order could differ.
+        items = dict.items(self._items)
+        require(list(self._items) == sorted(dict.keys(self._items)), "each key is in the order")
+        size_bytes = sum(len(key) + len(item[VALUE]) for key, item in items)
+        require(self.size_bytes == size_bytes, "the keys' memory equals a recount")
+        require(
+            all(0 < it[CREATE_REVISION] <= it[MOD_REVISION] <= self.revision for _, it in items),
+            "no item is modified before its creation, or after the store's revision",
+        )
+
+    def leased_keys(self) -> dict[int, set[bytes]]:
+        """The keys of each lease, according to the items. This scans all items."""
+        keys: dict[int, set[bytes]] = {}
+        for key, item in dict.items(self._items):
+            if item[LEASE]:
+                keys.setdefault(item[LEASE], set()).add(key)
+        return keys
 
     def track_changes(self) -> set[bytes]:
         """Return a set to which each changed key is added. The caller clears it."""

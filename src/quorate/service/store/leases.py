@@ -23,6 +23,7 @@ import msgspec
 from sortedcontainers import SortedList
 
 from quorate.service.api.messages import RESERVED_PREFIX
+from quorate.service.store.invariants import require, violation
 
 LEASE_BYTES = 520
 """The approximate memory that one lease uses."""
@@ -87,12 +88,18 @@ class Leases:
         self._keys = dict(keys or {})
         self._by_expiry: Any = SortedList((it.expires_ms, it.id) for it in self._leases.values())
         self._emptied: list[int] = []
-        self._reserved_keys = Counter(
+        self._reserved_keys = self._count_reserved_keys()
+        self.last_id = last_id
+        self.memory_bytes = self._count_memory()
+
+    def _count_reserved_keys(self) -> Counter[int]:
+        return Counter(
             id for id, own in self._keys.items() for key in own if key.startswith(RESERVED_PREFIX)
         )
-        self.last_id = last_id
+
+    def _count_memory(self) -> int:
         key_count = sum(map(len, self._keys.values()))
-        self.memory_bytes = LEASE_BYTES * len(self._leases) + LEASED_KEY_BYTES * key_count
+        return LEASE_BYTES * len(self._leases) + LEASED_KEY_BYTES * key_count
 
     def __contains__(self, id: int) -> bool:
         return id in self._leases
@@ -172,6 +179,8 @@ class Leases:
 
     def attach(self, key: bytes, id: int) -> None:
         """Attach a key that has no lease to a live lease."""
+        if id not in self._leases:  # the key would never be deleted
+            raise violation("keys are attached only to live leases")
         self._keys.setdefault(id, set()).add(key)
         if key.startswith(RESERVED_PREFIX):
             self._reserved_keys[id] += 1
@@ -208,6 +217,20 @@ class Leases:
         self._reserved_keys.pop(id, None)
         self.memory_bytes -= LEASE_BYTES + LEASED_KEY_BYTES * len(keys)
         return keys
+
+    def check_invariants(self, leased_keys: Mapping[int, set[bytes]]) -> None:
+        """Raise ProtocolBug unless the table is consistent with itself and with `leased_keys`, the
+        keys whose items name each lease. Call this between commands."""
+        require(leased_keys.keys() <= self._leases.keys(), "the lease of each key is live")
+        require(leased_keys == self._keys, "a lease lists exactly the keys that name it")
+        by_expiry = sorted((lease.expires_ms, id) for id, lease in self._leases.items())
+        require(list(self._by_expiry) == by_expiry, "the expiry index lists each lease once")
+        require(
+            dict(self._reserved_keys) == dict(self._count_reserved_keys()),
+            "the count of each lease's reserved keys equals a recount",
+        )
+        require(not self._emptied, "a lease that ends with its keys does not outlive them")
+        require(self.memory_bytes == self._count_memory(), "the leases' memory equals a recount")
 
     def track_changes(self) -> set[int]:
         """Return a set to which the id of each changed lease is added. The caller clears it."""

@@ -23,6 +23,7 @@ import msgspec
 from quorate.service.api.errors import Code, Overloaded, error_for
 from quorate.service.api.messages import CloseSession, Command, OpenSession, Result, Write
 from quorate.service.api.results import WriteResult
+from quorate.service.store.invariants import require
 
 SESSIONS_MAX = 10_000
 """Once there are this many sessions, a new session evicts an idle one."""
@@ -78,6 +79,9 @@ class Sessions:
         self._changed_details: dict[tuple[int, int], None] | None = None
         for id, number, result in details:
             self._keep_details(id, number, result)
+
+    def __len__(self) -> int:
+        return len(self._sessions)
 
     @property
     def is_full(self) -> bool:
@@ -185,6 +189,21 @@ class Sessions:
             if not session.results and session.used_ms <= now_ms - CLOSED_MS:
                 del self._sessions[id]
                 _note(self._changed_sessions, id)
+
+    def check_invariants(self, now_ms: int) -> None:
+        """Raise ProtocolBug unless the sessions are consistent at the store's time `now_ms`."""
+        for session in self._sessions.values():
+            require(session.used_ms <= now_ms, "no session was used in the future")
+            require(
+                min(session.results, default=session.floor) >= session.floor,
+                "a session keeps no result below its floor",
+            )
+            require(
+                Code.OVERLOADED not in session.results.values(),
+                "a command that must be retried has no result",
+            )
+        details_bytes = sum(size for _, size in self._details.values())
+        require(self._details_bytes == details_bytes, "the size of the results equals a recount")
 
     def track_changes(self) -> None:
         """Start recording changes for `take_changed_sessions` and `take_changed_details`."""

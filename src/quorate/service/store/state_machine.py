@@ -27,6 +27,7 @@ from quorate.service.store.cursor import (
     StoredItem,
 )
 from quorate.service.store.history import Change, History, change_size
+from quorate.service.store.invariants import violation
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
@@ -165,12 +166,15 @@ class StateMachine:
         budget = WorkLimit()
         until_ms = self.now_ms - margin_ms
         while (id := self.leases.next_expired(until_ms)) is not None and not budget.is_spent:
+            if self.leases[id].expires_ms > until_ms:  # the expiry index has missed a renewal
+                raise violation("a lease expires only when it is due")
             self._end_lease(id, budget)
 
     def _end_lease(self, id: int, budget: WorkLimit) -> None:
         keys = self.leases.revoke(id)
         for key in keys:
-            self.keyspace.delete(key)
+            if self.keyspace.delete(key)[LEASE] != id:  # it may be another holder's lock by now
+                raise violation("a lease deletes only its own keys")
         self.keyspace.commit()
         budget.charge(1 + len(keys))
 
@@ -230,7 +234,28 @@ class StateMachine:
                 raise Overloaded("the user's permissions changed while the write was in flight")
             owner = caller.user
         self._budget = budget or WorkLimit()
-        return self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
+        results = self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
+        keyspace = self.keyspace
+        if keyspace.next_revision != keyspace.revision + 1:  # two writes would share a revision
+            raise violation("each command commits its revision")
+        if keyspace.memory_bytes < 0 or self.leases.memory_bytes < 0:
+            raise violation("memory is never negative")
+        return results
+
+    def check_invariants(self, *, with_history: bool = True) -> None:
+        """Check that all parts of the store are consistent, with themselves and with each other.
+
+        This scans the whole store, so real replicas do not call it; see `invariants`.
+
+        Raises:
+            ProtocolBug: If an invariant is violated.
+        """
+        self.keyspace.check_invariants()
+        self.leases.check_invariants(self.keyspace.leased_keys())
+        self.sessions.check_invariants(self.now_ms)
+        self.users.check_invariants()
+        if with_history:
+            self.keyspace.history.check_invariants(self.revision, self.keyspace.get)
 
     def is_foreign(self, lease: int) -> bool:
         """Whether a live lease belongs to another user. Always False for administrators."""

@@ -16,6 +16,7 @@ from quorate.service.api import messages
 from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.errors import Code, Unauthenticated
 from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
+from quorate.service.store.invariants import require
 
 
 class Caller(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
@@ -55,6 +56,16 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def copy(self) -> UserTable:
         """A copy that later commands do not change."""
         return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=UserTable)
+
+    def check_invariants(self) -> None:
+        """Raise ProtocolBug if a token, role or version refers to something that does not exist."""
+        require(
+            all(token.user in self.users for token in self.tokens.values()),
+            "each token belongs to an existing user",
+        )
+        granted = {role for user in self.users.values() for role in user.roles}
+        require(granted <= {ADMIN_ROLE, *self.roles}, "each role of a user exists")
+        require(self.user_versions.keys() == self.users.keys(), "exactly the users have versions")
 
     # Reads.
 

@@ -127,6 +127,8 @@ class PaxosReplicator(Replicator, RequestServer):
         # in the snapshot. The votes in the old log, which Paxos depends on, are lost as well.
         if self.machine.slot and not any(directory.glob("*.wal")):
             raise DataLost(f"{directory} has a snapshot, but its log is missing", self.config.node)
+        if self.invariants is not None:
+            self.machine.check_invariants()
         self._lease_clock.synchronize()
 
     def start(self) -> None:
@@ -409,6 +411,8 @@ class PaxosReplicator(Replicator, RequestServer):
             entry = decode_entry(value)
             users_version = machine.users.version
             outcomes = machine.apply(entry)
+            if self.invariants is not None:
+                self.invariants.after_entry()
             self._lease_clock.synchronize()
             self._proposals.applied(entry, outcomes)
             if machine.users.version != users_version:
@@ -439,6 +443,7 @@ class PaxosReplicator(Replicator, RequestServer):
     def _install(self, fetched: StateMachine) -> None:
         """Continue from a newer state that was fetched from another replica."""
         self.machine.install(fetched)
+        self.check_installed_snapshot()
         self._lease_clock.synchronize()
         self._membership.adopt(fetched.members)
         # The snapshot replaces entries that this replica never applies. If one of them revoked

@@ -129,6 +129,8 @@ class PbftReplicator(Replicator):
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
             results = self.executor.execute_batch(output)
+            if self.invariants is not None:
+                self.invariants.after_entry()
             if self.machine.users.version != self._users_version:
                 self._users_version = self.machine.users.version
                 self.on_users_changed()
@@ -148,6 +150,7 @@ class PbftReplicator(Replicator):
 
     def _on_installed(self) -> None:
         """Update everything that depends on the store, after a checkpoint was installed."""
+        self.check_installed_snapshot()
         self.feeds.reset()
         self.ticker.schedule()
         self.on_users_changed()
