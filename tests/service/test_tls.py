@@ -24,7 +24,7 @@ from quorate.service.addresses import address
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api import messages
-from quorate.service.client.rpc.admin import collect_reports, send_request
+from quorate.service.client.rpc.admin import collect_reports, send_request, status
 from quorate.service.config import Tls, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.server.connections import HANDSHAKE_S
@@ -68,9 +68,10 @@ def test_the_connection_string_is_enough_for_programs_and_commands(
 def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
     leader = cluster.leader()
     follower = next(at for node, at in cluster.addresses.items() if node != leader)
-    request = send_request(
-        follower, messages.Status(), 30, relay=True, credentials=credentials_of(cluster)
-    )
+    credentials = credentials_of(cluster)
+    # The follower relays to the leader that it knows of, and it may be the last to learn.
+    wait_until(lambda: asyncio.run(status(follower, 30, credentials=credentials)).leader == leader)
+    request = send_request(follower, messages.Status(), 30, relay=True, credentials=credentials)
     report = asyncio.run(request)
     assert isinstance(report, messages.Report)
     assert report.node == leader

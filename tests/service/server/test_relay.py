@@ -38,6 +38,18 @@ def test_nothing_is_relayed_for_a_client_that_has_disconnected() -> None:
 
 
 @simulate(seeds=1)
+async def test_forwarding_starts_before_the_client_is_told(world: World) -> None:
+    """The client may respond at once, and its bytes are not meant for this replica."""
+    start_replicas(world)
+    await asyncio.sleep(1)
+    client: Any = mock.Mock()
+    client.is_closing.return_value = False
+    await asyncio.wait({asyncio.create_task(relay(client, ("n1", 7001)))}, timeout=1)
+    calls = [name for name, _, _ in client.method_calls]
+    assert calls.index("set_protocol") < calls.index("write")
+
+
+@simulate(seeds=1)
 async def test_a_leader_whose_name_resolves_slowly_is_found_by_a_later_attempt(
     world: World,
 ) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import Any
+from typing import Any, cast
 
 from quorate._util.net import connect_tcp
 from quorate.service.addresses import Address
@@ -46,11 +46,29 @@ class _Forwarder(asyncio.Protocol):
 
 
 class _Upstream(_Forwarder):
-    """The connection to the leader. Once it is open, the client is told to start its handshake."""
+    """The connection to the leader. Once it is made, the client is told to start its handshake."""
+
+    def __init__(
+        self,
+        client: asyncio.Transport,
+        on_lost: Callable[[Any], object],
+        on_client_data: Callable[[int, int], object],
+    ) -> None:
+        super().__init__(client, on_lost)
+        self._on_client_data = on_client_data
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        if not self._other.is_closing():
-            self._other.write(messages.encode(messages.Hello(relay=True)))
+        client = self._other
+        if client.is_closing():
+            transport.close()
+            return
+        # Start forwarding before the client is told. On a busy host, the client's response can
+        # arrive before the next iteration of this event loop. The replica's own protocol would then
+        # read a TLS handshake that is meant for the leader, and disconnect the client.
+        upstream = cast("asyncio.Transport", transport)
+        on_lost = client.get_protocol().connection_lost
+        client.set_protocol(_Forwarder(upstream, on_lost, self._on_client_data))
+        client.write(messages.encode(messages.Hello(relay=True)))
 
 
 async def relay(
@@ -61,15 +79,10 @@ async def relay(
     """Relay a client's connection to the leader, until either side closes it. Calls `on_data`
     with the number of bytes just received from the client, and the number not yet forwarded."""
     ended = asyncio.Event()
+    upstream = _Upstream(client, lambda _: ended.set(), on_data)
     try:
-        upstream = await connect_tcp(
-            _Upstream(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S
-        )
+        await connect_tcp(upstream, leader, CONNECT_TIMEOUT_S)
     except (OSError, UnicodeError, RuntimeError):
         client.close()
         return
-    if client.is_closing():  # `ended` would never be set
-        upstream.close()
-        return
-    client.set_protocol(_Forwarder(upstream, client.get_protocol().connection_lost, on_data))
     await ended.wait()
