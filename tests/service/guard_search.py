@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
+from quorate.errors import ProtocolBug
 from quorate.testing import SimulationError, run_seed
 from service.patches import Patch, patched
 from service.workload.setting import Violated
@@ -45,6 +46,8 @@ def search(guard: Guard, seeds: range) -> tuple[int, str]:
                 error = error.__cause__ or error  # of a program on some host
             if isinstance(error, Violated) and guard.promise in ("", error.promise):
                 return seed, error.promise
+            if isinstance(error, ProtocolBug) and not guard.promise:
+                return seed, "invariants"  # a replica has stopped instead of diverging
             if error is not None and not guard.promise:
                 raise error
     raise LookupError(f"{seeds} show nothing")

@@ -222,10 +222,10 @@ GUARDS = {
         {"kinds": ("older",), "at_once": 2}
     ),
     "a replica that cannot use what it is told waits before it asks again": by_seed(
-        (reconfigurable_paxos, "Replica", asks_again), LOST, seed=82
+        (reconfigurable_paxos, "Replica", asks_again), LOST, seed=86
     ),
     "a write that is sent again takes effect once": by_seed(
-        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=2
+        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=3
     ),
     "a write that was given up takes no effect afterwards": by_seed(
         (session.PendingWrite, "abandon", may_happen_later), SILENT, seed=13

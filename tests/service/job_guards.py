@@ -72,10 +72,10 @@ GUARDS = {
         (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=16
     ),
     "the old version carries on after a rollback": by_seed(
-        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=26
+        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=34
     ),
     "a time that is skipped gets a record": by_seed(
-        (JobState, "_skip", nothing), "outcome", seed=5
+        (JobState, "_skip", nothing), "outcome", seed=8
     ),
     "a call that completes in the grace period is not repeated": by_seed(
         (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=32
@@ -84,7 +84,7 @@ GUARDS = {
         (Run, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
-        (LockHold, "interruption", always(lambda hold: None)), "done", seed=32
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=43
     ),
     "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3
@@ -93,19 +93,19 @@ GUARDS = {
         (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=4
     ),
     "as many times are made up for as `catch_up` says": by_seed(
-        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=20
+        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=38
     ),
     "a run that is too late is skipped": by_seed(
         (JobState, "skip_late_runs", nothing), "punctual", seed=10
     ),
     "all workers use one lock": by_seed(
-        (worker, "LockSpec", locks_its_host), "exclusion", seed=18
+        (worker, "LockSpec", locks_its_host), "exclusion", seed=21
     ),
     "a worker that stops releases the lock": by_seed(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
     ),
     "a paused job starts no scheduled run": by_seed(
-        (JobState, "set_paused", nothing), "pause", seed=6
+        (JobState, "set_paused", nothing), "pause", seed=8
     ),
     "a trigger queues a run": by_seed(
         (JobState, "trigger", nothing), "trigger"

@@ -1,4 +1,8 @@
-"""Each guard of the service is needed: without it, some seed breaks a promise."""
+"""Each guard of the service is needed: a seed breaks a promise without it, and none with it.
+
+Both halves are necessary. A test that only patches a guard out and expects a violation still passes
+when the guard has been deleted from the source.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,7 @@ import pytest
 
 from quorate.testing import run_seed
 from service import guards, job_guards, pbft_guards
-from service.guard_search import search
+from service.guard_search import Guard, search
 from service.patches import patched
 from service.sql.two_phase.harness import guards as commit_guards
 
@@ -16,6 +20,20 @@ STORE = guards.GUARDS | {
     f"PBFT: {name}": guard for name, guard in pbft_guards.GUARDS.items() if guard.scenario
 }
 JOBS = {f"jobs: {name}": guard for name, guard in job_guards.GUARDS.items()}
+EXPENSIVE = (
+    "a new segment of the log takes over what was forced while it was written",
+    "a replica that cannot use what it is told waits before it asks again",
+    "a write that is sent again takes effect once",
+    "a backup keeps the items that change while it is read",
+)
+"""For these, `make test` runs only the half with the guard, at the known seed."""
+
+
+def run_with_guard(guard: Guard, seed: int) -> None:
+    assert guard.scenario is not None
+    error = run_seed(guard.scenario, seed).error
+    if error is not None:
+        raise error
 
 
 def test_each_patch_names_something_that_exists() -> None:
@@ -25,24 +43,26 @@ def test_each_patch_names_something_that_exists() -> None:
             patched(guard.patch)
 
 
-@pytest.mark.nightly(
-    "a new segment of the log takes over what was forced while it was written",
-    "a replica that cannot use what it is told waits before it asks again",
-    "a write that is sent again takes effect once",
-    "a backup keeps the items that change while it is read",
-)
+@pytest.mark.nightly(*EXPENSIVE)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", STORE | JOBS)
-def test_a_seed_detects_a_missing_guard(name: str) -> None:
-    """The known seed does or, after a change of the service, one of the next."""
+def test_a_seed_fails_without_the_guard_and_passes_with_it(name: str) -> None:
+    """That is the known seed or, after a change of the service, one of the next."""
     guard = (STORE | JOBS)[name]
-    assert search(guard, range(guard.seed, guard.seed + (JOB_SEEDS if name in JOBS else SEEDS)))
+    seed, _ = search(guard, range(guard.seed, guard.seed + (JOB_SEEDS if name in JOBS else SEEDS)))
+    run_with_guard(guard, seed)
+    if name in EXPENSIVE:
+        assert seed == guard.seed, "update the known seed, on which `make test` relies"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", EXPENSIVE)
+def test_the_known_seed_passes_with_the_guard(name: str) -> None:
+    run_with_guard(STORE[name], STORE[name].seed)
 
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("name", STORE)
-def test_the_same_seeds_break_no_promise_with_the_guard(name: str) -> None:
+def test_further_seeds_pass_with_the_guard(name: str) -> None:
     for seed in range(SEEDS):
-        error = run_seed(STORE[name].scenario, seed).error
-        if error is not None:
-            raise error
+        run_with_guard(STORE[name], seed)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from service.sql.two_phase.harness.faults import AT_RANDOM, Fault
+from service.sql.two_phase.harness.guards import GUARDS, problems
 from service.sql.two_phase.harness.random_faults import RandomFaults
 from service.sql.two_phase.harness.site import Servers, Site, start_servers
 from service.sql.two_phase.harness.step_faults import run_trial
@@ -28,6 +29,14 @@ def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
     assert [trial for trial in trials if trial.problems] == []
     # One transfer precedes each trial's own, which commits exactly if it was decided.
     assert [trial.audit.committed - 1 for trial in trials] == [0, 0, 0, 1, 1, 1]
+
+
+@pytest.mark.parametrize(
+    "name", {(guard.scenario, guard.settings.retention): n for n, guard in GUARDS.items()}.values()
+)
+def test_the_scenario_of_a_guard_passes_with_the_guard(servers: Servers, name: str) -> None:
+    """`make nightly-commit` shows that the same scenario fails without the guard."""
+    assert problems(name, servers, is_removed=False) == []
 
 
 def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
