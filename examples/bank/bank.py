@@ -2,7 +2,7 @@
 
     python bank.py postgresql://USER@HOST/DATABASE mariadb://USER@HOST/DATABASE
 
-It does so twice: with plain two-phase commit, which blocks, and with Quorate. See README.md.
+The program does this twice: with plain two-phase commit, which blocks, and with Quorate.
 """
 
 import multiprocessing
@@ -124,7 +124,7 @@ def demonstrate(transfer: Callable[[Bank, str], None], bank: Bank, store: str, w
         run(bank.mariadb, f"SELECT balance FROM example_account FOR UPDATE WAIT {wait_s}")
         print("  The next customer gets the account in MariaDB.")
     except pymysql.OperationalError:
-        print("  The next customer gives up: the account in MariaDB stays locked.")
+        print("  The next customer times out: the account in MariaDB stays locked.")
     show_balances(bank)
 
 

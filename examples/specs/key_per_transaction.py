@@ -5,8 +5,8 @@ The key is deleted once no database lists a prepared branch. `--set forgets=…`
 decisions are deleted: "all", "commits" or "none".
 
 With "all", one database commits and the other rolls back. With "commits", a caller is told that a
-committed transaction was aborted. "none" is correct, but fills the store. lanes.py has the design
-that Quorate uses.
+committed transaction was aborted. "none" is correct, but fills the store. The design that
+Quorate uses is in decision_counters.py.
 """
 
 from quorate.workbench.spec import Map, Spec, States, action, always
@@ -41,7 +41,7 @@ class KeyPerTransaction(Spec):
             return self.replace(key=self.key or "commit", knows=self.key or "commit")
 
     @action
-    def decide_but_lose_the_answer(self) -> States:
+    def decide_but_lose_the_response(self) -> States:
         if not self.knows and "active" not in self.branch.values():
             return self.replace(key=self.key or "commit")
 

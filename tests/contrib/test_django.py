@@ -41,9 +41,9 @@ def run_with_django(program: str, folder: Path) -> list[str]:
 @pytest.mark.parametrize(
     ("setting", "message"),
     [
-        ("host1,host2", "must be a dict"),
-        ({"endpoints": "host1"}, "unknown key 'endpoints'; use ENDPOINTS, "),
-        ({"ENDPOINTS": "host1:port"}, "QUORATE is invalid: .*host1:port"),
+        ("host1,host2", "QUORATE.*dict.*str"),
+        ({"endpoints": "host1"}, "'endpoints'.*ENDPOINTS, "),
+        ({"ENDPOINTS": "host1:port"}, "QUORATE.*host1:port"),
     ],
 )
 def test_a_wrong_setting_is_explained(
@@ -152,6 +152,7 @@ for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"RECOVERY_DELAY"
 def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     default, alias, value, key = run_with_django(COORDINATOR, tmp_path)
     assert default == "[]"
-    assert "has no alias 'ledger'" in alias
+    assert "'ledger'" in alias
     assert "recovery_delay" in value
-    assert "unknown key 'CLIENT'; use DATABASES, IDLE_TIMEOUT, " in key
+    assert "'CLIENT'" in key
+    assert "DATABASES, IDLE_TIMEOUT, " in key

@@ -93,7 +93,7 @@ NOT_FUZZED = {
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
     "service/client/rpc/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
     "service/store/users.py": "it decodes what it has just encoded",
-    "service/sql/two_phase/sources.py": "it passes the program's own URL on to a database driver",
+    "service/sql/drivers.py": "it passes the program's own URL on to a database driver",
 }
 
 

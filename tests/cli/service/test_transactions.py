@@ -56,7 +56,8 @@ def test_an_operator_finishes_what_a_dead_coordinator_began(quorate: Quorate, si
 
         assert after in quorate("tx", "resolve", id)[1]
         assert after in quorate("tx", "show", id)[1]
-        assert quorate("tx", "list")[1] == "No transaction is in doubt.\n"
+        code, output, _ = quorate("tx", "list")
+        assert (code, id in output, branches(quorate)) == (0, False, [])
     assert site.audit().problems == []
 
 
@@ -71,7 +72,7 @@ def test_a_transaction_of_another_store_must_be_adopted(
         id = branches(quorate)[0]["id"]
         code, _, error = quorate("tx", "resolve", id)
         assert code == 1
-        assert "another store" in error
+        assert "--adopt" in error
         assert "aborted" in quorate("tx", "resolve", id, "--adopt")[1]
     assert site.audit().problems == []
 
@@ -80,7 +81,8 @@ def test_without_databases_the_reports_of_recovery_are_listed(
     quorate: Quorate, site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("QUORATE_DATABASES")
-    assert "reported nothing" in quorate("tx", "list")[1]
+    assert "--database" in quorate("tx", "list")[1]
+    assert json.loads(quorate("tx", "list", "--json")[1]) == []
     site.survivor()
     wait_until(lambda: "mariadb" in quorate("tx", "list")[1])
     assert quorate("tx", "resolve", "q1.1.1.1")[0] == BAD_ARGUMENTS

@@ -10,7 +10,8 @@ import asyncpg
 import pytest
 import sqlalchemy
 
-from quorate.service.sql.connection import Dialect, adapt
+from quorate.service.sql.connection import adapt
+from quorate.service.sql.drivers import Dialect
 from servers.drivers import ASYNCHRONOUS, DRIVERS
 from servers.server import Database
 
@@ -37,13 +38,13 @@ def test_statements_take_parameters_and_return_rows(
 
 
 @pytest.mark.slow
-def test_engines_and_pools_are_refused(postgres: Database) -> None:
+def test_engines_and_pools_are_rejected(postgres: Database) -> None:
     """They would run each statement in a transaction of its own."""
 
     async def main() -> None:
         async with asyncpg.create_pool(postgres.url(), min_size=0) as pool:
             for wrong in (pool, sqlalchemy.create_engine("sqlite://"), "sqlite://"):
-                with pytest.raises(TypeError, match="expected a connection or session"):
+                with pytest.raises(TypeError, match=type(wrong).__name__):
                     adapt(wrong)
 
     asyncio.run(main())
@@ -55,7 +56,7 @@ def test_a_call_may_be_awaited_in_another_task_but_not_made_in_a_thread() -> Non
             sql = adapt(connection)
             assert await asyncio.wait_for(sql.run(sql.fetch("SELECT 1")), 60) == [(1,)]
             assert await asyncio.gather(sql.run(sql.fetch("SELECT 2"))) == [[(2,)]]
-            with pytest.raises(TypeError, match="`await` the call"):
+            with pytest.raises(TypeError, match="`await`"):
                 await asyncio.to_thread(sql.run, sql.fetch("SELECT 3"))
 
     asyncio.run(main())

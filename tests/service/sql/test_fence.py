@@ -23,24 +23,24 @@ def database(tmp_path: Path) -> Iterator[sqlite3.Connection]:
     connection.close()
 
 
-def test_an_earlier_holder_is_refused_and_the_current_one_is_not(
+def test_an_earlier_holder_is_rejected_and_the_current_one_is_not(
     database: sqlite3.Connection,
 ) -> None:
     for token in (5, 5, 7, 7):
         fence(database, Held(token))
-    with pytest.raises(Fenced, match="token 5 is older than 7"):
+    with pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7"):
         fence(database, Held(5))
     fence(database, Held(7))
     fence(database.cursor(), Held(7))
 
 
-def test_a_former_holder_is_refused_even_if_rows_are_dictionaries(
+def test_a_former_holder_is_rejected_even_if_rows_are_dictionaries(
     database: sqlite3.Connection,
 ) -> None:
     """Rows are dictionaries with psycopg's `dict_row` and PyMySQL's DictCursor."""
     fence(database, Held(7))
     database.row_factory = lambda cursor, row: {cursor.description[0][0]: row[0]}
-    with pytest.raises(Fenced, match="token 5 is older than 7"):
+    with pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7"):
         fence(database, Held(5))
 
 
@@ -58,8 +58,8 @@ def test_a_rollback_also_removes_the_token(database: sqlite3.Connection) -> None
     fence(database, Held(5))
 
 
-def test_a_lock_that_is_not_held_is_refused(database: sqlite3.Connection) -> None:
-    with pytest.raises(Fenced, match="not held"):
+def test_a_lock_that_is_not_held_is_rejected(database: sqlite3.Connection) -> None:
+    with pytest.raises(Fenced):
         fence(database, Held(0))
 
 

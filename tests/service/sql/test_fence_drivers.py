@@ -45,9 +45,9 @@ def test_a_former_holder_is_refused_and_writes_nothing(
     run(prepare)
     for token in (5, 7, 7):
         run(partial(post, Held(token)))
-    with pytest.raises(Fenced, match="token 5 is older than 7"):
+    with pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7"):
         run(partial(post, Held(5)))
-    with pytest.raises(UsageError, match="there is none: begin one"):
+    with pytest.raises(UsageError, match=r"fence\(\)"):
         run(partial(post, Held(7)), begin=False)
     assert run(posted) == [5, 7, 7]
 
@@ -64,7 +64,7 @@ def test_a_task_that_forgets_await_commits_nothing(
     run(prepare)
     with pytest.raises(asyncio.CancelledError):
         run(forgetful)
-    assert "lacks `await`" in caplog.text
+    assert "`await`" in caplog.text
     assert run(posted) == []
 
 

@@ -1,4 +1,4 @@
-"""How commands take the URLs of databases, and keep their passwords out of messages."""
+"""Parses the database URLs that commands accept, and keeps their passwords out of messages."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from urllib.parse import unquote
 import typer
 
 from quorate.cli.service.failures import UNAVAILABLE, fail
-from quorate.errors import UsageError
+from quorate.errors import InvalidValue, UsageError
 
 DRIVERS = {"psycopg", "pymysql"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
@@ -24,36 +24,36 @@ NamedUrls = Annotated[
         "--database",
         envvar="QUORATE_DATABASES",
         metavar="NAME=URL",
-        help="A database. Repeat this for each. In place of the URL, env:VARIABLE reads it from "
-        "the environment, which keeps a password out of the list of processes.",
+        help="A database; repeat the option for each one. Use env:VARIABLE in place of the URL to "
+        "read it from the environment, which keeps the password out of the process list.",
     ),
 ]
 
 
 def read_url(argument: str) -> str:
-    """Return the URL that an argument is, or names as env:VARIABLE. Raises UsageError."""
+    """Return the URL in an argument, or in the variable that env:VARIABLE names."""
     if not argument.startswith("env:"):
         return argument
     variable = argument.removeprefix("env:")
     if not os.environ.get(variable):
-        raise UsageError(f"the environment variable {variable} is not set: set it to a URL")
+        raise InvalidValue(f"environment variable {variable} is not set; set it to a database URL")
     return os.environ[variable]
 
 
 def read_named_urls(arguments: Iterable[str] | None) -> dict[str, str]:
-    """Return the URLs of --database by name. Raises UsageError."""
+    """Return the URLs of the --database options by name. Errors never quote a URL."""
     urls = {}
     for argument in arguments or ():
         match = _NAMED.fullmatch(argument)
         if match is None or match[1] in urls:
-            raise UsageError("give each database a name of its own, as in --database orders=URL")
+            raise InvalidValue("each database must have a unique name, as in --database orders=URL")
         urls[match[1]] = read_url(match[2])
     return urls
 
 
 @contextlib.contextmanager
 def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
-    """End the command if a driver fails, or cannot read a URL."""
+    """Exit with a message if a driver raises an error, or cannot parse a URL."""
     try:
         yield
     except (UsageError, typer.Exit):
@@ -67,7 +67,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
 
 
 def _without_passwords(text: str, urls: Iterable[str]) -> str:
-    """A driver quotes parts of a URL that it has misread, as when a password has a bare @ or /."""
+    """Mask the passwords. A driver quotes parts of a URL if a bare @ or / makes it misparse one."""
     passwords = [match[1] or match[2] or "" for url in urls for match in _PASSWORD.finditer(url)]
     parts = {part for each in passwords for part in re.split(r"[@/?#:,&=\s]", each)}
     for secret in sorted({*parts, *map(unquote, parts)} - {""}, key=len, reverse=True):

@@ -1,4 +1,4 @@
-"""`quorate tx`: see and finish transactions across databases that are in doubt."""
+"""`quorate tx`: inspect and resolve two-phase transactions that are in doubt."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
 
-REFUSED = 1
+CANNOT_RESOLVE = 1
 
 Id = Annotated[str, typer.Argument(help="The id of the transaction, or the name of a branch.")]
 
@@ -35,12 +35,12 @@ def list_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """List the transactions that are prepared in databases and hold locks. This changes nothing.
+    """List the prepared transactions that hold locks in databases. This changes nothing.
 
-    With --database, it asks the databases, and shows the decision on each branch. Commits that are
-    running are among them. MariaDB does not tell the age of a branch.
+    With --database, the command queries the databases, and shows the decision for each branch. The
+    list includes commits that are in progress. MariaDB does not report the age of a branch.
 
-    Without --database, it shows what the recovery of running programs last reported to the store.
+    Without --database, it shows what recovery in running programs last reported to the store.
     """
     urls = read_named_urls(databases)
     if not urls:
@@ -65,8 +65,8 @@ def show_command(
 ) -> None:
     """Show the outcome of a transaction, and where it is still prepared.
 
-    A transaction that is prepared and undecided stays so. For any other, the answer is final:
-    committed, aborted, or unknown if the decision has been forgotten.
+    A transaction that is prepared and undecided is left undecided. For any other, the outcome is
+    final: committed, aborted, or unknown if the decision has been deleted.
     """
     transaction = TransactionId.parse(id)
     id = str(transaction or id)
@@ -88,9 +88,9 @@ def resolve_command(
         bool,
         typer.Option(
             "--adopt",
-            help="Finish a transaction of a store that is lost: commit if some database has, and "
-            "otherwise roll back. First stop all programs of that store, and name all of their "
-            "databases.",
+            help="Finish a transaction whose store is permanently lost: commit it if some database "
+            "has committed it, and otherwise roll it back. First stop all programs that used that "
+            "store, and pass all of their databases.",
         ),
     ] = False,
     databases: NamedUrls = None,
@@ -98,16 +98,16 @@ def resolve_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
-    """Finish a transaction as the store has decided. One that is undecided is aborted.
+    """Finish a transaction as the store has decided, or abort it if it is undecided.
 
-    Any running program with a coordinator does this by itself. Use this command if there is none.
-    The exit code is 1 if it is refused.
+    Any running program with a coordinator does this automatically. Use this command if none is
+    running. The exit code is 1 if the transaction cannot be resolved.
     """
     with _coordinator(_required(databases), endpoints, timeout) as coordinator:
         try:
             outcome = coordinator.resolve(id, adopt=adopt)
-        except DatabaseUnsuitable as refusal:
-            return fail(str(refusal), REFUSED)
+        except DatabaseUnsuitable as error:
+            return fail(str(error), CANNOT_RESOLVE)
     if json:
         terminal.print_json({"id": id, "outcome": outcome.value})
     else:
@@ -117,7 +117,7 @@ def resolve_command(
 
 def _required(databases: Sequence[str] | None) -> dict[str, str]:
     if not databases:
-        raise UsageError("name each database with --database NAME=URL, or in QUORATE_DATABASES")
+        raise UsageError("no databases given; pass --database NAME=URL, or set QUORATE_DATABASES")
     return read_named_urls(databases)
 
 
@@ -126,8 +126,8 @@ def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Ite
     with exit_on_database_error(urls.values()), connect(endpoints, timeout) as client:
         try:
             coordinator = Coordinator(client, urls, recover=False)
-        except DatabaseUnsuitable as refusal:
-            raise UsageError(str(refusal)) from None
+        except DatabaseUnsuitable as error:
+            raise UsageError(str(error)) from None
         with coordinator:
             yield coordinator
 
@@ -143,7 +143,7 @@ def _list_reports(endpoints: str, timeout: float, json: bool) -> None:
         terminal.table(("database", "in doubt", "oldest", "ids"), map(_report_row, reports))
         print()
     subject = "This is what recovery last reported" if reports else "Recovery has reported nothing"
-    terminal.say(f"{subject}. To ask the databases, use --database NAME=URL.")
+    terminal.say(f"{subject}. To query the databases, use --database NAME=URL.")
 
 
 def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
@@ -157,8 +157,8 @@ def _print_branches(branches: Sequence[PreparedBranch]) -> None:
     if any(branch.foreign for branch in branches):
         print()
         terminal.say(
-            "A foreign transaction began with another store. Use that store or, if it is lost for "
-            "good, see `quorate tx resolve --help`."
+            "A foreign transaction began with another store. Use that store or, if it is "
+            "permanently lost, see `quorate tx resolve --help`."
         )
 
 

@@ -1,7 +1,7 @@
 """The Django app. Add `"quorate.contrib.django"` to `INSTALLED_APPS`.
 
-It provides `client` and `coordinator`, imports the module `jobs` of each installed app, creates
-Quorate's tables, and adds the command `manage.py quorate_worker`.
+The app provides `client` and `coordinator`, imports the `jobs` module of each installed app, has
+migrations for Quorate's tables, and adds the command `manage.py quorate_worker`.
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
 __all__ = ["client", "coordinator"]
 
 client: Client = SimpleLazyObject(create_client)
-"""The project's client, as the setting `QUORATE` describes it. It connects on first use."""
+"""The project's client, configured by the `QUORATE` setting. It connects on first use."""
 
 coordinator: Coordinator = SimpleLazyObject(lambda: create_coordinator(client))
-"""The coordinator of the project's databases, as the setting `QUORATE_COORDINATOR` describes it.
-Its recovery starts on first use."""
+"""The coordinator of the project's databases, configured by the `QUORATE_COORDINATOR` setting.
+Recovery starts on first use."""

@@ -1,4 +1,4 @@
-"""The settings `QUORATE` and `QUORATE_COORDINATOR`: arguments, with upper-case names."""
+"""Reads the settings `QUORATE` and `QUORATE_COORDINATOR`: constructor arguments, in upper case."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
-from quorate.errors import UsageError
+from quorate.errors import InvalidValue, UsageError
 from quorate.service.client.sync_client import Client
 
 if TYPE_CHECKING:
@@ -35,35 +35,25 @@ def create_coordinator(client: Client) -> Coordinator:
         if databases is None:
             databases = [each.alias for each in connections.all() if each.vendor != "sqlite"]
         if unknown := set(databases) - set(connections):
-            raise UsageError(f"DATABASES has no alias {min(unknown)!r}")
-        sources = {alias: functools.partial(_connect, alias) for alias in databases}
-        return Coordinator(client, sources, **options)
+            raise InvalidValue(f"alias {min(unknown)!r} is not in Django's DATABASES setting")
+        return Coordinator(client, {alias: alias for alias in databases}, **options)
 
     return _create("QUORATE_COORDINATOR", create, '{"DATABASES": ["default", "ledger"]}')
-
-
-def _connect(alias: str) -> Any:
-    """A connection of the driver, from outside of Django's pool."""
-    from django.db import connections
-
-    database = connections.create_connection(alias)
-    options = {**database.settings_dict["OPTIONS"]}
-    options.pop("pool", None)
-    database.settings_dict = {**database.settings_dict, "OPTIONS": options}
-    return database.get_new_connection(database.get_connection_params())
 
 
 def _create(setting: str, create: Callable[..., T], example: str) -> T:
     options = getattr(settings, setting, {})
     if not isinstance(options, Mapping):
-        raise ImproperlyConfigured(f"the setting {setting} must be a dict, such as {example}")
+        raise ImproperlyConfigured(
+            f"settings.{setting} must be a dict such as {example}, got {type(options).__name__}"
+        )
     known = [name.upper() for name in inspect.signature(create).parameters]
     for key in options:
         if key not in known:
             raise ImproperlyConfigured(
-                f"the setting {setting} has the unknown key {key!r}; use {', '.join(known)}"
+                f"settings.{setting} has an unknown key {key!r}; valid keys are {', '.join(known)}"
             )
     try:
         return create(**{key.lower(): value for key, value in options.items()})
     except (UsageError, TypeError, ValueError) as error:
-        raise ImproperlyConfigured(f"the setting {setting} is invalid: {error}") from error
+        raise ImproperlyConfigured(f"settings.{setting} is invalid: {error}") from error

@@ -1,6 +1,6 @@
-"""Runs SQL on a connection of the user's, whichever driver it is from, blocking or asynchronous.
+"""One interface for the connections of all drivers and frameworks, blocking or asynchronous.
 
-Code that needs SQL is written once, as a coroutine, and handed to `SqlConnection.run`:
+Code that needs SQL is written once, as a coroutine, and passed to `SqlConnection.run`:
 
     async def count(sql: SqlConnection) -> int:
         [(number,)] = await sql.fetch("SELECT count(*) FROM orders WHERE customer = ?", 7)
@@ -8,27 +8,38 @@ Code that needs SQL is written once, as a coroutine, and handed to `SqlConnectio
 
     sql = adapt(connection)
     return sql.run(count(sql))  # the number; or, if the driver is asynchronous, an awaitable
+
+Two-phase commit cannot be written as a coroutine, because SQLAlchemy calls it from within the
+blocking `Session.commit`. It uses `SqlConnection.execute_raw` and `wait` instead, and under
+`async with` it runs in one of SQLAlchemy's greenlets, where blocking code can wait for a coroutine.
 """
 
 from __future__ import annotations
 
 import abc
 import asyncio
-import enum
 import inspect
 import itertools
 import logging
 import re
 from collections.abc import Awaitable, Coroutine, Mapping
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, Protocol, TypeVar
+
+from quorate.errors import InvalidType
+from quorate.service.sql.drivers import (
+    DIALECT_NAMES,
+    DRIVERS,
+    Dialect,
+    Driver,
+    in_transaction,
+    packages_of,
+)
 
 logger = logging.getLogger(__name__)
 
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
 Row = tuple[Any, ...]
-MYSQL_IN_TRANSACTION = 1
-"""The flag in PyMySQL's `server_status` that says that a transaction is open."""
 
 
 class _Commits(Protocol[T_co]):
@@ -39,25 +50,17 @@ class _Closes(Protocol[T_co]):
     def close(self) -> T_co: ...
 
 
-# These let type checkers tell the connections of all drivers apart, and so find a missing `await`.
-# An overload for `Any` follows them, for cursors and for proxies that hide their methods.
+# With these, type checkers can tell blocking connections from asynchronous ones, and so report a
+# missing `await`. An overload for `Any` follows them, for cursors and for untyped proxies.
 Blocking = _Commits[None]
 Asynchronous = _Commits[Awaitable[None]] | _Closes[Awaitable[None]]
 Awaited = Coroutine[Any, Any, T]
 
 
-class Dialect(enum.Enum):
-    """A kind of database. MYSQL includes MariaDB."""
-
-    POSTGRESQL = "postgresql"
-    MYSQL = "mysql"
-    SQLITE = "sqlite"
-
-
 class SqlConnection(abc.ABC):
-    """The same interface for the connections of all drivers. It never commits or rolls back.
+    """A wrapped connection, cursor or session. The wrapper itself never commits or rolls back.
 
-    In a statement with parameters, each `?` stands for one of them.
+    In a statement with parameters, each `?` is the placeholder for one parameter.
 
     Attributes:
         dialect: The kind of database.
@@ -71,29 +74,30 @@ class SqlConnection(abc.ABC):
 
     @abc.abstractmethod
     async def execute(self, statement: str, *parameters: object) -> int:
-        """Run a statement. If it changes rows, return their number."""
+        """Execute a statement, and return the number of rows that it changed."""
 
     @abc.abstractmethod
     async def fetch(self, query: str, *parameters: object) -> list[Row]:
-        """Run a query, and return its rows."""
+        """Execute a query, and return its rows."""
 
-    @abc.abstractmethod
     async def in_transaction(self) -> bool:
-        """Whether a transaction is open. Ask after a write: many drivers begin one only then."""
+        """Return whether a transaction is open. Many drivers begin one only at the first write."""
+        return in_transaction(self._connection)
 
     async def create_table(self, name: str, statement: str) -> None:
-        """Run the `CREATE TABLE IF NOT EXISTS` of the table with this name."""
+        """Execute `statement`, which is the `CREATE TABLE IF NOT EXISTS` for the table `name`."""
         if self.dialect is Dialect.POSTGRESQL:
-            # Workers often start together, and here IF NOT EXISTS fails in a race.
-            take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
-            statement = f"DO $$ BEGIN {take_turns}; {statement}; END $$"
+            # Workers often start together. In PostgreSQL, two concurrent transactions can both
+            # find that the table does not exist, and the second then fails. So serialize them.
+            lock = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
+            statement = f"DO $$ BEGIN {lock}; {statement}; END $$"
         await self.execute(statement)
 
     def run(self, work: Coroutine[Any, Any, Any]) -> Any:
-        """Run a coroutine that awaits only this connection, in the manner of the driver.
+        """Run a coroutine that awaits only this connection, in the style of the driver.
 
-        With a blocking driver, this returns the result. With an asynchronous one, it returns the
-        coroutine, and cancels the calling task if that goes on without awaiting it.
+        With a blocking driver, this returns the result. With an asynchronous driver, it returns the
+        coroutine, and cancels the calling task if the task continues without awaiting it.
         """
         if self.is_async:
             _require_await(work)
@@ -103,49 +107,56 @@ class SqlConnection(abc.ABC):
         except StopIteration as stop:
             return stop.value
         work.close()
-        raise TypeError(f"{self._connection!r} is asynchronous, although its driver is not")
+        raise InvalidType(f"{self._connection!r} is asynchronous, but its driver is a blocking one")
+
+    # Access that bypasses the framework. These members do not support cursors and sessions.
+
+    @property
+    def dbapi(self) -> Any:
+        """The PEP 249 connection, with `cursor`, `commit` and `rollback`."""
+        return self._connection
+
+    @property
+    def driver_connection(self) -> Any:
+        """The driver's own connection. This is `dbapi`, unless SQLAlchemy has an adapter for it."""
+        return self.dbapi
+
+    def execute_raw(self, statement: str) -> list[Row]:
+        """Execute a statement unseen by the framework, wait for it, and return its rows, if any."""
+        cursor = wait(self.dbapi.cursor())
+        wait(cursor.execute(statement))
+        rows = wait(cursor.fetchall()) if cursor.description else []
+        wait(cursor.close())
+        return _as_tuples(rows)
+
+    def discard(self) -> Any:
+        """Close the connection without sending ROLLBACK. The result may need to be awaited."""
+        return self._connection.close()
 
 
 def adapt(connection: Any) -> SqlConnection:
-    """Wrap a connection, cursor or session. Raises TypeError if its driver is not supported."""
-    for kind in connection.__class__.__mro__:  # unlike type(), this sees through tracing proxies
-        package = kind.__module__.partition(".")[0]
+    """Wrap a connection, cursor or session. Raises InvalidType if its driver is not supported."""
+    for package in packages_of(connection):
         if package == "sqlalchemy" and hasattr(connection, "execute"):
             return _SqlAlchemy(connection)
-        if package == "asyncpg" and hasattr(connection, "is_in_transaction"):
-            return _Asyncpg(connection, Dialect.POSTGRESQL, is_async=True)
         if package == "django":
             database = getattr(connection, "db", connection)  # in case this is a cursor
-            return _DbApi(database, _Driver(_dialect(database.vendor)))
-        if package in _DRIVERS:
-            return _DbApi(connection, _DRIVERS[package])
-    raise TypeError(
-        f"expected a connection or session, not {connection.__class__.__name__}; it may be from "
-        f"SQLAlchemy, Django, asyncpg, {', '.join(_DRIVERS)}"
+            return _Django(database, Driver(_dialect(database.vendor)))
+        if package == "asyncpg":
+            if hasattr(connection, "is_in_transaction"):  # a pool is not a connection
+                return _Asyncpg(connection, Dialect.POSTGRESQL, is_async=True)
+        elif package in DRIVERS:
+            return _DbApi(connection, DRIVERS[package])
+    raise InvalidType(
+        f"connection must be a connection or session of SQLAlchemy, Django, {', '.join(DRIVERS)}; "
+        f"got {connection.__class__.__name__}"
     )
 
 
-class _Driver(NamedTuple):
-    dialect: Dialect
-    placeholder: str = "%s"
-    is_async: bool = False
-
-
-_DRIVERS = {
-    "psycopg": _Driver(Dialect.POSTGRESQL),  # has asynchronous classes, too
-    "psycopg2": _Driver(Dialect.POSTGRESQL),
-    "pymysql": _Driver(Dialect.MYSQL),
-    "MySQLdb": _Driver(Dialect.MYSQL),
-    "aiomysql": _Driver(Dialect.MYSQL, is_async=True),
-    "sqlite3": _Driver(Dialect.SQLITE, "?"),
-    "aiosqlite": _Driver(Dialect.SQLITE, "?", is_async=True),
-}
-
-
 class _DbApi(SqlConnection):
-    """A connection or cursor as in PEP 249, or an asynchronous imitation of one."""
+    """A PEP 249 connection or cursor, or an asynchronous one with the same methods."""
 
-    def __init__(self, connection: Any, driver: _Driver) -> None:
+    def __init__(self, connection: Any, driver: Driver) -> None:
         is_async = driver.is_async or _has_async_execute(connection)
         super().__init__(connection, driver.dialect, is_async=is_async)
         self._placeholder = driver.placeholder
@@ -157,11 +168,10 @@ class _DbApi(SqlConnection):
 
     async def fetch(self, query: str, *parameters: object) -> list[Row]:
         cursor = await self._execute(query, parameters)
-        rows = await resolve(cursor.fetchall())
-        return [tuple(row.values() if isinstance(row, Mapping) else row) for row in rows]
+        return _as_tuples(await resolve(cursor.fetchall()))
 
     async def in_transaction(self) -> bool:
-        return _in_transaction(self._connection.connection if self._is_cursor else self._connection)
+        return in_transaction(self._connection.connection if self._is_cursor else self._connection)
 
     async def _execute(self, statement: str, parameters: Row) -> Any:
         cursor = self._connection if self._is_cursor else await resolve(self._connection.cursor())
@@ -174,8 +184,16 @@ class _DbApi(SqlConnection):
         return cursor
 
 
+class _Django(_DbApi):
+    """An entry of `django.db.connections`."""
+
+    @property
+    def dbapi(self) -> Any:
+        return self._connection.connection
+
+
 class _Asyncpg(SqlConnection):
-    """A connection of asyncpg, which has no cursors of the usual kind."""
+    """An asyncpg connection, which does not follow PEP 249."""
 
     async def execute(self, statement: str, *parameters: object) -> int:
         status = await self._connection.execute(_numbered(statement, "$", parameters), *parameters)
@@ -186,12 +204,9 @@ class _Asyncpg(SqlConnection):
         rows = await self._connection.fetch(_numbered(query, "$", parameters), *parameters)
         return [tuple(row) for row in rows]
 
-    async def in_transaction(self) -> bool:
-        return _in_transaction(self._connection)
-
 
 class _SqlAlchemy(SqlConnection):
-    """A Connection or Session of SQLAlchemy, or its asynchronous counterpart."""
+    """A SQLAlchemy `Connection`, `Session`, `AsyncConnection` or `AsyncSession`."""
 
     def __init__(self, connection: Any) -> None:
         self._is_session = hasattr(connection, "get_bind")
@@ -207,10 +222,21 @@ class _SqlAlchemy(SqlConnection):
         return [tuple(row) for row in await self._execute(query, parameters)]
 
     async def in_transaction(self) -> bool:
-        # SQLAlchemy's own answer is yes even in autocommit mode, so ask the driver.
+        # SQLAlchemy reports a transaction even in autocommit mode, so ask the driver.
         connection = await self._core_connection()
         blocking = connection.sync_connection if self.is_async else connection
-        return _in_transaction(blocking.connection.driver_connection)
+        return in_transaction(blocking.connection.driver_connection)
+
+    @property
+    def dbapi(self) -> Any:
+        return self._connection.connection.dbapi_connection  # raises if it is back in the pool
+
+    @property
+    def driver_connection(self) -> Any:
+        return self._connection.connection.driver_connection
+
+    def discard(self) -> Any:
+        return self._connection.invalidate()
 
     async def _execute(self, statement: str, parameters: Row) -> Any:
         from sqlalchemy import text
@@ -221,72 +247,74 @@ class _SqlAlchemy(SqlConnection):
         return await resolve(connection.execute(clause, values))
 
     async def _core_connection(self) -> Any:
-        """Going around a session keeps it from flushing its pending changes first."""
+        """Bypass a session, which would otherwise flush its pending changes before each query."""
         if self._is_session:
             return await resolve(self._connection.connection())
         return self._connection
 
 
 async def resolve(result: Any) -> Any:
-    """The result of a call that may be blocking or asynchronous."""
+    """In a coroutine, return the result of a call that may be blocking or asynchronous."""
     return await result if inspect.isawaitable(result) else result
+
+
+def wait(result: Any) -> Any:
+    """Like `resolve`, for blocking code. An awaitable requires one of SQLAlchemy's greenlets."""
+    if not inspect.isawaitable(result):
+        return result
+    from sqlalchemy.util import await_only
+
+    return await_only(result)
 
 
 def _has_async_execute(connection: Any) -> bool:
     return inspect.iscoroutinefunction(getattr(connection, "execute", None))
 
 
+def _as_tuples(rows: Any) -> list[Row]:
+    """The application may have configured its connection to return rows as dictionaries."""
+    return [tuple(row.values() if isinstance(row, Mapping) else row) for row in rows]
+
+
 def _dialect(name: str) -> Dialect:
-    """The dialect that has this name in SQLAlchemy or Django."""
-    try:
-        return Dialect.MYSQL if name == "mariadb" else Dialect(name)
-    except ValueError:
-        raise TypeError(f"{name} is not supported; use PostgreSQL, MariaDB or SQLite") from None
+    """Return the dialect that has this name in SQLAlchemy or Django."""
+    if name not in DIALECT_NAMES:
+        raise InvalidType(f"database must be PostgreSQL, MariaDB or SQLite, got {name}")
+    return DIALECT_NAMES[name]
 
 
 def _numbered(statement: str, prefix: str, parameters: Row) -> str:
-    """A statement with numbered placeholders, such as $1 and $2."""
+    """Replace each `?` with a numbered placeholder, such as $1 and $2."""
     if not parameters:
         return statement
     numbers = itertools.count(1)
     return re.sub(r"\?", lambda _: f"{prefix}{next(numbers)}", statement)
 
 
-def _in_transaction(connection: Any) -> bool:
-    if hasattr(connection, "in_transaction"):  # sqlite3, aiosqlite
-        return bool(connection.in_transaction)
-    if hasattr(connection, "is_in_transaction"):  # asyncpg
-        return bool(connection.is_in_transaction())
-    if hasattr(getattr(connection, "info", None), "transaction_status"):  # psycopg; 0 means idle
-        return bool(connection.info.transaction_status)
-    if hasattr(connection, "server_status"):  # PyMySQL, aiomysql
-        return bool(connection.server_status & MYSQL_IN_TRANSACTION)
-    if hasattr(connection, "get_autocommit"):  # Django, mysqlclient
-        return not connection.get_autocommit()
-    raise TypeError(f"{connection!r} does not tell whether it is in a transaction")
-
-
 def _require_await(work: Coroutine[Any, Any, Any]) -> None:
-    """Cancel the current task if it goes on without starting a coroutine.
-
-    Python itself would only warn, and the task would commit a transaction that lacks our part.
-    """
+    """Cancel the current task if it continues without starting the coroutine `work`."""
+    # Suppose a task calls `fence(connection, lock)` and forgets the `await`. Python would only
+    # print a warning, and the task would go on to commit a transaction that was never fenced. The
+    # program would appear to work until the day a former lock holder overwrites newer data.
     try:
         task = asyncio.current_task()
     except RuntimeError:
         task = None
     if task is None:
         work.close()
-        raise TypeError("this connection is asynchronous: `await` the call, in a task of asyncio")
+        raise InvalidType(
+            "a call with an asynchronous connection must be made with `await`, in an asyncio task"
+        )
 
     def check() -> None:
         if inspect.getcoroutinestate(work) == inspect.CORO_CREATED:
-            message = f"a call of Quorate with an asynchronous connection lacks `await`: {work!r}"
+            message = f"missing `await` on a call with an asynchronous connection: {work!r}"
             work.close()
             logger.error("%s; cancelling %r", message, task)
             task.cancel(message)
 
-    # Two turns of the loop: enough for `wait_for` or `gather` to start the coroutine in a task of
-    # its own, but too few for the caller to get the answer to another statement, and commit.
+    # Check after two iterations of the event loop. That is enough for `wait_for` or `gather` to
+    # start the coroutine in a separate task, but too soon for the caller to receive the response to
+    # another statement and then commit.
     loop = task.get_loop()
     loop.call_soon(loop.call_soon, check)

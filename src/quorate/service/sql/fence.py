@@ -1,4 +1,7 @@
-"""The fence for SQL databases: a table with the latest token of each lock."""
+"""The fence for SQL databases: a table that holds the newest fencing token seen for each lock.
+
+See `client.fencing` for why a lock needs a fence.
+"""
 
 from __future__ import annotations
 
@@ -11,20 +14,14 @@ from quorate.service.client.fencing.tokens import (
     stale_token_error,
     storage_name,
 )
-from quorate.service.sql.connection import (
-    Asynchronous,
-    Awaited,
-    Blocking,
-    Dialect,
-    SqlConnection,
-    adapt,
-)
+from quorate.service.sql.connection import Asynchronous, Awaited, Blocking, SqlConnection, adapt
+from quorate.service.sql.drivers import Dialect
 
 TABLE = "quorate_fence"
 CREATE_TABLE = (
     f"CREATE TABLE IF NOT EXISTS {TABLE} (name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL)"
 )
-"""The same in all dialects."""
+"""This statement is the same in all dialects."""
 
 _INSERT = f"INSERT INTO {TABLE} (name, token) VALUES (?, ?)"
 _SELECT = f"SELECT token FROM {TABLE} WHERE name = ?"
@@ -37,7 +34,7 @@ def create_fence(connection: Asynchronous) -> Awaited[None]: ...
 @overload
 def create_fence(connection: Any) -> Any: ...
 def create_fence(connection: Any) -> Any:
-    """Create the table that `fence` needs, unless it exists. Commit afterwards.
+    """Create the table that `fence` needs, if it does not exist. You must commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -46,7 +43,7 @@ def create_fence(connection: Any) -> Any:
         None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
-        TypeError: If the driver or the database is not supported.
+        InvalidType: If the driver or the database is not supported.
 
     Example:
         >>> import sqlite3, quorate
@@ -66,17 +63,17 @@ def fence(connection: Asynchronous, lock: Fenceable) -> Awaited[None]: ...
 @overload
 def fence(connection: Any, lock: Fenceable) -> Any: ...
 def fence(connection: Any, lock: Fenceable) -> Any:
-    """Make a database refuse this transaction if a later holder of the lock has been there.
+    """Reject the current transaction if the database has seen a newer fencing token for the lock.
 
-    Call it first in each transaction, even before reads; otherwise what was read may be out of
-    date. The database needs the table that `create_fence` creates.
+    Call this first in each transaction, even before reads; otherwise the data that you read may be
+    out of date. The database needs the table that `create_fence` creates.
 
-    With an asynchronous connection, write `await fence(connection, lock)`. A task that forgets the
-    `await` is cancelled before it can commit, and an error is logged.
+    With an asynchronous connection, write `await fence(connection, lock)`. If a task forgets the
+    `await`, it is cancelled before it can commit, and an error is logged.
 
-    Each transaction locks a row for its lock, so holders of the same lock wait for each other. If
-    one hangs, the next one waits until the database ends the transaction, as PostgreSQL does after
-    `idle_in_transaction_session_timeout`.
+    The transaction locks one row for the lock, so successive holders of the same lock wait for each
+    other. If one hangs, the next waits until the database ends the hung transaction, as PostgreSQL
+    does after `idle_in_transaction_session_timeout`.
 
     Args:
         connection: A connection to PostgreSQL, MariaDB or SQLite: a connection or cursor of
@@ -88,10 +85,10 @@ def fence(connection: Any, lock: Fenceable) -> Any:
         None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
-        Fenced: If a later holder has been there, or the lock has been released. Roll back.
+        Fenced: If the database has seen a newer token, or the lock has been released. Roll back.
         UsageError: If the connection is not in a transaction.
-        TypeError: If the driver or the database is not supported, or an asynchronous connection is
-            used outside an asyncio task.
+        InvalidType: If the driver or the database is not supported, or an asynchronous connection
+            is used outside an asyncio task.
 
     Example:
         >>> import sqlite3, quorate
@@ -110,17 +107,20 @@ async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
     require_token(lock)
     token = int(lock.token)
     latest = await _raise_token(sql, storage_name(lock.name), token)
+    # The check protects only the transaction that keeps the row locked. In autocommit mode, holder
+    # A could pass the check and be paused; B would take the lock and write; and A's next statement
+    # would then overwrite B's data without any check.
     if not await sql.in_transaction():
-        raise UsageError("fence protects the current transaction, but there is none: begin one")
+        raise UsageError("fence() must be called inside a transaction; begin one first")
     if latest > token:
         raise stale_token_error(lock, latest)
 
 
 async def _raise_token(sql: SqlConnection, name: str, token: int) -> int:
-    """Lock a row, raise its token to at least `token`, and return the token that it then has.
+    """Lock the row of a lock, raise its token to at least `token`, and return the resulting token.
 
-    It takes an upsert to do so. If a statement looked for a missing row first, two holders could
-    both go on to insert it, and InnoDB would lock the gap where other locks' rows belong, too.
+    This has to be an upsert. If we first queried for the row and found it missing, two holders
+    could both go on to insert it, and InnoDB would also lock the gap for other locks' rows.
     """
     if sql.dialect is Dialect.MYSQL:
         upsert = f"{_INSERT} ON DUPLICATE KEY UPDATE token = GREATEST(token, ?)"

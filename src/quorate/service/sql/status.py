@@ -1,7 +1,7 @@
-"""The status records that recovery and the outbox's relay keep in the store, for operators.
+"""The status records that recovery and outbox relays publish in the store, for operators.
 
-A record has the key `quorate/status/NAME/KIND`, and writing it takes the lock right for NAME. No
-decision depends on a record, so a write that fails is only logged, and repeated later.
+A record has the key `quorate/status/NAME/KIND`, and writing it requires the lock permission for
+NAME. No decision depends on a record, so a failed write is only logged, and retried later.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
 log = logging.getLogger("quorate")
 
 IDS_MAX = 20
-"""The most ids that a record should list."""
+"""The maximum number of transaction ids in a record."""
 RECHECK_S = 10.0
-"""How often an unchanged record is compared with the store, where another process may have left
-one that is out of date."""
+"""How often an unchanged record is compared with the store. Another process may have overwritten
+it with an outdated one."""
 
 Count = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
@@ -39,7 +39,7 @@ class InDoubtStatus(msgspec.Struct, frozen=True, tag="in-doubt"):
     Attributes:
         name: The name of the database.
         count: The number of branches.
-        oldest: Since when the oldest is known, in seconds since 1970; None if there is none.
+        oldest: The Unix time at which the oldest was prepared or first seen; None if there is none.
         ids: The ids of the oldest transactions, at most `IDS_MAX`.
     """
 
@@ -55,8 +55,8 @@ class OutboxStatus(msgspec.Struct, frozen=True, tag="outbox"):
     Attributes:
         name: The name of the outbox.
         backlog: The number of messages that wait for delivery.
-        oldest: When the oldest of them was written, in seconds since 1970; None if there is none.
-        dead: The number of messages that the relay has given up on.
+        oldest: The Unix time at which the oldest of them was sent; None if there is none.
+        dead: The number of messages that have used up their delivery attempts.
     """
 
     name: str
@@ -76,7 +76,7 @@ class StatusPublisher:
         self._stored: dict[bytes, tuple[Status, float]] = {}  # with the time of the comparison
 
     async def publish(self, status: Status) -> None:
-        """Store a record. Calling this often with the same one is cheap. It raises no errors."""
+        """Write a record if it has changed. This is cheap to call often, and only logs failures."""
         key = status_key(status)
         now = asyncio.get_running_loop().time()
         stored, compared = self._stored.get(key, (None, -math.inf))
@@ -89,27 +89,27 @@ class StatusPublisher:
             if item is None or item.value != value:
                 await self._store.commit({}, {key: value}, self._store.store_id)
         except ServiceError as error:
-            log.warning("the status of %r was not published: %s", status.name, error)
+            log.warning("could not publish the status of %r: %s", status.name, error)
 
 
 def status_key(status: Status) -> bytes:
-    """The key of a record."""
+    """Return the key under which a record is stored."""
     kind = str(status.__struct_config__.tag)
     return key_prefix(STATUS_PREFIX.decode(), status.name) + kind.encode()
 
 
 def decode_statuses(values: Iterable[bytes]) -> list[Status]:
-    """The records among the values of the keys that begin with `STATUS_PREFIX`."""
+    """Decode the values of the keys under `STATUS_PREFIX`, and skip any that are not records."""
     statuses: list[Status] = []
     for value in values:
         try:
             statuses.append(decode_json(value, Status))
-        except BadMessage:  # of a later version, or not written by us
+        except BadMessage:  # written by a later version, or by another program
             log.debug("ignoring the status record %r", value[:100])
     return statuses
 
 
 async def read_statuses(store: ClientCore, timeout: float | None = None) -> list[Status]:
-    """All records that the client's user may read, ordered by name."""
+    """Return all records that the client's user has permission to read, ordered by name."""
     snapshot = await visible_snapshot(store, STATUS_PREFIX, timeout)
     return decode_statuses(event.item.value for event in snapshot.events if event.item)

@@ -22,11 +22,11 @@ def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:
     for token in (5, 7, 7):
         with fence_file(path, Held(token)):
             path.write_text(str(token))
-    older = pytest.raises(Fenced, match="token 5 is older than 7")
+    older = pytest.raises(Fenced, match=r"\b5\b.*raise-tokens 7")
     with older, fence_file(path, Held(5)):
         path.write_text("5")
     assert path.read_text() == "7"
-    with pytest.raises(Fenced, match="not held"), fence_file(path, Held(0)):
+    with pytest.raises(Fenced), fence_file(tmp_path / "new", Held(0)):
         pass
 
 
@@ -65,7 +65,7 @@ def test_an_event_loop_does_not_wait_long_for_a_thread_that_may_need_it(
 
         writing = asyncio.create_task(asyncio.to_thread(call_back))
         await asyncio.to_thread(inside.wait)
-        with pytest.raises(UsageError, match="stays in use"), fence_file(path, Held(5)):
+        with pytest.raises(UsageError, match=r"asyncio.to_thread"), fence_file(path, Held(5)):
             pass
         refused.set()
         await writing

@@ -62,7 +62,7 @@ async def refused(directory: Path) -> None:
     for token in (5, 7):
         assert await ask(apps[0], fence_headers(Held(token, name))) == (200, b"done")
     status, why = await ask(apps[1], fence_headers(Held(5, name)))
-    assert (status, b"5 is older" in why) == (412, True)
+    assert (status, b"raise-tokens" in why) == (412, True)
     assert await ask(apps[1], fence_headers(Held(5, "another"))) == (200, b"done")
     assert await ask(apps[1], {}) == (200, b"done")
     for wrong in ("", "7", "ledger:", "ledger:-1", "ledger:x", f"ledger:{1 << 80}"):

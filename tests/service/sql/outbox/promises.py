@@ -69,5 +69,5 @@ MUTANTS = {
         (MessageTable, "_key_is_free", replaced_by(any_key)), Promise.IN_ORDER
     ),
     "overtakes-in-a-batch": Mutant((Results, "holds_back", returns(False)), Promise.IN_ORDER),
-    "no-receipts": Mutant((inbox, "_record", replaced_by(always)), Promise.ONCE),
+    "no-inbox": Mutant((inbox, "_record", replaced_by(always)), Promise.ONCE),
 }

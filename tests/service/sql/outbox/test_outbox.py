@@ -88,7 +88,7 @@ def test_messages_and_inbox_ids_belong_to_the_transaction(
     with pytest.raises(ZeroDivisionError):
         run(fail)
     for call in (send, receive):
-        with pytest.raises(UsageError, match="there is none: begin one"):
+        with pytest.raises(UsageError, match=r"(send|record_once)\(\)"):
             run(call, begin=False)
     id = run(send)
     assert [run(receive), run(receive)] == [True, False]
@@ -195,8 +195,18 @@ def autocommit_function(url: str) -> Any:
     return partial(psycopg.connect, url, autocommit=True)
 
 
+def as_url(url_or_path: str) -> str:
+    return url_or_path if "://" in url_or_path else f"sqlite:///{url_or_path}"
+
+
 SOURCES: dict[str, tuple[str, bool, Callable[[str], Any]]] = {
     "autocommit": ("psycopg", False, autocommit_function),
+    "URL-psycopg": ("psycopg", False, as_url),
+    "URL-pymysql": ("pymysql", False, as_url),
+    "URL-sqlite3": ("sqlite3", False, as_url),
+    "URL-psycopg-async": ("psycopg", True, as_url),
+    "URL-aiomysql": ("pymysql", True, as_url),
+    "URL-aiosqlite": ("sqlite3", True, as_url),
     "Engine-psycopg": ("psycopg", False, partial(engine, "psycopg")),
     "Engine-pymysql": ("pymysql", False, partial(engine, "pymysql")),
     "Engine-sqlite3": ("sqlite3", False, partial(engine, "pysqlite")),
@@ -245,15 +255,15 @@ def test_a_relay_delivers_and_deletes_with_each_kind_of_database(
 def test_mistakes_are_explained() -> None:
     client = AsyncClient("localhost:1")
     with closing(sqlite3.connect(":memory:")) as database:
-        with pytest.raises(TypeError, match="a relay opens its own connection"):
+        with pytest.raises(TypeError, match=r"database.*Connection"):
             OUTBOX.relay(client, database)
-        with pytest.raises(TypeError, match="a key is text, not int"):
+        with pytest.raises(TypeError, match=r"key.*int"):
             OUTBOX.send(database, {}, key=7)
-        with pytest.raises(TypeError, match="an id is text"):
+        with pytest.raises(TypeError, match=r"id.*NoneType"):
             record_once(database, None)
-    with pytest.raises(UsageError, match="attempts >= 1"):
+    with pytest.raises(ValueError, match=r"attempts.*0"):
         OUTBOX.relay(client, "default", attempts=0)
-    with pytest.raises(TypeError, match="must take one argument"):
+    with pytest.raises(TypeError, match="<lambda>"):
         OUTBOX.relay(client, "default")(lambda: None)
 
 

@@ -61,8 +61,9 @@ def test_a_stray_commit_or_rollback_commits_nothing(
     for which in 0, 1:
         with pytest.raises((psycopg.Error, pymysql.Error)), coordinator.transaction() as tx:
             accounts.move(tx)[which].commit()
-    with pytest.raises(Aborted, match="rolled back"), coordinator.transaction() as tx:
+    with pytest.raises(Aborted) as raised, coordinator.transaction() as tx:
         accounts.move(tx)[0].rollback()
+    assert raised.value.__cause__ is None  # detected by us, and not by a failing statement
     assert accounts.moved() == (0, 0)
 
 
@@ -81,10 +82,10 @@ def test_a_no_vote_keeps_its_reason_and_connection_and_retires_the_counter(
 ) -> None:
     accounts.postgres.sql("CREATE TABLE late (x INT UNIQUE DEFERRABLE INITIALLY DEFERRED)")
     one, other = accounts.connect(accounts.postgres), accounts.connect(accounts.mariadb)
-    with pytest.raises(Aborted, match="duplicate key"), coordinator.transaction() as aborted:
+    with pytest.raises(Aborted, match="late_x_key"), coordinator.transaction() as aborted:
         aborted.enlist(other).cursor().execute(DEPOSIT.format(0))
         aborted.enlist(one).execute("INSERT INTO late VALUES (1), (1)")
-    with pytest.raises(Aborted, match="duplicate key"), coordinator.transaction() as tx:
+    with pytest.raises(Aborted, match="late_x_key"), coordinator.transaction() as tx:
         tx.enlist(one).execute("INSERT INTO late VALUES (1), (1)")  # in one phase
     with coordinator.transaction() as tx:
         accounts.move(tx, one, other)
@@ -230,7 +231,7 @@ def test_a_swallowed_deadlock_in_mariadb_votes_no(accounts: Accounts) -> None:
     with ThreadPoolExecutor() as pool, pytest.raises(Aborted), coordinator.transaction() as tx:
         cursor = accounts.move(tx)[1].cursor()
         pool.submit(rival.execute, DEPOSIT.format(0))
-        with pytest.raises(pymysql.Error, match="Deadlock"):
+        with pytest.raises(pymysql.Error, match="1213"):
             cursor.execute(DEPOSIT.format(50))
         with contextlib.suppress(pymysql.Error):
             cursor.execute(DEPOSIT.format(99))

@@ -74,7 +74,7 @@ def test_a_session_may_fail_to_flush_and_use_savepoints(
         move(tx.enlist(session))
         session.add(There(id=1, balance=0))
     with (
-        pytest.raises(DatabaseUnsuitable, match="do not commit here"),
+        pytest.raises(DatabaseUnsuitable, match=r"commit\(\)"),
         coordinator.transaction() as tx,
     ):
         move(tx.enlist(session))
@@ -103,7 +103,7 @@ def test_a_session_that_is_closed_with_unflushed_changes_votes_no(
     accounts: Accounts, coordinator: Coordinator, session: Session
 ) -> None:
     with (
-        pytest.raises(quorate.sql.Aborted, match="closed"),
+        pytest.raises(quorate.sql.Aborted, match="Session"),
         coordinator.transaction() as tx,
         session,
     ):
@@ -301,7 +301,7 @@ def test_django_aliases(accounts: Accounts, coordinator: Coordinator, aliases: A
         transaction.on_commit(lambda: seen.append(accounts.moved()), "orders")
         transaction.on_commit(lambda: 1 / 0, "orders")
 
-    with pytest.raises(quorate.sql.Aborted, match="marked"), coordinator.transaction() as tx:
+    with pytest.raises(quorate.sql.Aborted, match="'ledger'"), coordinator.transaction() as tx:
         transfer(tx)
         transaction.set_rollback(True, "ledger")
     with (

@@ -15,7 +15,7 @@ from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase.decision_log import PREFIX
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
-from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, Outcome
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, Outcome
 from servers.server import Database
 from service.sql.two_phase.accounts import Accounts, after
 from waiting import HANG_S, wait_until
@@ -75,7 +75,7 @@ def test_a_paused_coordinator_cannot_commit_what_was_aborted_and_forgotten(
 
     with (
         after("_prepare", pause),
-        pytest.raises(Aborted, match="late"),
+        pytest.raises(Aborted, match="recovery_delay"),
         coordinator.transaction() as tx,
     ):
         accounts.move(tx)
@@ -113,7 +113,8 @@ def test_a_decision_is_kept_until_all_databases_show_their_commit_markers(
 
     accounts.mariadb.sql("DELETE FROM quorate_receipts")  # as if the branch were hidden
     collect(coordinator)
-    assert "ledger has lost its part" in caplog.text
+    reported = [record.args[0] for record in caplog.records if record.levelname == "ERROR"]
+    assert {(type(each), each.database) for each in reported} == {(HeuristicMixed, "ledger")}
     assert accounts.client.range(prefix=PREFIX)
 
 
@@ -145,7 +146,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
     wait_until(lambda: published() == [(id,), (id,)])
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]
     assert survivor.outcome(id) is Outcome.UNKNOWN
-    with pytest.raises(DatabaseUnsuitable, match="another store"):
+    with pytest.raises(DatabaseUnsuitable, match="adopt=True"):
         survivor.resolve(id)
     assert len(accounts.prepared()) == 3
 

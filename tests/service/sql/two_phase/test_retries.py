@@ -25,11 +25,12 @@ def test_a_key_commits_once_in_whichever_order_the_databases_are_used(
     assert accounts.moved() == (1, 1)
 
 
-def test_a_key_is_text_that_is_not_empty(coordinator: Coordinator) -> None:
-    keys: list[Any] = ["", 7]
-    for key in keys:
-        with pytest.raises(TypeError, match="text that is not empty"):
-            coordinator.transaction(key=key)
+@pytest.mark.parametrize(("key", "error"), [("", ValueError), (7, TypeError)])
+def test_a_key_is_a_nonempty_string(
+    coordinator: Coordinator, key: Any, error: type[Exception]
+) -> None:
+    with pytest.raises(error, match="key"):
+        coordinator.transaction(key=key)
 
 
 @pytest.mark.parametrize("step", ["_prepare", "_decide"])

@@ -5,13 +5,13 @@ from __future__ import annotations
 
 import pytest
 
-from examples.specs import lanes
+from examples.specs import decision_counters
 from examples.specs.key_per_transaction import KeyPerTransaction
 from quorate.workbench import check_spec
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.spec import Spec, broken_property
 
-MUTANTS = lanes.Lanes.__subclasses__()
+MUTANTS = decision_counters.DecisionCounters.__subclasses__()
 
 
 def violated(spec: Spec, *, keep_going: bool = False) -> set[str]:
@@ -30,7 +30,9 @@ def violated(spec: Spec, *, keep_going: bool = False) -> set[str]:
     ids=str,
 )
 def test_the_protocol_is_safe_and_live(settings: dict[str, int]) -> None:
-    result = check_spec(lanes.Lanes(**settings), states_max=10**7, graph_max=10**7)
+    result = check_spec(
+        decision_counters.DecisionCounters(**settings), states_max=10**7, graph_max=10**7
+    )
     verdicts = {each.name: each.verdict for each in result.verdicts}
     assert result.stop_reason is None
     assert "nothing stays in doubt" in verdicts

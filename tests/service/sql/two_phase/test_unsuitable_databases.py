@@ -1,4 +1,4 @@
-"""Databases, connections and statements that cannot keep the promise are refused."""
+"""Databases, connections and statements that cannot commit atomically are rejected."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ MARIADB = {
 @pytest.mark.parametrize(
     ("change", "text"),
     [
-        ({"server_version_num": "120020"}, "PostgreSQL 12 is too old"),
-        ({"max_prepared_transactions": "0"}, "set max_prepared_transactions"),
-        ({"fsync": "off"}, "set fsync = on"),
+        ({"server_version_num": "120020"}, "PostgreSQL 12"),
+        ({"max_prepared_transactions": "0"}, "max_prepared_transactions"),
+        ({"fsync": "off"}, "fsync = on"),
         ({"in_recovery": "true"}, "standby"),
     ],
 )
@@ -47,12 +47,12 @@ def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
 @pytest.mark.parametrize(
     ("change", "text"),
     [
-        ({"version": "8.4.3"}, "MySQL (8.4.3) is not supported"),
-        ({"version": "10.4.34-MariaDB"}, "upgrade"),
+        ({"version": "8.4.3"}, "MySQL (8.4.3)"),
+        ({"version": "10.4.34-MariaDB"}, "10.11.14"),
         ({"version": "10.11.13-MariaDB"}, "MDEV-37141"),
         ({"version": "11.2.6-MariaDB"}, "MDEV-37141"),
-        ({"version": "12.0.2-MariaDB", "sync_binlog": "0"}, "set sync_binlog = 1"),
-        ({"innodb_flush_log_at_trx_commit": "0"}, "set innodb_flush_log_at_trx_commit = 1"),
+        ({"version": "12.0.2-MariaDB", "sync_binlog": "0"}, "sync_binlog = 1"),
+        ({"innodb_flush_log_at_trx_commit": "0"}, "innodb_flush_log_at_trx_commit = 1"),
         ({"wsrep_on": "ON"}, "Galera"),
     ],
 )
@@ -69,9 +69,7 @@ def test_real_servers_with_unsafe_settings(accounts: Accounts) -> None:
         assert settings == ["max_prepared_transactions", "fsync"]
         with (
             Coordinator(accounts.client, {"orders": url}, recover=False) as coordinator,
-            pytest.raises(
-                DatabaseUnsuitable, match="orders cannot take part: prepared transactions are off"
-            ),
+            pytest.raises(DatabaseUnsuitable, match=r"'orders'.*max_prepared_transactions"),
         ):
             coordinator.install()
     with MariaDB(log_bin="binlog", innodb_flush_log_at_trx_commit=2) as server:
@@ -79,7 +77,7 @@ def test_real_servers_with_unsafe_settings(accounts: Accounts) -> None:
         assert settings == ["innodb_flush_log_at_trx_commit", "sync_binlog"]
 
 
-def test_a_table_outside_innodb_is_refused_even_without_install(accounts: Accounts) -> None:
+def test_a_table_outside_innodb_is_rejected_even_without_install(accounts: Accounts) -> None:
     sources = {"orders": accounts.postgres.url(), "ledger": accounts.mariadb.connect}
     coordinator = accounts.stack.enter_context(Coordinator(accounts.client, sources, recover=False))
     accounts.mariadb.sql("CREATE TABLE notes (x INT) ENGINE = MyISAM")
@@ -110,7 +108,7 @@ def test_sqlite_is_sent_to_the_outbox(accounts: Accounts, coordinator: Coordinat
         tx.enlist(connection)
 
 
-def test_a_connection_to_mysql_is_refused_by_name(
+def test_a_connection_to_mysql_is_rejected_by_name(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     connection = accounts.connect(accounts.mariadb)
@@ -127,11 +125,11 @@ def test_a_database_must_be_installed_and_known(
     sources = {"one": mariadb.connect, "same": mariadb.connect}
     with (
         Coordinator(accounts.client, sources, recover=False) as other,
-        pytest.raises(DatabaseUnsuitable, match="one and same are one database"),
+        pytest.raises(DatabaseUnsuitable, match=r"'one'.*'same'"),
     ):
         other.install()
     with (
-        pytest.raises(DatabaseUnsuitable, match="nobody would recover"),
+        pytest.raises(DatabaseUnsuitable, match="`databases`"),
         coordinator.transaction() as tx,
     ):
         accounts.move(tx)
@@ -141,21 +139,21 @@ def test_a_database_must_be_installed_and_known(
 
 def test_two_writers_in_one_database(accounts: Accounts, coordinator: Coordinator) -> None:
     with (
-        pytest.raises(DatabaseUnsuitable, match="two connections"),
+        pytest.raises(DatabaseUnsuitable, match=r"'(orders|ledger)'"),
         coordinator.transaction() as tx,
     ):
         accounts.move(tx)
         accounts.move(tx, account=1)
 
 
-def test_a_connection_in_a_transaction_is_refused_and_left_as_it_was(
+def test_a_connection_in_a_transaction_is_rejected_and_left_as_it_was(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     for database, table in (accounts.postgres, "here"), (accounts.mariadb, "there"):
         connection = accounts.connect(database)
         connection.cursor().execute(f"UPDATE {table} SET balance = 1 WHERE id = 0")
         with (
-            pytest.raises(DatabaseUnsuitable, match="in a transaction"),
+            pytest.raises(DatabaseUnsuitable, match=r"enlist\(\)"),
             coordinator.transaction() as tx,
         ):
             tx.enlist(connection)
@@ -170,7 +168,7 @@ def test_a_connection_in_a_transaction_is_refused_and_left_as_it_was(
 
 
 def test_a_proxy_that_shares_connections(accounts: Accounts, coordinator: Coordinator) -> None:
-    with pytest.raises(DatabaseUnsuitable, match="proxy"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="GET_LOCK"), coordinator.transaction() as tx:
         accounts.move(tx)[1].cursor().execute("DO RELEASE_ALL_LOCKS()")  # as a reset does
 
 
@@ -178,7 +176,7 @@ def test_a_proxy_that_shares_connections(accounts: Accounts, coordinator: Coordi
 def test_statements_that_cannot_be_prepared(
     accounts: Accounts, coordinator: Coordinator, statement: str
 ) -> None:
-    with pytest.raises(DatabaseUnsuitable, match="cannot PREPARE"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="PREPARE"), coordinator.transaction() as tx:
         accounts.move(tx)[0].execute(statement)
     assert accounts.moved() == (0, 0)
 
@@ -203,7 +201,7 @@ def test_no_room_for_another_prepared_branch(accounts: Accounts, coordinator: Co
     names = [f"'x{number}'" for number in range(100)]
     for name in names:
         accounts.postgres.sql("BEGIN", f"PREPARE TRANSACTION {name}")
-    with pytest.raises(Aborted, match="maximum number"), coordinator.transaction() as tx:
+    with pytest.raises(Aborted, match="max_prepared_transactions"), coordinator.transaction() as tx:
         accounts.move(tx)
     accounts.postgres.sql(*(f"ROLLBACK PREPARED {name}" for name in names))
     assert accounts.moved() == (0, 0)

@@ -1,4 +1,4 @@
-"""Creates the tables that `quorate.sql.Coordinator` needs, where it can work."""
+"""Creates the tables that `quorate.sql.Coordinator` needs, if the database is supported."""
 
 import contextlib
 from typing import Any
@@ -8,13 +8,12 @@ from django.db import migrations
 from quorate.service.sql.two_phase.databases import TABLES, create_tables
 from quorate.service.sql.two_phase.dialects import dialect_of
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
-from quorate.service.sql.two_phase.links import DjangoLink
 
 
 def _create(_: Any, editor: Any) -> None:
     editor.connection.ensure_connection()
     with contextlib.suppress(DatabaseUnsuitable):  # SQLite, for example
-        create_tables(dialect_of(DjangoLink(editor.connection)))
+        create_tables(dialect_of(editor.connection))
 
 
 def _drop(_: Any, editor: Any) -> None:

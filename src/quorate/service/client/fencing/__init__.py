@@ -1,6 +1,16 @@
-"""Fences, by which databases, files and servers refuse a former holder of a lock.
+"""Fencing: how a database, file or HTTP server rejects a former holder of a lock.
 
-A holder that was paused does not know that its lease has run out, and no lock service can stop it.
-The resource can: each access first announces the holder's token, and is refused if a later holder
-has been there. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4 (sequencers).
+Process A holds a lock, and is paused for 30 s just before a write. Its lease expires, and B
+acquires the lock and writes. A then resumes, and overwrites B's data. No lock service can prevent
+this, because A was paused after its last check of the lock. Only the resource can.
+
+Each acquisition of a lock has a *fencing token*, which is greater than all earlier ones. Every
+fence maintains the same invariant: it stores the newest token that it has seen for a lock, rejects
+any access with an older one, and keeps other holders out from that check until the access ends.
+
+- `tokens` has what all fences share, and the HTTP header that carries a token.
+- `files` is the fence for files, and `middleware` the one for HTTP servers.
+- The fence for SQL databases is `service.sql.fence`.
+
+Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4 (sequencers).
 """

@@ -1,4 +1,4 @@
-"""The fence for files: a locked file with the latest token."""
+"""The fence for files: a second file that holds the newest token, and is locked during access."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from quorate.service.client.fencing.tokens import Fenceable, require_token, stal
 TOKEN_DIGITS = 20
 POLL_S = 0.005
 BLOCKED_MAX_S = 5.0
-"""How long an event loop may be blocked by a file that is in use: any longer, and it would lose its
-locks."""
+"""How long `fence_file` may block an event loop while it waits for a file. A blocked loop cannot
+renew its leases, so a longer wait would risk its locks."""
 
 _users: dict[tuple[int, int], tuple[int, int]] = {}
 """The process and thread that are in the block of `fence_file`, by device and inode."""
@@ -27,17 +27,18 @@ _users: dict[tuple[int, int], tuple[int, int]] = {}
 
 @contextlib.contextmanager
 def fence_file(path: str | os.PathLike[str], lock: Fenceable) -> Iterator[None]:
-    """Use a file in a `with` block, unless a later holder of the lock has used it.
+    """Protect access to a file in a `with` block from former holders of a lock.
 
-    The token is stored next to the file, in `<path>.fence`, which every writer must be able to lock
-    and write. Other writers wait until the block ends, so the block must not `await` anything.
+    The newest fencing token is stored next to the file, in `<path>.fence`, which every writer must
+    be able to lock and write. Other writers wait until the block ends, so the block must not
+    `await` anything.
 
     Args:
         path: The file to protect. It need not exist.
         lock: An `AsyncLock`, `Lock` or `JobRun`.
 
     Raises:
-        Fenced: On entering, if a later holder has used the file, or the lock has been released.
+        Fenced: On entering, if the file has seen a newer token, or the lock has been released.
         UsageError: On entering, if this thread is already in such a block for the file, or if
             waiting would block an event loop for more than 5 seconds.
 
@@ -59,7 +60,7 @@ def fence_file(path: str | os.PathLike[str], lock: Fenceable) -> Iterator[None]:
 
 
 class TokenFile:
-    """An open file that holds the latest token of a lock. Leaving its `with` block unlocks it."""
+    """An open file that holds the newest token of a lock. Leaving its `with` block unlocks it."""
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
         self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
@@ -76,11 +77,11 @@ class TokenFile:
         os.close(self._descriptor)
 
     def lock(self) -> None:
-        """Lock the file, however long that takes."""
+        """Lock the file, and wait for as long as necessary."""
         fcntl.flock(self._descriptor, fcntl.LOCK_EX)
 
     def try_lock(self) -> bool:
-        """Lock the file unless it is locked. Returns whether this succeeded."""
+        """Lock the file without waiting. Return whether that succeeded."""
         try:
             fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
@@ -88,12 +89,14 @@ class TokenFile:
         return True
 
     def announce(self, lock: Fenceable) -> None:
-        """Store the token in the locked file. Raises Fenced if it holds a later one."""
+        """Store the lock's token in the locked file. Raises Fenced if the file has a newer one."""
         latest = int(os.pread(self._descriptor, TOKEN_DIGITS, 0) or 0)
         if latest > lock.token:
             raise stale_token_error(lock, latest)
         if latest < lock.token:
             os.pwrite(self._descriptor, f"{lock.token:0{TOKEN_DIGITS}}".encode(), 0)
+            # Sync before the caller writes. Otherwise a crash of the file server could keep the new
+            # holder's data but lose its token, and a former holder would then pass the check.
             os.fsync(self._descriptor)
 
 
@@ -103,13 +106,19 @@ def _current_thread() -> tuple[int, int]:
 
 
 def _lock(file: TokenFile, path: str | os.PathLike[str]) -> None:
-    """Lock a file. Raises UsageError where waiting might never end."""
+    """Lock a token file. Raises UsageError in the cases where waiting could deadlock."""
     deadline = time.monotonic() + BLOCKED_MAX_S
     while not file.try_lock():
         if _users.get(file.inode) == _current_thread():
-            raise UsageError(f"{path} is in use in this thread: `await` nothing in that body")
+            raise UsageError(
+                f"fence_file({path!r}) is already active in this thread; "
+                "do not nest it, and do not `await` inside its block"
+            )
         if asyncio._get_running_loop() is None:
             return file.lock()
-        if time.monotonic() > deadline:  # its user may need this event loop
-            raise UsageError(f"{path} stays in use: wait in a thread, with asyncio.to_thread")
+        if time.monotonic() > deadline:  # the current user of the file may need this event loop
+            raise UsageError(
+                f"timed out after {BLOCKED_MAX_S:g} s waiting for {path} on the event loop; "
+                "call fence_file() in a thread, with asyncio.to_thread()"
+            )
         time.sleep(POLL_S)

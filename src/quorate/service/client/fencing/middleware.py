@@ -19,7 +19,7 @@ from quorate.service.client.fencing.files import POLL_S, TokenFile
 from quorate.service.client.fencing.tokens import HEADER, storage_name
 
 CHUNK_BYTES = 1 << 18
-"""The most of a request's body that is kept in memory; the rest goes to a file."""
+"""The maximum size of a request body that is buffered in memory. A larger one goes to a file."""
 
 Message = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[Message]]
@@ -27,17 +27,17 @@ Send = Callable[[Message], Awaitable[None]]
 App = Callable[[MutableMapping[str, Any], Receive, Send], Awaitable[None]]
 
 
-class _AnnouncedLock(msgspec.Struct):
+class _LockFromHeader(msgspec.Struct):
     name: str
     token: int
 
 
 class FenceMiddleware:
-    """ASGI middleware that refuses requests from former holders of a lock.
+    """ASGI middleware that rejects requests from former holders of a lock.
 
-    It reads the header that `fence_headers` makes, and answers 412 if a later holder has sent a
-    request. Requests with the same lock are handled one after the other; those without the header
-    are not affected. In FastAPI and Starlette, write
+    The middleware reads the header that `fence_headers` creates, and responds with status 412 if it
+    has seen a newer fencing token for that lock. Requests for the same lock are handled one at a
+    time. Requests without the header are not affected. In FastAPI and Starlette, write
     `app.add_middleware(FenceMiddleware, directory="fences")`.
 
     Args:
@@ -63,26 +63,27 @@ class FenceMiddleware:
             return await self._app(scope, receive, send)
         match = re.fullmatch(r"([^:]*):(\d{1,18})", header.decode("latin-1"), re.ASCII)
         if match is None:
-            why = f"{HEADER} is NAME:TOKEN, not {header!r}"
-            return await _refuse(send, HTTPStatus.BAD_REQUEST, why)
-        lock = _AnnouncedLock(unquote(match[1]), int(match[2]))
+            reason = f"{HEADER} must have the form NAME:TOKEN, got {header!r}"
+            return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
+        lock = _LockFromHeader(unquote(match[1]), int(match[2]))
         with (
             tempfile.SpooledTemporaryFile(CHUNK_BYTES, dir=str(self._directory)) as body,
             TokenFile(self._directory / storage_name(lock.name)) as file,
         ):
-            # The sender may hang, and a later holder must not wait for that: lock only afterwards.
+            # Read the whole body before taking the file lock. A holder that is paused halfway
+            # through its upload would otherwise keep the lock, and block its successor's requests.
             receive = await _buffer_request(receive, body)
             while not file.try_lock():
                 await asyncio.sleep(POLL_S)
             try:
                 file.announce(lock)
             except Fenced as error:
-                return await _refuse(send, HTTPStatus.PRECONDITION_FAILED, str(error))
+                return await _reject(send, HTTPStatus.PRECONDITION_FAILED, str(error))
             await self._app(scope, receive, send)
 
 
 async def _buffer_request(receive: Receive, body: IO[bytes]) -> Receive:
-    """Read a whole request into `body`. Returns a `receive` function that replays it."""
+    """Read a whole request into `body`. Return a `receive` function that replays it."""
     last: Message = {"more_body": True}
     while last.get("more_body"):
         last = await receive()
@@ -103,7 +104,7 @@ async def _buffer_request(receive: Receive, body: IO[bytes]) -> Receive:
     return replay
 
 
-async def _refuse(send: Send, status: HTTPStatus, why: str) -> None:
+async def _reject(send: Send, status: HTTPStatus, reason: str) -> None:
     headers = [(b"content-type", b"text/plain; charset=utf-8")]
     await send({"type": "http.response.start", "status": status.value, "headers": headers})
-    await send({"type": "http.response.body", "body": why.encode()})
+    await send({"type": "http.response.body", "body": reason.encode()})

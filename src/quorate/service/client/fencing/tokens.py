@@ -13,19 +13,19 @@ HEADER = "Fencing-Token"
 
 
 class Fenceable(Protocol):
-    """Anything with the name and the token of a lock: an AsyncLock, a Lock or a JobRun."""
+    """Anything that has a lock's name and fencing token, such as a Lock, AsyncLock or JobRun."""
 
     @property
     def name(self) -> str:
-        """The same for all holders."""
+        """The name of the lock, which is the same for all holders."""
 
     @property
     def token(self) -> int:
-        """Greater than the token of any earlier holder."""
+        """The fencing token, which is greater than that of any earlier holder."""
 
 
 def fence_headers(lock: Fenceable) -> dict[str, str]:
-    """Return the HTTP header that announces a lock to a server with a `FenceMiddleware`.
+    """Return the HTTP header that sends a lock's fencing token to a `FenceMiddleware`.
 
     Args:
         lock: An `AsyncLock`, `Lock` or `JobRun`.
@@ -53,18 +53,19 @@ def require_token(lock: Fenceable) -> None:
 
 
 def stale_token_error(lock: Fenceable, latest: int) -> Fenced:
-    """The error for a former holder, or for a store whose tokens have fallen back."""
+    """Return the exception for a token that is older than `latest`."""
     return Fenced(
-        f"lock {lock.name!r}: token {lock.token} is older than {latest}, seen before. If every new "
-        "holder is refused since the store was restored or replaced, run "
-        f"`quorate raise-tokens {latest}`"
+        f"fencing token {lock.token} of lock {lock.name!r} is stale: the resource has seen "
+        f"{latest}. If every new holder is rejected because the store was restored or replaced, "
+        f"run `quorate raise-tokens {latest}`"
     )
 
 
 def storage_name(name: str) -> str:
-    """The name of a lock's row in a database, or of its file.
+    """Encode a name for use as a primary key or a file name.
 
-    It differs for each lock even where letter case is ignored, and is safe in any SQL statement.
+    Different names give different results even on a case-insensitive file system or collation, and
+    the result needs no escaping in SQL.
     """
     readable = re.sub(r"\W+", "-", name, flags=re.ASCII)[:180]
     return f"{readable}.{hashlib.sha256(name.encode()).hexdigest()}"

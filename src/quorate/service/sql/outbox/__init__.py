@@ -1,1 +1,18 @@
-"""The transactional outbox, its relay, and the inbox on the receiving side."""
+"""The transactional outbox, and the inbox on the receiving side.
+
+A program cannot atomically commit a transaction and also send a message: it may crash between the
+two. So it inserts the message into a table as part of the transaction, and a relay delivers it.
+
+- `outbox` is the public API for senders and operators, and `inbox` the one for receivers.
+- `relay` is the singleton job that delivers messages, on its own `relay_connection`.
+- `table` has the statements on the message table, and `schema` creates the tables.
+
+Invariants:
+
+1. A message exists if and only if its transaction committed, because it is a row of it.
+2. The relay deletes a row only after the handler has returned. A crash in between therefore
+   delivers the message again, and never loses it. `record_once` lets receivers skip duplicates.
+3. The messages of a key are numbered in commit order, because senders lock the key. A message is
+   delivered only after all earlier ones of its key have been delivered or discarded.
+4. The relay writes only behind a fence, so a former relay cannot change its successor's rows.
+"""

@@ -1,19 +1,14 @@
-"""The receiving side: a table of the ids that have had their effect."""
+"""The inbox: a table in which a receiver records the ids of the messages that it has processed."""
 
 from __future__ import annotations
 
 from typing import Any, overload
 
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.sql.connection import (
-    Asynchronous,
-    Awaited,
-    Blocking,
-    Dialect,
-    SqlConnection,
-    adapt,
-)
+from quorate.service.sql.connection import Asynchronous, Awaited, Blocking, SqlConnection, adapt
+from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.outbox.schema import (
     INBOX,
     create_table,
@@ -29,7 +24,7 @@ def create_inbox(connection: Asynchronous) -> Awaited[None]: ...
 @overload
 def create_inbox(connection: Any) -> Any: ...
 def create_inbox(connection: Any) -> Any:
-    """Create the table that `record_once` needs, unless it exists. Commit afterwards.
+    """Create the table that `record_once` needs, if it is missing. You must commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -38,7 +33,7 @@ def create_inbox(connection: Any) -> Any:
         None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
-        TypeError: If the driver or the database is not supported.
+        InvalidType: If the driver or the database is not supported.
     """
     sql = adapt(connection)
     return sql.run(create_table(sql, INBOX))
@@ -51,25 +46,26 @@ def record_once(connection: Asynchronous, id: str) -> Awaited[bool]: ...
 @overload
 def record_once(connection: Any, id: str) -> Any: ...
 def record_once(connection: Any, id: str) -> Any:
-    """Record an id in this transaction, and tell whether it is new.
+    """Record an id as part of the current transaction, and return whether the id is new.
 
-    Make your changes in the same transaction, and only if it is. Then they are committed once,
-    however often a message is delivered or a job is retried. If another transaction is working on
-    the same id, the call waits for it to end.
+    Make your changes in the same transaction, and only if the result is true. They are then
+    committed exactly once, no matter how often a message is delivered or a job is retried. If a
+    concurrent transaction has recorded the same id, this call waits for it to end.
 
     Args:
         connection: Any connection that `fence` accepts, in a transaction. The database needs the
             table that `create_inbox` creates.
         id: An idempotency key, such as `OutboxMessage.id` or `JobRun.id`. If several receivers in
-            one database get the same message, each needs a prefix of its own.
+            one database get the same message, each must add its own prefix.
 
     Returns:
-        False if a committed transaction, or this one, has recorded the id before; otherwise True.
-        If the connection is asynchronous, a coroutine that must be awaited for that.
+        False if this transaction or a committed one has already recorded the id, and otherwise
+        True. If the connection is asynchronous, a coroutine that must be awaited for the result.
 
     Raises:
         UsageError: If the connection is not in a transaction. Nothing was recorded.
-        TypeError: If `id` is not text or is empty, or the driver is not supported.
+        InvalidType: If `id` is not a string, or the driver is not supported.
+        InvalidValue: If `id` is empty.
 
     Example:
         >>> import sqlite3, quorate.sql
@@ -82,8 +78,10 @@ def record_once(connection: Any, id: str) -> Any:
         paying interest
         >>> database.close()
     """
-    if not isinstance(id, str) or not id:
-        raise TypeError(f"an id is text that is not empty, such as message.id, not {id!r}")
+    if not isinstance(id, str):
+        raise InvalidType(f"id must be str, got {type(id).__name__}")
+    if not id:
+        raise InvalidValue("id must not be empty; pass a unique id, such as message.id")
     sql = adapt(connection)
     return sql.run(_record(sql, storage_name(id)))
 
@@ -95,19 +93,21 @@ def prune_inbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[in
 @overload
 def prune_inbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
-    """Forget old ids, so that `record_once` takes them for new. Commit afterwards.
+    """Delete old ids from the inbox. You must commit afterwards.
+
+    `record_once` treats a deleted id as new.
 
     Args:
         connection: Any connection that `fence` accepts.
-        older_than: Seconds for which an id is kept. Choose more than a repetition can be late,
-            which includes the time until somebody requeues a dead message.
+        older_than: Seconds for which an id is kept. This must exceed the longest possible delay of
+            a duplicate, which includes the time until someone requeues a dead message.
 
     Returns:
-        The number of ids that were forgotten; or, if the connection is asynchronous, a coroutine
-        that must be awaited for that.
+        The number of deleted ids. If the connection is asynchronous, a coroutine that must be
+        awaited for the result.
 
     Raises:
-        TypeError: If the driver or the database is not supported.
+        InvalidType: If the driver or the database is not supported.
     """
     limit = now_ms() - int(seconds(older_than) * 1000)
     sql = adapt(connection)
@@ -118,7 +118,8 @@ async def _record(sql: SqlConnection, name: str) -> bool:
     await require_transaction(sql, INBOX, "record_once")
     insert = f"INSERT INTO {INBOX} (name, received) VALUES (?, ?)"
     if sql.dialect is Dialect.MYSQL:
-        # A changed row counts as 2, whatever the connection's flags. IGNORE would cause a warning.
+        # For a duplicate, MySQL reports 2 affected rows if the row changes. If it did not change,
+        # the count would be 0 or 1 depending on the connection's flags. INSERT IGNORE would warn.
         insert += " ON DUPLICATE KEY UPDATE received = received + 1"
     else:
         insert += " ON CONFLICT DO NOTHING"

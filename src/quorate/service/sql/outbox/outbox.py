@@ -1,13 +1,14 @@
-"""The outbox, as programs use it."""
+"""`Outbox`: the public API for sending messages, relaying them, and handling dead ones."""
 
 from __future__ import annotations
 
+import inspect
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar, overload
 
 import msgspec
 
-from quorate.errors import UsageError
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import Duration, seconds
 from quorate.service.sql.connection import (
     Asynchronous,
@@ -20,6 +21,7 @@ from quorate.service.sql.connection import (
 from quorate.service.sql.fence import create_fence
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, create_table, now_ms
 from quorate.service.sql.outbox.table import MessageTable, OutboxMessage
+from quorate.service.sql.sources import Source, check_source, connector
 
 if TYPE_CHECKING:
     from quorate.service.client.async_client import AsyncClient
@@ -30,21 +32,22 @@ Handler = TypeVar("Handler", bound=Callable[[OutboxMessage], object])
 
 
 class Outbox:
-    """Messages that are sent in a database transaction, and delivered only if that commits.
+    """A queue of messages that are sent in a database transaction and delivered if it commits.
 
-    A database can hold several outboxes, in the tables that `create_outbox` creates. The methods
-    take any connection that `fence` accepts, and never commit. If the connection is asynchronous,
-    they return a coroutine, which must be awaited for the result.
+    One database can hold several outboxes, which share the tables that `create_outbox` creates. The
+    methods accept any connection that `fence` accepts, and never commit. If the connection is
+    asynchronous, they return a coroutine, which must be awaited for the result.
 
     Args:
-        name: The name of the outbox, and of the singleton that relays it. Outboxes in different
+        name: The name of the outbox, and of the singleton job that relays it. Outboxes in different
             databases need different names.
 
     Attributes:
-        name: Its name.
+        name: The name of the outbox.
 
     Raises:
-        TypeError: If the name is not text, or is empty.
+        InvalidType: If `name` is not a string.
+        InvalidValue: If `name` is empty.
 
     Example:
         >>> import sqlite3, quorate.sql
@@ -57,8 +60,10 @@ class Outbox:
     """
 
     def __init__(self, name: str) -> None:
-        if not isinstance(name, str) or not name:
-            raise TypeError(f'an outbox needs a name, as in Outbox("orders"), not {name!r}')
+        if not isinstance(name, str):
+            raise InvalidType(f"name must be str, got {type(name).__name__}")
+        if not name:
+            raise InvalidValue("name must not be empty")
         self.name = name
 
     @overload
@@ -70,28 +75,29 @@ class Outbox:
     @overload
     def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any: ...
     def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any:
-        """Add a message to the current transaction. This does not need Quorate to be reachable.
+        """Add a message to the current transaction. This works even if the store is unreachable.
 
-        The messages of one key are ordered as their transactions commit, and within a transaction
-        as they are sent. For that, the call locks the key until the transaction ends, like an
-        update of a row.
+        Messages with the same key are delivered in the order in which their transactions commit,
+        and within a transaction in the order in which they were sent. To ensure this, the call
+        locks the key until the transaction ends, as an update locks a row.
 
         Args:
             connection: The connection or session of the transaction.
-            payload: Any value that can be encoded as JSON. Dataclasses, dates, UUIDs and decimals
-                can, and arrive as dictionaries and text.
-            key: The name of whatever the message is about. None: it is not ordered at all.
+            payload: Any value that can be encoded as JSON. This includes dataclasses, dates, UUIDs
+                and decimals, which arrive as dictionaries and strings.
+            key: The ordering key, such as the id of the order that the message is about. A message
+                without a key may be delivered in any order.
 
         Returns:
             The id of the message.
 
         Raises:
             UsageError: If the connection is not in a transaction. Nothing was sent.
-            TypeError: If the payload cannot be encoded, the key is not text, or the driver is not
-                supported.
+            InvalidType: If `key` is not a string or None, or the driver is not supported.
+            TypeError: If the payload cannot be encoded.
         """
         if not isinstance(key, str | None):
-            raise TypeError(f"a key is text, not {type(key).__name__}: convert it with str()")
+            raise InvalidType(f"key must be str or None, got {type(key).__name__}")
         encoded = msgspec.json.encode(payload).decode()
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).insert(encoded, key))
@@ -99,58 +105,66 @@ class Outbox:
     def relay(
         self,
         client: Client | AsyncClient,
-        database: Any,
+        database: Source,
         *,
         attempts: int = 20,
         backoff: Duration = 1.0,
         poll: Duration = 0.2,
         ttl: Duration = 10.0,
     ) -> Callable[[Handler], Handler]:
-        """Decorate a function so that one of many processes calls it with each `OutboxMessage`.
+        """Decorate the handler to which the outbox's messages are delivered.
 
-        The relay is a singleton of the client, and runs with its other jobs. A message counts as
-        delivered when the function returns. It is passed to the function at least once, and only
-        after all earlier messages of its key were delivered or discarded. After a crash or a pause
-        it may come again, even after later ones; `record_once` makes that harmless.
+        The relay is a singleton job of the client, so it runs in one process at a time. A message
+        counts as delivered when the handler returns. Each message is passed to the handler at least
+        once, and only after all earlier messages with its key were delivered or discarded. After a
+        crash or a pause, a message may be delivered again, even after later ones; use `record_once`
+        to skip such duplicates.
 
         Args:
             client: The client whose `run`, `start` or `lifespan` runs the relay.
-            database: An engine of SQLAlchemy, the alias of a Django database, or a function that
-                returns a new connection. It must be asynchronous for an `async def`, and blocking
-                for a plain `def`, which runs in a thread.
-            attempts: After so many errors a message is dead. It then stays in the outbox and holds
-                back the later messages of its key, until `requeue` or `discard` is called.
-            backoff: The most seconds before the second attempt. The pause doubles, up to five
-                minutes.
-            poll: Seconds between two looks at an outbox in which nothing is due.
+            database: A URL, a Django alias, a SQLAlchemy engine, or a function that returns a new
+                connection. An `async def` handler needs a URL, or an asynchronous engine or
+                function. A plain `def` handler runs in a thread, and needs a blocking one.
+            attempts: The number of exceptions from the handler after which a message is dead. A
+                dead message stays in the outbox, and blocks later messages with its key, until you
+                call `requeue` or `discard`.
+            backoff: The maximum delay in seconds before the first retry. The delay then doubles, up
+                to five minutes.
+            poll: The polling interval in seconds while no message is due.
             ttl: Seconds after which another process takes over if this one stops responding.
 
         Returns:
-            A decorator that registers the function and returns it unchanged.
+            A decorator that registers the handler and returns it unchanged.
 
         Raises:
-            TypeError: If `database` is of another kind, or the function does not take a message.
+            InvalidType: If `database` is none of these, or the handler does not accept a message.
+            InvalidValue: If an option is out of range, or the URL is not supported.
             ValueError: If the client already has a job with the name of the outbox.
-            UsageError: If an option is out of range, or the client's jobs are already running.
+            UsageError: If the client's jobs are already running, or the URL's driver is missing.
         """
         # Imported here, so that programs that only send start faster.
         from quorate.service.client.async_client import runner_of, store_of
         from quorate.service.client.jobs.invocation import accepts
         from quorate.service.client.sync_client import async_client_of
-        from quorate.service.sql.outbox.connection import connect_function
         from quorate.service.sql.outbox.relay import Relay, RelaySpec
 
-        connect = connect_function(database)
-        if attempts < 1 or seconds(backoff) < 0 or seconds(poll) <= 0:
-            raise UsageError("a relay needs attempts >= 1, backoff >= 0 and poll > 0")
+        check_source(database)
+        if attempts < 1:
+            raise InvalidValue(f"attempts must be at least 1, got {attempts}")
+        if seconds(backoff) < 0:
+            raise InvalidValue(f"backoff must not be negative, got {backoff}")
+        if seconds(poll) <= 0:
+            raise InvalidValue(f"poll must be positive, got {poll}")
         owner = async_client_of(client)
 
         def decorate(function: Handler) -> Handler:
             if not accepts(function, 1):
-                raise TypeError(f"{function!r} must take one argument, the message")
+                raise InvalidType(f"handler must take one argument, the message; got {function!r}")
+            is_async = inspect.iscoroutinefunction(function)
             spec = RelaySpec(
                 name=self.name,
-                connect=connect,
+                connect=connector(database, is_async=is_async, use_pool=True),
+                is_async=is_async,
                 function=function,
                 attempts=attempts,
                 backoff_s=seconds(backoff),
@@ -175,17 +189,17 @@ class Outbox:
     @overload
     def dead(self, connection: Any, *, limit: int = 1000) -> Any: ...
     def dead(self, connection: Any, *, limit: int = 1000) -> Any:
-        """List the messages that the relay has given up on.
+        """List the dead messages: those that have used up their delivery attempts.
 
         Args:
             connection: A connection to the database of the outbox.
-            limit: The most messages to return.
+            limit: The maximum number of messages to return.
 
         Returns:
             A list of `OutboxMessage`, oldest first.
 
         Raises:
-            TypeError: If the driver or the database is not supported.
+            InvalidType: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).dead(limit))
@@ -197,17 +211,17 @@ class Outbox:
     @overload
     def requeue(self, connection: Any, id: str) -> Any: ...
     def requeue(self, connection: Any, id: str) -> Any:
-        """Give a dead message all its attempts again. It keeps its id and its place in the order.
+        """Retry a dead message with a fresh count of attempts. It keeps its id and its order.
 
         Args:
-            connection: A connection to the database of the outbox. Commit afterwards.
+            connection: A connection to the database of the outbox. You must commit afterwards.
             id: The id of the message.
 
         Returns:
             Whether there was a dead message with this id.
 
         Raises:
-            TypeError: If the driver or the database is not supported.
+            InvalidType: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).requeue(id))
@@ -219,17 +233,17 @@ class Outbox:
     @overload
     def discard(self, connection: Any, id: str) -> Any: ...
     def discard(self, connection: Any, id: str) -> Any:
-        """Delete a dead message, so that the later ones of its key are delivered without it.
+        """Delete a dead message, so that later messages with its key can be delivered.
 
         Args:
-            connection: A connection to the database of the outbox. Commit afterwards.
+            connection: A connection to the database of the outbox. You must commit afterwards.
             id: The id of the message.
 
         Returns:
             Whether there was a dead message with this id.
 
         Raises:
-            TypeError: If the driver or the database is not supported.
+            InvalidType: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).discard(id))
@@ -242,7 +256,7 @@ def create_outbox(connection: Asynchronous) -> Awaited[None]: ...
 @overload
 def create_outbox(connection: Any) -> Any: ...
 def create_outbox(connection: Any) -> Any:
-    """Create the tables that all outboxes of a database share, and the fence's. Commit afterwards.
+    """Create the tables for outboxes and for `fence`, if missing. You must commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -251,7 +265,7 @@ def create_outbox(connection: Any) -> Any:
         None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
-        TypeError: If the driver or the database is not supported.
+        InvalidType: If the driver or the database is not supported.
     """
     sql = adapt(connection)
     return sql.run(_create_tables(sql, connection))
@@ -264,9 +278,10 @@ def prune_outbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[i
 @overload
 def prune_outbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_outbox(connection: Any, *, older_than: Duration) -> Any:
-    """Delete the rows by which senders lock keys that are no longer used. Commit afterwards.
+    """Delete the rows that senders lock for keys that are no longer in use.
 
-    This is always safe, and deletes no messages. A key that is used again gets a new row.
+    This is always safe, and deletes no messages. A key that is used again gets a new row. You must
+    commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -277,7 +292,7 @@ def prune_outbox(connection: Any, *, older_than: Duration) -> Any:
         that must be awaited for that.
 
     Raises:
-        TypeError: If the driver or the database is not supported.
+        InvalidType: If the driver or the database is not supported.
     """
     limit = now_ms() - int(seconds(older_than) * 1000)
     sql = adapt(connection)

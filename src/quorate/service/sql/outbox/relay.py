@@ -1,8 +1,10 @@
-"""The relay: the singleton that hands the messages of an outbox to the user's function.
+"""The relay: the singleton job that delivers the messages of an outbox to the user's handler.
 
-It reads a batch, delivers it outside any transaction, and then records the results behind the
-fence. The order of a key does not depend on there being only one relay: each relay delivers a
-message only after all earlier ones of its key were delivered, by itself or by another.
+The relay reads a batch, delivers it outside any transaction, and then records the results in a
+fenced transaction. A handler that hangs therefore holds none of the relay's database locks.
+
+Ordering does not depend on there being only one relay. Every relay, even a former one that has just
+resumed from a pause, delivers a message only after all earlier ones with its key were delivered.
 """
 
 from __future__ import annotations
@@ -18,21 +20,23 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from quorate._util.backoff import Backoff
+from quorate.errors import InvalidType
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, describe
 from quorate.service.sql.connection import resolve
 from quorate.service.sql.fence import fence
-from quorate.service.sql.outbox.connection import Connect, RelayConnection
+from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.outbox.table import NEVER, MessageTable, OutboxMessage
+from quorate.service.sql.sources import Connect
 from quorate.service.sql.status import OutboxStatus, StatusPublisher
 
 log = logging.getLogger("quorate")
 
 BATCH_MAX = 100
 BATCH_MAX_S = 1.0
-"""The time after which a batch is cut short, so that a crash repeats little work."""
+"""The time after which a batch is cut short, so that a crash causes few duplicate deliveries."""
 BACKOFF_MAX_S = 300.0
 STATUS_INTERVAL_S = 1.0
 ERROR_LENGTH_MAX = 1000
@@ -40,7 +44,7 @@ ERROR_LENGTH_MAX = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class RelaySpec:
-    """The arguments of `Outbox.relay`, after they were checked."""
+    """The validated arguments of `Outbox.relay`."""
 
     name: str
     connect: Connect
@@ -49,15 +53,12 @@ class RelaySpec:
     backoff_s: float
     poll_s: float
     ttl_s: float
-
-    @property
-    def is_async(self) -> bool:
-        """Whether the relay runs on the event loop, and not in a thread."""
-        return inspect.iscoroutinefunction(self.function)
+    is_async: bool
+    """Whether the relay runs on the event loop, and not in a thread."""
 
 
 class Failure(NamedTuple):
-    """A delivery that has raised an error, and the time of the next one."""
+    """A delivery that raised an exception, and the time at which the message is due again."""
 
     message: OutboxMessage
     error: str
@@ -72,16 +73,16 @@ class Results:
     failed: list[Failure] = field(default_factory=list)
 
     def holds_back(self, message: OutboxMessage) -> bool:
-        """Whether an earlier message of the same key has failed."""
+        """Return whether an earlier message with the same key has failed in this batch."""
         failed_keys = (failure.message.key for failure in self.failed)
         return message.key is not None and message.key in failed_keys
 
 
 class Relay:
-    """One run of the singleton, from getting its lock to losing it.
+    """One run of the singleton, from acquiring its lock until it is told to stop.
 
-    With a blocking database and function, the coroutines below never suspend, and a thread drives
-    them.
+    With a blocking database and handler, the coroutines of `_work` never suspend, and a thread
+    drives them.
     """
 
     def __init__(self, spec: RelaySpec, run: SingletonRun, wrappers: Sequence[Wrapper]) -> None:
@@ -124,7 +125,7 @@ class Relay:
                     batch = await table.due(BATCH_MAX)
                     await self._count(table, batch)
                 if not batch:
-                    await self._pause()
+                    await self._wait_for_next_poll()
                     continue
                 results = await self._deliver(batch)
                 async with connection.transaction():
@@ -132,18 +133,22 @@ class Relay:
                     await self._record(table, results)
 
     async def _fence(self, connection: RelayConnection) -> None:
-        """Keep a former relay from postponing or giving up on its successor's messages."""
+        """Raise Fenced if a newer relay has taken over."""
+        # Relay A's delivery of a message fails, and A is paused before it records that. Relay B
+        # takes over, and is about to deliver the same message. If A could still write on resuming,
+        # it would postpone B's message or mark it dead, because of an outdated attempt.
         await connection.limit_idle_time()
         await resolve(fence(connection.raw, self._run))
 
     async def _count(self, table: MessageTable, batch: list[OutboxMessage]) -> None:
-        # If the function hangs, the last count must not say that nothing is waiting.
-        is_wrong = batch and self._status is not None and not self._status.backlog
-        if is_wrong or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
+        # Count again before delivering if the last count was 0. Otherwise a handler that hangs
+        # would leave a published status that says nothing is waiting.
+        is_outdated = batch and self._status is not None and not self._status.backlog
+        if is_outdated or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
             self._status = await table.status()
             self._counted_s = time.monotonic()
 
-    async def _pause(self) -> None:
+    async def _wait_for_next_poll(self) -> None:
         if self._spec.is_async:
             await asyncio.sleep(self._spec.poll_s)
         else:
@@ -172,20 +177,25 @@ class Relay:
         result = self._spec.function(message)
         if inspect.isawaitable(result):
             if not self._spec.is_async:
-                raise TypeError("the function has returned an awaitable: make it an `async def`")
+                raise InvalidType("handler returned an awaitable; define it with `async def`")
             await result
 
     def _failure(self, message: OutboxMessage, error: Exception) -> Failure:
         name = self._spec.name
-        # PostgreSQL refuses NUL and lone surrogates.
+        # PostgreSQL rejects text that contains NUL or lone surrogates.
         text = describe(error).replace("\0", "").encode(errors="replace").decode()
         if message.failures + 1 >= self._spec.attempts:
-            log.error("outbox %r: giving up on message %s", name, message.id, exc_info=error)
+            log.error(
+                "outbox %r: message %s is dead after its last attempt",
+                name,
+                message.id,
+                exc_info=error,
+            )
             due = NEVER
         else:
             log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
-            pause_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).pause_s(message.failures)
-            due = now_ms() + int(pause_s * 1000)
+            delay_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).pause_s(message.failures)
+            due = now_ms() + int(delay_s * 1000)
         return Failure(message, text[:ERROR_LENGTH_MAX], due)
 
     async def _record(self, table: MessageTable, results: Results) -> None:

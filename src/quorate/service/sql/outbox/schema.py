@@ -1,11 +1,12 @@
-"""The tables of the outbox and the inbox, and what all writers of them need."""
+"""The tables of the outbox and the inbox, and helpers for the code that writes to them."""
 
 from __future__ import annotations
 
 import time
 
 from quorate.errors import UsageError
-from quorate.service.sql.connection import Dialect, SqlConnection
+from quorate.service.sql.connection import SqlConnection
+from quorate.service.sql.drivers import Dialect
 
 MESSAGES = "quorate_outbox"
 KEYS = "quorate_outbox_key"
@@ -16,8 +17,9 @@ _SERIAL = {
     Dialect.MYSQL: "BIGINT AUTO_INCREMENT PRIMARY KEY",
     Dialect.SQLITE: "INTEGER PRIMARY KEY AUTOINCREMENT",
 }
-# Names are stored in the form of `storage_name`, which no collation confuses. Times are
-# milliseconds since 1970. The last constraint is an index, in a syntax that all dialects share.
+# Names are stored as `storage_name` encodes them, so that no collation treats two as equal. Times
+# are Unix times in milliseconds. The UNIQUE constraint serves as an index, and is written that way
+# because all dialects share its syntax.
 _COLUMNS = {
     MESSAGES: """
         number {serial},
@@ -49,14 +51,17 @@ async def create_table(sql: SqlConnection, table: str) -> None:
 
 
 async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:
-    """Raise UsageError if a write to `table` would be committed at once."""
+    """Raise UsageError if a write to `table` would be committed on its own, as in autocommit mode.
+
+    The message or id would then stay even if the caller's other changes were never committed.
+    """
     if await sql.in_transaction():
         return
     await sql.execute(f"DELETE FROM {table} WHERE 0 = 1")  # many drivers begin at the first write
     if not await sql.in_transaction():
-        raise UsageError(f"{call} must be part of your transaction, but there is none: begin one")
+        raise UsageError(f"{call}() must be called inside a transaction; begin one first")
 
 
 def now_ms() -> int:
-    """The time of day, as the tables store it."""
+    """Return the current Unix time in milliseconds, as the tables store it."""
     return int(time.time() * 1000)

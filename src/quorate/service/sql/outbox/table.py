@@ -1,7 +1,9 @@
 """The rows of one outbox, and the statements that read and change them.
 
-A message is deleted when it has been delivered, and the relay always asks for the oldest that are
-left. It keeps no position, so it cannot pass over a row that commits late.
+The relay deletes each message after delivery, and always queries for the oldest remaining rows. It
+does not remember a position, because rows are numbered when inserted, not when committed. If sender
+A inserts row 7, sender B inserts row 8 and commits, and A commits a second later, then a relay that
+had moved its position past 8 would never deliver 7.
 """
 
 from __future__ import annotations
@@ -12,12 +14,13 @@ from typing import Any, NamedTuple
 
 from quorate._util.decoding import decode_json
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.sql.connection import Dialect, Row, SqlConnection
+from quorate.service.sql.connection import Row, SqlConnection
+from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
 from quorate.service.sql.status import OutboxStatus
 
 NEVER = 2**62
-"""The time at which a dead message is due."""
+"""The due time of a dead message: one that has used up its delivery attempts."""
 
 _SELECT = f"SELECT id, message_key, payload, created, failures, error FROM {MESSAGES}"
 
@@ -26,12 +29,12 @@ class OutboxMessage(NamedTuple):
     """A message from an outbox.
 
     Attributes:
-        id: An idempotency key: the same in each delivery, and different for each message.
-        key: The key whose messages are kept in order, or None.
+        id: A unique id that is the same in every delivery, for use as an idempotency key.
+        key: The ordering key that was passed to `send`, or None.
         payload: The value that was sent, decoded from JSON.
-        created: When it was sent, by the sender's clock.
-        failures: How often its delivery has raised an error since it was sent or requeued.
-        error: The latest such error, or None.
+        created: When the message was sent, by the sender's clock.
+        failures: How many deliveries have raised an exception since it was sent or requeued.
+        error: A description of the most recent such exception, or None.
     """
 
     id: str
@@ -68,11 +71,11 @@ class MessageTable:
         return id
 
     async def _lock_key(self, key_name: str) -> None:
-        """Make other senders of this key wait until the transaction ends.
-
-        The numbers of a key's messages are then in the order of their commits, and a reader that
-        sees one of them sees all earlier ones.
-        """
+        """Make other senders with this key wait until the current transaction ends."""
+        # Without the lock, A could insert message 7, and B could insert message 8 with the same key
+        # and commit first. The relay might see only 8 and deliver it first, or see both and deliver
+        # 7 first, against the order of the commits. With the lock, numbers follow commit order, and
+        # a reader that sees one message of a key sees all earlier ones.
         is_mysql = self._sql.dialect is Dialect.MYSQL
         otherwise = "ON DUPLICATE KEY UPDATE" if is_mysql else "ON CONFLICT (name) DO UPDATE SET"
         upsert = f"INSERT INTO {KEYS} (name, used) VALUES (?, ?) {otherwise} used = ?"
@@ -82,7 +85,7 @@ class MessageTable:
     # For the relay.
 
     async def due(self, limit: int) -> list[OutboxMessage]:
-        """The oldest messages that can be delivered now, in order."""
+        """Return the oldest messages that can be delivered now, in order."""
         now = now_ms()
         rows = await self._sql.fetch(
             f"{_SELECT} WHERE outbox = ? AND due <= ? AND {self._key_is_free()} "
@@ -92,13 +95,14 @@ class MessageTable:
         return [_message(row) for row in rows]
 
     def _key_is_free(self) -> str:
-        """The condition that no message of the same key waits for a retry, or is dead."""
+        """Return the SQL condition that no message with the same key awaits a retry or is dead."""
         held = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND due > ?"
         return f"(key_name IS NULL OR key_name NOT IN ({held} AND key_name IS NOT NULL))"
 
     async def delete(self, id: str) -> None:
         """Remove a message that has been delivered."""
-        # Never several at once: InnoDB might scan for them, and wait for rows of slow senders.
+        # One row per statement. For a list of ids, InnoDB might scan the table, and would then wait
+        # for the uncommitted rows of slow senders.
         await self._sql.execute(f"DELETE FROM {MESSAGES} WHERE id = ?", id)
 
     async def postpone(self, id: str, error: str, due: int) -> None:
@@ -118,16 +122,16 @@ class MessageTable:
         return OutboxStatus(self._name, backlog, oldest and oldest / 1000, total - backlog)
 
     async def dead(self, limit: int) -> list[OutboxMessage]:
-        """The oldest messages that the relay has given up on."""
+        """Return the oldest messages that have used up their delivery attempts."""
         query = f"{_SELECT} WHERE outbox = ? AND due = {NEVER} ORDER BY number LIMIT ?"
         return [_message(row) for row in await self._sql.fetch(query, self._outbox, limit)]
 
     async def requeue(self, id: str) -> bool:
-        """Make a dead message due. Returns whether there was one."""
+        """Make a dead message due. Return whether there was one."""
         return await self._change_dead(f"UPDATE {MESSAGES} SET due = 0, failures = 0", id)
 
     async def discard(self, id: str) -> bool:
-        """Delete a dead message. Returns whether there was one."""
+        """Delete a dead message. Return whether there was one."""
         return await self._change_dead(f"DELETE FROM {MESSAGES}", id)
 
     async def _change_dead(self, change: str, id: str) -> bool:

@@ -1,4 +1,46 @@
-"""Changes that span databases: the outbox, and atomic commit. They use only the client."""
+"""Two-phase commit across PostgreSQL and MariaDB databases, with the decision in the store.
+
+Plain two-phase commit blocks when its coordinator dies, because no other process knows the
+decision. Here the decision is one conditional write to the replicated store, so any process can
+read it and finish the transaction.
+
+Terms
+-----
+A *branch* is the part of a transaction that runs in one database. A *prepared* branch has been made
+durable and holds its locks; its database has promised to commit it or roll it back on request, and
+to do neither on its own. A *decision counter* is a key in the store; transaction n of a counter is
+committed if and only if the counter reaches n. A *commit marker* is a row that a branch writes just
+before it prepares, and that therefore becomes visible exactly when the branch commits.
+
+Why a commit cannot be half done
+--------------------------------
+1. The coordinator writes the decision only after every branch that wrote is prepared. From then on,
+   each database is still able to commit, even after a crash. (`commit.Commit._commit`)
+2. Commit and abort exclude each other. To commit, the coordinator advances the counter. To abort
+   somebody else's transaction, a process closes the counter. Both are compare-and-set on the same
+   key, so at most one succeeds, and neither is ever undone. (`decision_log`)
+3. A prepared branch is committed only if the counter has reached its number, and is rolled back
+   only if the counter never will. A timeout proves neither. (`commit.Commit._decide`, `recovery`)
+4. The name of a branch says which store, counter and number decide it. So if the coordinator dies
+   between two databases, any other process can finish the rest the same way. (`ids`, `recovery`)
+5. A counter is deleted only after every database has shown its commit marker, so no branch that
+   still has to commit can find its decision missing. (`garbage_collector`)
+
+None of these steps depends on a clock. They do assume that a database keeps what it has prepared or
+committed (`requirements` checks its settings); where one does not, the result is `HeuristicMixed`.
+A reader may still see one database commit before another: the commit is atomic, but not isolated.
+`examples/specs/decision_counters.py` is a model of these rules, with a mutant for each.
+
+Where to read
+-------------
+Start with `decision_log` and `commit`, then read `recovery` and `garbage_collector`. The rest:
+
+- `coordinator`, `global_transaction`, `retries` and `errors` are the public API.
+- `enlistment` keeps SQLAlchemy and Django in step with a transaction.
+- `branch` tracks the state of one branch, on the application's connection.
+- `databases` has the coordinator's own connections, which `background_threads` use for recovery.
+- `dialects` has the SQL for PostgreSQL and for MariaDB.
+"""
 
 from __future__ import annotations
 

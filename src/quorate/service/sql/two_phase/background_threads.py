@@ -1,4 +1,4 @@
-"""The threads in which each process recovers transactions and forgets old ones."""
+"""The threads in which a coordinator runs recovery and garbage collection."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ STOP_WAIT_S = 2.0
 
 
 class BackgroundThreads:
-    """Repeats steps, each in its own thread, so that one that hangs delays no other."""
+    """Runs periodic tasks, each in its own thread, so that one that hangs cannot delay another."""
 
     def __init__(self) -> None:
         self._stopped = threading.Event()
         self._threads: list[threading.Thread] = []
 
     def repeat(self, name: str, interval_s: float, step: Callable[[], object]) -> None:
-        """Call `step` at intervals until `stop`, whatever it raises."""
+        """Call `step` every `interval_s` seconds until `stop`, even if it raises."""
         thread = threading.Thread(
             target=self._loop, args=(name, interval_s, step), name=f"quorate {name}", daemon=True
         )
@@ -28,7 +28,7 @@ class BackgroundThreads:
         thread.start()
 
     def stop(self) -> None:
-        """End the threads. One that hangs in a database is not waited for long."""
+        """Stop the threads, and wait at most `STOP_WAIT_S` for any that hang in a database."""
         self._stopped.set()
         deadline = time.monotonic() + STOP_WAIT_S
         for thread in self._threads:
@@ -41,7 +41,7 @@ class BackgroundThreads:
                 step()
             except Exception as error:
                 if not (is_failing or self._stopped.is_set()):
-                    log.warning("%s has failed, and will be tried again: %s", name, error)
+                    log.warning("%s failed and will be retried: %s", name, error)
                 is_failing = True
             else:
                 is_failing = False

@@ -1,4 +1,19 @@
-"""The commit protocol: two-phase commit, whose decision is one conditional write to the store."""
+"""The coordinator's side of two-phase commit, for one transaction.
+
+`Commit._commit` is the protocol:
+
+1. Prepare each branch that has written. If one fails, roll all of them back.
+2. Decide, with one compare-and-set in the store (see `decision_log`).
+3. Commit each branch.
+
+The process may die or be paused between any two statements here, and the transaction is still
+atomic. Before step 2 takes effect, no branch has committed, and `recovery` in another process will
+close the counter and roll back whatever is prepared. After step 2, every branch that wrote is
+prepared, and recovery will commit whatever is left. Step 3 only does sooner what recovery would do.
+
+This module has one more duty: not to act on a guess. When the response to the decision is lost, it
+neither commits nor rolls back until it knows what the store has recorded.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +26,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
+from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.two_phase.branch import Branch, State
 from quorate.service.sql.two_phase.databases import Database, Databases, in_background
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
@@ -21,14 +37,12 @@ from quorate.service.sql.two_phase.errors import (
     HeuristicMixed,
     InDoubt,
 )
-from quorate.service.sql.two_phase.links import Link
 from quorate.service.sql.two_phase.recovery import MARKER_WAIT_S, RETRY_S, Outcome, Recovery
-from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S
 
 log = logging.getLogger("quorate")
 
 Offload = Callable[..., Any]
-"""Calls a function that blocks, in a way that does not block the caller's event loop."""
+"""Calls a blocking function with some arguments, in a thread if the caller has an event loop."""
 
 
 @dataclass(frozen=True)
@@ -41,19 +55,20 @@ class Services:
 
 
 class Repeated(Exception):
-    """Skips the rest of a block whose idempotency key has been committed before."""
+    """Raised within a transaction's block to skip the rest, if its idempotency key is committed."""
 
 
 class Commit:
-    """The branches of one transaction, from their beginning to their end.
+    """Drives the branches of one transaction from BEGIN to COMMIT or ROLLBACK.
 
     Attributes:
-        id: The id by which the outcome can be asked for; None until the commit needs one.
-        outcome: ABORTED until a step is taken that may commit; then UNKNOWN until it is answered.
-        error: The error for the caller. It takes precedence over any that a framework raises later.
-        repeated: Whether the idempotency key has been committed before.
-        owns_key: Whether the idempotency key is known not to have been committed before.
-        pending: The names of the databases that have yet to follow the decision to commit.
+        id: The id to pass to `Coordinator.outcome`; None until the commit needs one.
+        outcome: What is known so far. This is ABORTED until a request is sent that may commit the
+            transaction, and then UNKNOWN until the result of that request is known.
+        error: The error to raise to the caller, in preference to any that a framework raises later.
+        repeated: Whether an earlier transaction has committed the idempotency key.
+        owns_key: Whether this transaction has inserted its idempotency key in some database.
+        pending: The names of the databases where the commit is decided, but is left to recovery.
     """
 
     def __init__(
@@ -81,9 +96,9 @@ class Commit:
 
     # While the block runs.
 
-    def add(self, link: Link) -> Branch:
-        """Add a connection. The transaction cannot commit without it."""
-        branch = Branch(link, self._transaction.branch_name(len(self._branches)))
+    def add(self, connection: Any) -> Branch:
+        """Add a branch for a connection. From now on, the transaction cannot commit without it."""
+        branch = Branch(connection, self._transaction.branch_name(len(self._branches)))
         self._branches.append(branch)
         return branch
 
@@ -104,7 +119,9 @@ class Commit:
         except DatabaseUnsuitable:
             raise
         except Exception as error:
-            self.error = InDoubt(key_id, f"another call with its key may be under way: {error}")
+            # One cause is a lock timeout: an earlier call with this key still holds the row, and
+            # may yet commit. `Aborted` would invite the caller to conclude that it has not.
+            self.error = InDoubt(key_id, f"could not insert the idempotency key: {error}")
             raise self.error from error
         if not is_first:
             self.repeated = True
@@ -114,8 +131,9 @@ class Commit:
     # When the block ends.
 
     def run(self) -> None:
-        """Commit in all databases or in none, and end all branches."""
+        """Commit in all databases or in none, and then end all branches."""
         try:
+            # The application may have caught these exceptions within its block.
             if self.error is not None:
                 raise self.error
             if self.repeated:
@@ -138,29 +156,40 @@ class Commit:
             return
         self._prepare(list(writers))
         self._decide(list(writers.values()))
+        # The transaction is committed now. From here on, a failure only delays a branch.
         unconfirmed = [branch for branch in writers if not self._commit_branch(branch)]
         for branch in unconfirmed:
             self._offload(self._commit_elsewhere, branch, writers[branch])
 
     def _writers(self) -> dict[Branch, Database]:
+        """Return the branches that may have written, which are the ones that need to vote."""
         writers: dict[Branch, Database] = {}
         for branch in self._branches:
             id, has_written = branch.examine()
+            # This raises for a database that the coordinator was not given. Recovery would never
+            # look there, so after a crash its branch would stay prepared while the others commit.
             database = self._databases.known(id) or self._offload(self._databases.find, id)
             if not has_written:
                 continue
             if database in writers.values():
+                # Both branches would write the same commit marker. In one database, the second
+                # would wait for the first; in two copies, one marker would vouch for both.
                 raise DatabaseUnsuitable(
-                    f"two connections write to {database.name}, or to copies of it: use only one"
+                    f"two connections write to database {database.name!r}, or to copies of it; "
+                    "enlist only one connection for each database"
                 )
             writers[branch] = database
         return writers
 
     def _prepare(self, writers: list[Branch]) -> None:
+        """Phase one: collect a yes vote from every writer, or raise."""
         self._has_prepared = True
         if self._transaction.number == 1:
             self._offload(self._decisions.create, self._counter)
         self.id = str(self._transaction)
+        # Any error here prevents the decision, even a timeout after which the PREPARE may have
+        # succeeded. If the PREPARE was lost instead, the database rolls the branch back, and a
+        # decision to commit would take effect in the other databases only.
         for branch in writers:
             self._prepare_branch(branch)
 
@@ -168,12 +197,15 @@ class Commit:
         branch.prepare(self._transaction)
 
     def _decide(self, databases: list[Database]) -> None:
-        self.outcome = Outcome.UNKNOWN  # from here on, only the store's answer allows a rollback
+        """Write the decision to commit. Return only if the transaction is committed."""
+        # Set this before sending. Should the task be cancelled during the write, `end_branches`
+        # must leave the prepared branches alone, because the write may have taken effect.
+        self.outcome = Outcome.UNKNOWN
         try:
             is_committed = self._offload(
                 self._decisions.decide, self._counter, [d.id for d in databases]
             )
-        except RequestFailed:
+        except RequestFailed:  # the client guarantees that the write has no effect, now or later
             self.outcome = Outcome.ABORTED
             raise
         except Exception:
@@ -181,12 +213,20 @@ class Commit:
         else:
             self.outcome = Outcome.COMMITTED if is_committed else Outcome.ABORTED
         if self.outcome is Outcome.UNKNOWN:
-            raise InDoubt(str(self._transaction), "the store has not confirmed the decision")
+            raise InDoubt(str(self._transaction), "the store did not confirm the decision")
         if self.outcome is Outcome.ABORTED:
-            raise Aborted("nothing was committed: the decision came too late")
+            raise Aborted(
+                "transaction aborted: its decision counter was closed before the decision reached "
+                "the store; retry it, and raise recovery_delay if this happens often"
+            )
 
     def _resolve_unconfirmed_decision(self) -> Outcome:
-        """The write may have arrived, or may still arrive: close the lane, and then read it."""
+        """Find out whether a decision without a response took effect, and make sure it stays so."""
+        # A timeout does not mean that the write failed. If the store applied it and only the
+        # response was lost, recovery may already have committed the branch in A, and rolling back
+        # the branch in B would leave the transaction half done. Nor is it enough to read the
+        # counter, because the write could still arrive just after the read. So do what recovery
+        # does: close the counter, and accept whichever of the two writes came first.
         try:
             outcome: Outcome = self._offload(self._recovery.outcome, self._transaction)
         except Exception:
@@ -194,15 +234,16 @@ class Commit:
         return outcome
 
     def _commit_branch(self, branch: Branch) -> bool:
+        """Commit a branch on the application's connection. Return whether that was confirmed."""
         try:
             branch.commit()
         except Exception as error:
-            log.info("committing %s on its own connection failed: %s", branch.name, error)
+            log.info("could not commit branch %s on its own connection: %s", branch.name, error)
             return False
         return True
 
     def _commit_elsewhere(self, branch: Branch, database: Database) -> None:
-        """Use the coordinator's connection, but do not wait long for a database that is down."""
+        """Commit a branch on the coordinator's connection, or leave it to recovery on a timeout."""
         attempt = in_background(self._take_over, branch, database)
         try:
             if attempt.result(self._recovery.delay_s + NETWORK_TIMEOUT_S / 2):
@@ -210,12 +251,15 @@ class Commit:
         except HeuristicMixed:
             raise
         except Exception as error:
-            log.info("%s is left to recovery: %s", branch.name, error)
+            log.info("leaving branch %s to recovery: %s", branch.name, error)
         self.pending.append(database.name)
 
     def _take_over(self, branch: Branch, database: Database) -> bool:
+        """Retry the commit until the marker shows. Return False if the branch is still prepared."""
         deadline = time.monotonic() + self._recovery.delay_s
         while True:
+            # List first, and look for the marker second. In the opposite order, recovery could
+            # commit between the two queries, and the branch would seem to have vanished.
             is_listed = branch.name in database.prepared()
             if database.has_commit_marker(self._transaction):
                 return True
@@ -226,18 +270,23 @@ class Commit:
             time.sleep(RETRY_S)
         if is_listed:
             return False
+        # The branch is neither prepared nor marked as committed. Either the database has lost it,
+        # or we were paused for so long that recovery committed it and the garbage collector then
+        # deleted the marker. The collector deletes the counter first, which tells the two apart.
         if self._is_remembered():
             raise HeuristicMixed(str(self._transaction), database.name)
         return True
 
     def _is_remembered(self) -> bool:
-        """Whether the lane still exists. It is deleted only after every database has committed,
-        and their receipts are deleted with it."""
+        """Return whether the transaction's counter has not been deleted."""
         return self._decisions.read(self._transaction) is not Decision.FORGOTTEN
 
     def _commit_in_one_phase(self, writers: list[Branch]) -> None:
-        """Let the only database that was written to decide. If its answer is lost, only an
-        idempotency key can tell the outcome."""
+        """Commit a transaction with at most one writer, whose own COMMIT is the decision.
+
+        The store has no record of such a transaction. If the response to COMMIT is lost, the only
+        evidence of the outcome is the idempotency key, if there is one.
+        """
         self.outcome = Outcome.UNKNOWN
         self.id = self._key_id or f"one-phase.{secrets.token_hex(8)}"
         for branch in writers:
@@ -249,10 +298,11 @@ class Commit:
                     self.id = None  # another call may yet commit the key
                     raise
                 if not self._is_key_committed():
-                    raise InDoubt(self.id, f"the commit was not answered: {error}") from error
+                    raise InDoubt(self.id, f"COMMIT was not confirmed: {error}") from error
         self.outcome = Outcome.COMMITTED
 
     def _is_key_committed(self) -> bool:
+        """Return whether some call with this idempotency key is seen to have committed."""
         key_id = self._key_id
         try:
             return key_id is not None and self._offload(
@@ -262,7 +312,7 @@ class Commit:
             return False
 
     def end_branches(self) -> None:
-        """End the branches that are left, as far as the outcome is known."""
+        """End the remaining branches according to the outcome, as far as that is known."""
         with contextlib.ExitStack() as stack:  # a cancellation in one does not skip the others
             for branch in reversed(self._branches):
                 stack.callback(self._end_branch, branch)
@@ -272,12 +322,14 @@ class Commit:
             if branch.state in (State.ACTIVE, State.PREPARED):
                 self._commit_branch(branch)
         elif self.outcome is Outcome.UNKNOWN and branch.state is State.PREPARED:
+            # The store may hold either decision, so both COMMIT and ROLLBACK could contradict what
+            # recovery does in another database. Disconnect, and leave the branch prepared.
             branch.abandon()
         else:
             branch.roll_back()
 
     def release_counter(self) -> None:
-        """Let the lane serve another transaction if that is safe. Otherwise it is collected."""
+        """Return the counter to the pool if that is safe. Otherwise it is left to be collected."""
         if (
             all(branch.state is State.ENDED for branch in self._branches)
             and self._is_counter_reusable()
@@ -285,12 +337,15 @@ class Commit:
             self._decisions.release(self._counter)
 
     def _is_counter_reusable(self) -> bool:
-        """Whether no branch of an aborted transaction can be prepared. Such a PREPARE may still be
-        on its way, and the lane's next decision would commit it."""
+        """Return whether this transaction committed, or never sent a PREPARE."""
+        # Transaction 5 sends PREPARE to A, times out, and is aborted; the count stays at 4. If the
+        # counter were reused, the next transaction would be number 5, too, and would advance the
+        # count to 5. When the delayed PREPARE finally reached A, recovery would find a branch of
+        # "transaction 5" there, and commit this one part of the aborted transaction.
         return not self._has_prepared or self._counter.record.count == self._transaction.number
 
 
 def aborted_by(error: BaseException) -> Aborted:
-    """The error for a transaction that another error has aborted."""
+    """Return the exception to raise for a transaction that was aborted because of `error`."""
     kind = DatabaseUnsuitable if isinstance(error, ACCESS_ERRORS) else Aborted
-    return kind(f"nothing was committed: {error}")
+    return kind(f"transaction aborted: {error}")

@@ -1,4 +1,4 @@
-"""Atomic commit across PostgreSQL and MariaDB databases."""
+"""`Coordinator`: the public entry point of two-phase commit, which also runs recovery."""
 
 from __future__ import annotations
 
@@ -8,12 +8,14 @@ from collections.abc import Callable, Coroutine, Mapping
 from datetime import timedelta
 from typing import Any, Concatenate, ParamSpec, Protocol, Self, TypeVar, overload
 
-from quorate._util.fork import current_pid
-from quorate.errors import UsageError
+from quorate._util.fork import PerProcess
+from quorate.errors import InvalidType, InvalidValue, UsageError
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.sync_client import Client, async_client_of, loop_of
+from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
+from quorate.service.sql.sources import Source
 from quorate.service.sql.status import StatusPublisher
 from quorate.service.sql.two_phase.background_threads import BackgroundThreads
 from quorate.service.sql.two_phase.commit import Services
@@ -25,17 +27,16 @@ from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
 from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
 from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch, Recovery
 from quorate.service.sql.two_phase.retries import with_retries
-from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S, Source
 
-UPKEEP_S = 60.0
-"""The longest time between two checks of a database's settings."""
+MAINTENANCE_S = 60.0
+"""The maximum interval between two checks of a database's settings."""
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
 
 class KeyedDecorator(Protocol):
-    """The result of `retrying` with a key. A call whose key was committed before returns None."""
+    """The decorator that `retrying` returns when given a `key`. A repeated call returns None."""
 
     @overload
     def __call__(
@@ -48,29 +49,33 @@ class KeyedDecorator(Protocol):
 
 
 class Coordinator:
-    """Commits transactions in several databases, or in none, even if this process dies.
+    """Commits a transaction in several databases or in none, even if this process dies.
 
-    This is two-phase commit whose decision is one write to the store. Until `close`, background
-    threads finish the transactions that other processes have left prepared. Threads and tasks may
-    share a coordinator, and a forked child starts afresh when it first uses it.
+    This is two-phase commit, with the decision recorded in the store. Until you call `close`,
+    background threads also recover the transactions that other processes have left prepared.
+
+    A coordinator can be shared between threads and tasks. A forked child opens its own connections
+    and starts its own threads the first time it uses the coordinator.
 
     Args:
-        client: The client of the store. All programs that share a database need the same store.
-        databases: The databases by name: each a URL, an engine of SQLAlchemy, or a function that
-            returns a new connection of psycopg or PyMySQL. Recovery opens one connection to each.
-        idle_timeout: Seconds of silence after which a database rolls back a branch that is not
-            prepared.
-        lock_timeout: Seconds, roughly, that a statement waits for a lock. This ends deadlocks that
-            span databases, which none of them can see.
-        recovery_delay: Seconds for which a prepared branch is left to its own process.
-        retention: Seconds, at least, for which the store remembers an outcome. Use the same value
-            in all processes.
-        key_retention: Seconds, at least, for which the databases remember an idempotency key.
+        client: The client of the store. All programs that share a database must use the same store.
+        databases: The databases, by name. Each is a URL, a Django alias, a SQLAlchemy engine, or a
+            function that returns a new psycopg or PyMySQL connection. The coordinator opens one
+            connection to each, for recovery.
+        idle_timeout: Seconds after which a database rolls back an idle branch that is not prepared.
+        lock_timeout: Approximately how many seconds a statement waits for a lock. This breaks
+            deadlocks that span databases, which no single database can detect.
+        recovery_delay: Seconds that recovery waits before it finishes a prepared branch. A commit
+            that takes longer than this to reach its decision may be aborted.
+        retention: The minimum number of seconds for which the store keeps an outcome. Use the same
+            value in all processes.
+        key_retention: The minimum number of seconds for which databases keep an idempotency key.
         recover: Whether to run recovery in this process.
 
     Raises:
         DatabaseUnsuitable: If a database is SQLite.
-        UsageError: If a duration is not positive, or a database is given in another way.
+        InvalidValue: If a duration is not positive, or a URL or alias is not valid.
+        InvalidType: If a database is none of the kinds above.
         Unsupported: If the client uses etcd.
 
     Example:
@@ -107,8 +112,8 @@ class Coordinator:
         store = store_of(async_client_of(client))
         if not store.target.has_sessions:
             raise Unsupported(
-                f"transactions across databases need a cluster of Quorate: on {store.name}, a "
-                "decision whose answer is lost could still take effect later. An outbox works there"
+                f"two-phase commit is not supported on {store.name}, where a decision that timed "
+                "out could still take effect later; use a Quorate cluster, or the outbox"
             )
         self._timeouts = Timeouts(
             _positive("lock_timeout", lock_timeout), _positive("idle_timeout", idle_timeout)
@@ -122,8 +127,7 @@ class Coordinator:
         self._client = _blocking_twin(client) if isinstance(client, AsyncClient) else client
         self._is_closed = False
         self._background = BackgroundThreads()
-        # A child keeps its parent's entry: collecting it would close the parent's connections.
-        self._by_process: dict[int, Services] = {}
+        self._per_process: PerProcess[Services] = PerProcess()
         self._services()
 
     def __enter__(self) -> Self:
@@ -133,34 +137,39 @@ class Coordinator:
         self.close()
 
     def install(self) -> None:
-        """Check each database, and create three small tables in it. Calling it again is harmless.
+        """Check each database's settings, and create three small tables in it if they are missing.
 
         Raises:
-            DatabaseUnsuitable: If a database cannot take part. The message says why.
+            DatabaseUnsuitable: If a database's version or settings are unsafe for two-phase commit.
+                The message says what to change.
         """
         self._services().databases.install()
 
     def start(self) -> None:
-        """Start recovery in a forked child now. Otherwise it starts with the first use there."""
+        """Start recovery in a forked child now, instead of at the child's first use."""
         self._services()
 
     def transaction(self, *, key: str | None = None) -> GlobalTransaction:
-        """Begin a block, for `with` or `async with`, that commits in all databases or in none.
+        """Return a transaction for a `with` or `async with` block.
 
-        If leaving the block raises nothing, the transaction is committed. `Aborted`, or an error of
-        the block's own, means that nothing is. `InDoubt` means that it is not known yet, and
-        `HeuristicMixed` that it is committed, but a database lost its part. Deadlocks, timeouts
-        and serialization failures are raised as `Aborted`.
+        If the block raises nothing, the transaction is committed. Otherwise the exception tells
+        you the outcome:
+
+        - `Aborted`, or an exception from your own code: nothing was committed. Deadlocks, lock
+          timeouts and serialization failures are raised as `Aborted`.
+        - `InDoubt`: the outcome is not known yet.
+        - `HeuristicMixed`: the transaction is committed, but a database has lost its branch.
 
         Args:
-            key: An idempotency key. If a transaction with this key has committed before, the block
-                is left at its first use of a database, without an error, and `repeated` is true.
+            key: An idempotency key. If a transaction with this key has already committed, the block
+                exits without an error when it first uses a database, and `repeated` is true.
 
         Returns:
             The transaction, in which the block enlists its sessions or connections.
 
         Raises:
-            TypeError: If `key` is not text, or is empty.
+            InvalidType: If `key` is not a string or None.
+            InvalidValue: If `key` is empty.
 
         Example:
             >>> from sqlalchemy import text
@@ -175,10 +184,11 @@ class Coordinator:
             committed False
             committed True
         """
-        # An empty key is usually a missing one, and would make all such calls look repeated.
-        if not isinstance(key, str | None) or key == "":
-            raise TypeError(f"an idempotency key is text that is not empty, or None; not {key!r}")
-        # With different timeouts, one side of a deadlock survives.
+        if not isinstance(key, str | None):
+            raise InvalidType(f"key must be str or None, got {type(key).__name__}")
+        if key == "":  # usually a missing key; all such calls would look like repeats of the first
+            raise InvalidValue("key must not be empty; pass None for no idempotency key")
+        # Vary the timeout, so that one side of a deadlock usually aborts first and frees the other.
         lock_s = self._timeouts.lock_s * random.uniform(0.75, 1.25)
         return GlobalTransaction(self._services(), self._timeouts._replace(lock_s=lock_s), key)
 
@@ -197,22 +207,23 @@ class Coordinator:
         backoff: Duration = 0.1,
         key: Callable[..., str] | None = None,
     ) -> Callable[..., Any]:
-        """Decorate a function so that it runs in a transaction, and again after `Aborted`.
+        """Decorate a function so that it runs in a transaction, and is retried after `Aborted`.
 
-        The function, which may be `async`, gets the transaction before the caller's arguments.
+        The function may be `async`. It receives the transaction, then the caller's arguments.
 
         Args:
-            attempts: The most times to call it. The last error is raised; or `InDoubt`, if an
-                earlier attempt may still commit.
-            backoff: Seconds to wait, on average, after the first attempt. The pause then doubles.
-            key: Computes an idempotency key from the caller's arguments. With it, `InDoubt` is
-                retried too, and a call whose key was committed before returns None.
+            attempts: The maximum number of calls. After that, the last error is raised, unless an
+                earlier `InDoubt` takes precedence.
+            backoff: The average delay in seconds before the first retry. The delay then doubles.
+            key: A function that computes an idempotency key from the caller's arguments. With a
+                key, `InDoubt` is retried too, and a call whose key is already committed returns
+                None.
 
         Returns:
             The decorator.
 
         Raises:
-            UsageError: If `attempts` is less than 1.
+            InvalidValue: If `attempts` is less than 1.
 
         Example:
             >>> from sqlalchemy import text
@@ -225,22 +236,22 @@ class Coordinator:
             paid None
         """
         if attempts < 1:
-            raise UsageError(f"`attempts` is at least 1, not {attempts}")
+            raise InvalidValue(f"attempts must be at least 1, got {attempts}")
         backoff_s = seconds(backoff)
         return lambda function: with_retries(function, self.transaction, attempts, backoff_s, key)
 
     def outcome(self, id: str) -> Outcome:
-        """Find out what has become of a transaction. One that is still undecided is aborted.
+        """Return the outcome of a transaction. If it is still undecided, this aborts it.
 
         Args:
-            id: The `id` of an `InDoubt` or of a transaction.
+            id: The `id` of a transaction, or of an `InDoubt` exception.
 
         Returns:
-            The outcome. It is UNKNOWN for a transaction that has been forgotten, and for a commit
-            in one phase, unless a database shows its idempotency key.
+            The outcome. This is UNKNOWN if the decision has been deleted after `retention`. It is
+            also UNKNOWN for a one-phase commit, unless a database has its idempotency key.
 
         Raises:
-            ServiceError: If the store cannot be reached, and no database shows a commit.
+            ServiceError: If the store is unreachable, and no database shows a commit.
 
         Example:
             >>> import quorate.sql
@@ -265,10 +276,10 @@ class Coordinator:
         return Outcome.UNKNOWN
 
     def in_doubt(self) -> list[PreparedBranch]:
-        """List the branches that Quorate has prepared in the databases. This changes nothing.
+        """List the branches that Quorate has prepared in the databases, without changing them.
 
         Returns:
-            The branches, the oldest first. Those of running commits are among them.
+            The branches, oldest first. They include those of commits that are still in progress.
 
         Example:
             >>> [branch.id for branch in coordinator.in_doubt() if branch.age > 60]
@@ -277,37 +288,36 @@ class Coordinator:
         return self._services().recovery.in_doubt()
 
     def resolve(self, id: str, *, adopt: bool = False) -> Outcome:
-        """Finish a transaction now, as recovery would. One that is undecided is aborted.
+        """Finish a transaction now, as recovery would. If it is still undecided, this aborts it.
 
         Args:
             id: The id of the transaction.
-            adopt: Also finish it if it began with another store: commit if some database has, and
-                otherwise roll back. This is safe only if all programs of that store have stopped,
-                and this coordinator has all databases that they used.
+            adopt: Finish the transaction even if it began with another store: commit it if some
+                database has committed it, and otherwise roll it back. This is safe only if all
+                programs of that store have stopped, and this coordinator has all their databases.
 
         Returns:
             The outcome.
 
         Raises:
-            DatabaseUnsuitable: If it began with another store and `adopt` is false.
-            UsageError: If `id` is not the id of a transaction that can be prepared.
+            DatabaseUnsuitable: If the transaction began with another store and `adopt` is false, or
+                a database does not let this user finish its branch.
+            InvalidValue: If `id` is not the id of a two-phase transaction.
 
         Example:
-            >>> # Their store is lost for good, and all of its programs have stopped.
+            >>> # Their store is permanently lost, and all of its programs have stopped.
             >>> for id in {branch.id for branch in coordinator.in_doubt() if branch.foreign}:
             ...     print(id, coordinator.resolve(id, adopt=True).value)
         """
         transaction = TransactionId.parse(id)
         if transaction is None:
-            raise UsageError(
-                f"{id!r} is not the id of a prepared transaction; those begin with q1."
-            )
+            raise InvalidValue(f"id must be a transaction id that starts with 'q1.', got {id!r}")
         return self._services().recovery.resolve(transaction, adopt=adopt)
 
     def close(self) -> None:
-        """Stop recovery, and close its connections. The client stays open."""
+        """Stop recovery, and close the coordinator's connections. This does not close `client`."""
         self._is_closed = True
-        if services := self._by_process.get(current_pid()):
+        if services := self._per_process.get():
             self._background.stop()
             for database in services.databases:
                 database.close()
@@ -315,35 +325,37 @@ class Coordinator:
             self._client.close()
 
     def _services(self) -> Services:
-        """The parts for this process. Two processes must never share a lane or a connection."""
+        """Return the parts of the coordinator for this process, and create them on first use."""
         if self._is_closed:
-            raise UsageError("the coordinator is closed: make a new one")
-        pid = current_pid()
-        if pid not in self._by_process:
-            decisions = DecisionLog(self._client, self._retention_s / 2)
-            databases = Databases(self._sources)
-            services = Services(
-                decisions, databases, Recovery(decisions, databases, self._recovery_delay_s)
-            )
-            if self._by_process.setdefault(pid, services) is services:
-                self._background = BackgroundThreads()
-                if self._recover:
-                    self._start_recovery(services)
-        return self._by_process[pid]
+            raise UsageError("coordinator is closed; create a new one")
+        if services := self._per_process.get():
+            return services
+        # A forked child must not inherit the idle decision counters. Parent and child would both
+        # prepare a "transaction 5" of the same counter, and one decision would commit the branches
+        # of both, even if the other transaction had prepared in only one of its databases.
+        decisions = DecisionLog(self._client, self._retention_s / 2)
+        databases = Databases(self._sources)
+        new = Services(decisions, databases, Recovery(decisions, databases, self._recovery_delay_s))
+        services = self._per_process.get_or_create(lambda: new)
+        if services is new:  # otherwise another thread was first, and starts the threads
+            self._background = BackgroundThreads()
+            if self._recover:
+                self._start_recovery(services)
+        return services
 
     def _start_recovery(self, services: Services) -> None:
         repeat = self._background.repeat
-        upkeep_s = min(UPKEEP_S, self._retention_s / 4)
+        maintenance_s = min(MAINTENANCE_S, self._retention_s / 4)
         for database in services.databases:
             sweep = functools.partial(services.recovery.sweep, database)
             repeat(f"recovery of {database.name}", self._recovery_delay_s / 4, sweep)
-            upkeep = functools.partial(self._maintain, database)
-            repeat(f"upkeep of {database.name}", upkeep_s, upkeep)
+            maintenance = functools.partial(self._maintain, database)
+            repeat(f"maintenance of {database.name}", maintenance_s, maintenance)
         collector = GarbageCollector(services.decisions, services.databases, self._retention_s)
-        repeat("collection of lanes", self._retention_s / 4, collector.collect)
+        repeat("garbage collection", self._retention_s / 4, collector.collect)
         publisher = StatusPublisher(store_of(async_client_of(self._client)))
         publish = functools.partial(self._publish, publisher, services.recovery)
-        repeat("publishing the status", self._recovery_delay_s, publish)
+        repeat("status publishing", self._recovery_delay_s, publish)
 
     def _publish(self, publisher: StatusPublisher, recovery: Recovery) -> None:
         for status in list(recovery.statuses.values()):
@@ -356,12 +368,12 @@ class Coordinator:
 
 
 def _blocking_twin(client: AsyncClient) -> Client:
-    """Recovery must go on while the application's event loop is busy, so it has its own client."""
+    """Return a separate client, so that recovery continues while the event loop is busy."""
     store = store_of(client)
     return Client(store.location(), timeout=store.timeout)
 
 
 def _positive(name: str, duration: Duration) -> float:
     if seconds(duration) <= 0:
-        raise UsageError(f"`{name}` must be positive, not {duration}")
+        raise InvalidValue(f"{name} must be positive, got {duration}")
     return seconds(duration)

@@ -1,4 +1,8 @@
-"""The coordinator's view of its databases: their ids, prepared branches and receipts."""
+"""The coordinator's own connections to its databases, for installation and recovery.
+
+These connections never come from the application's pool. That pool may be exhausted by requests
+that wait for the locks of a prepared branch, which only recovery can release.
+"""
 
 from __future__ import annotations
 
@@ -11,34 +15,36 @@ from concurrent import futures
 from typing import TypeVar
 
 from quorate.service.sql.connection import Row
+from quorate.service.sql.drivers import NETWORK_TIMEOUT_S, Dialect, driver_of, error_code
+from quorate.service.sql.sources import Connect, Source, connector, source_dialect
 from quorate.service.sql.two_phase import requirements
-from quorate.service.sql.two_phase.dialects import TwoPhaseDialect, dialect_of, error_code
+from quorate.service.sql.two_phase.dialects import TwoPhaseDialect, dialect_of
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
-from quorate.service.sql.two_phase.links import Link
 from quorate.service.sql.two_phase.requirements import Problem
-from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S, Source, connector
 
 log = logging.getLogger("quorate")
 T = TypeVar("T")
 
 TABLES = {
-    # The id has its own table: reading that of the receipts would make SERIALIZABLE branches
-    # conflict.
+    # The id of the database. It is not a row of the next table, because every branch reads it, and
+    # SERIALIZABLE branches that read and wrote the same table would conflict with each other.
     "quorate_database": "one INT PRIMARY KEY, id VARCHAR(32) NOT NULL",
+    # The commit markers: for each decision counter ("lane"), the last transaction committed here.
     "quorate_receipts": "lane VARCHAR(48) PRIMARY KEY, number BIGINT NOT NULL",
+    # The idempotency keys.
     "quorate_keys": "id VARCHAR(48) PRIMARY KEY, created BIGINT NOT NULL",
 }
-NOT_INSTALLED = "lacks the coordinator's tables: call install() once"
+NOT_INSTALLED = "does not have the coordinator's tables; call Coordinator.install() once"
 
 
 class Database:
-    """A database, and one connection to it that any thread may use.
+    """A database, with one connection that all threads of the coordinator share.
 
     Attributes:
-        name: Its name in the coordinator's `databases`.
-        id: The random id that `install` has given it; "" until it has been read.
-        problems: The reasons why it cannot take part, as of the last `inspect`.
+        name: The key of the database in the coordinator's `databases`.
+        id: The random id that `install` stored in the database; "" until it has been read.
+        problems: The reasons why the database is unsuitable, as of the last `inspect`.
     """
 
     def __init__(self, name: str, source: Source) -> None:
@@ -46,11 +52,13 @@ class Database:
         self.id = ""
         self.problems: list[Problem] = []
         self._connect = connector(source)
+        if source_dialect(source) is Dialect.SQLITE:
+            raise DatabaseUnsuitable(str(requirements.SQLITE))
         self._dialect: TwoPhaseDialect | None = None
         self._lock = threading.RLock()
 
     def install(self) -> None:
-        """Create the tables. Raises DatabaseUnsuitable if the database cannot take part."""
+        """Create the tables. Raises DatabaseUnsuitable if the database's settings are unsafe."""
         with self._connection() as dialect:
             self.problems = dialect.problems()
             self.require_suitable()
@@ -58,78 +66,88 @@ class Database:
         self.inspect()
 
     def inspect(self) -> None:
-        """Read the id and the settings."""
+        """Read the database's id, and check its settings."""
         with self._connection() as dialect:
             self.problems = dialect.problems()
             try:
-                [(self.id,)] = dialect.link.run("SELECT id FROM quorate_database")
+                [(self.id,)] = dialect.sql.execute_raw("SELECT id FROM quorate_database")
             except Exception as error:
                 if error_code(error) == dialect.missing_table:
-                    raise DatabaseUnsuitable(f"{self.name} {NOT_INSTALLED}") from error
+                    raise DatabaseUnsuitable(f"database {self.name!r} {NOT_INSTALLED}") from error
                 raise
 
     def require_suitable(self) -> None:
         """Raise DatabaseUnsuitable if there are problems."""
         if self.problems:
             raise DatabaseUnsuitable(
-                f"{self.name} cannot take part: {'; '.join(map(str, self.problems))}"
+                f"database {self.name!r} cannot be used for two-phase commit: "
+                + "; ".join(map(str, self.problems))
             )
 
     def prepared(self) -> dict[str, tuple[TransactionId, float | None]]:
-        """Quorate's prepared branches by name, with transaction and age. Others are left out."""
+        """Return the transaction and age of each prepared branch of Quorate, by branch name."""
         with self._connection() as dialect:
             ages = dialect.prepared()
         return {name: (id, age) for name, age in ages.items() if (id := TransactionId.parse(name))}
 
     def has_commit_marker(self, id: TransactionId) -> bool:
-        """Whether the database has committed its branch of a transaction, or a later one."""
+        """Return whether the database has committed its branch of a transaction."""
+        # A later number counts, too. All transactions of a counter write the same row, which a
+        # prepared branch keeps locked, so a later one can commit only after this one has ended.
         where = f"lane = '{id.counter_name}' AND number >= {id.number}"
         return bool(self._run(f"SELECT 1 FROM quorate_receipts WHERE {where}"))
 
     def has_key(self, key_id: str) -> bool:
-        """Whether the database has committed a transaction with an idempotency key."""
+        """Return whether the database has committed a transaction with this idempotency key."""
         return bool(self._run(f"SELECT 1 FROM quorate_keys WHERE id = '{key_id}'"))
 
     def take_over(self, commits: Mapping[str, bool]) -> None:
-        """Try to commit or roll back branches. Only a receipt shows that a commit has succeeded."""
+        """Try to commit (True) or roll back (False) prepared branches, given by name.
+
+        Failures are only logged. Only the commit marker proves that a commit has succeeded.
+        """
         with self._connection() as dialect:
             for name in dialect.detach(commits):
                 try:
                     dialect.finish(name, commit=commits[name])
-                except Exception as error:  # as when another process has been faster
-                    log.info("could not finish %s in %s: %s", name, self.name, error)
+                except Exception as error:  # for example, another process finished it first
+                    log.info(
+                        "could not finish branch %s in database %r: %s", name, self.name, error
+                    )
 
     def delete_commit_marker(self, id: TransactionId) -> None:
-        """Delete the receipt of a lane that has been forgotten."""
+        """Delete the commit marker of a counter that has been deleted from the store."""
         with self._connection() as dialect:
             delete = f"DELETE FROM quorate_receipts WHERE lane = '{id.counter_name}'"
-            dialect.link.run(dialect.with_short_lock_timeout(delete))
+            dialect.sql.execute_raw(dialect.with_short_lock_timeout(delete))
 
     def delete_old_keys(self, age_s: float) -> bool:
-        """Delete some idempotency keys that are older than this. Returns whether there were any."""
+        """Delete a batch of idempotency keys older than `age_s`. Return whether there were any."""
         with self._connection() as dialect:
             old = f"created < {dialect.now} - {age_s:.0f}"
-            rows = dialect.link.run(f"SELECT id FROM quorate_keys WHERE {old} LIMIT 1000")
+            rows = dialect.sql.execute_raw(f"SELECT id FROM quorate_keys WHERE {old} LIMIT 1000")
             ids = ", ".join(f"'{id}'" for (id,) in rows if is_key_id(id))
             if ids:
                 delete = f"DELETE FROM quorate_keys WHERE id IN ({ids}) AND {old}"
-                dialect.link.run(dialect.with_short_lock_timeout(delete))
+                dialect.sql.execute_raw(dialect.with_short_lock_timeout(delete))
             return bool(ids)
 
     def close(self) -> None:
-        """Close the connection, unless a statement hangs on it."""
+        """Close the connection, unless another thread is stuck in a statement on it."""
         if self._lock.acquire(timeout=1):
             self._disconnect()
             self._lock.release()
 
     def _run(self, query: str) -> list[Row]:
         with self._connection() as dialect:
-            return dialect.link.run(query)
+            return dialect.sql.execute_raw(query)
 
     @contextlib.contextmanager
     def _connection(self) -> Iterator[TwoPhaseDialect]:
         if not self._lock.acquire(timeout=NETWORK_TIMEOUT_S):
-            raise TimeoutError(f"{self.name} does not answer")
+            raise TimeoutError(
+                f"timed out after {NETWORK_TIMEOUT_S} s waiting for database {self.name!r}"
+            )
         try:
             if self._dialect is None:
                 self._dialect = _open(self._connect)
@@ -144,11 +162,11 @@ class Database:
         dialect, self._dialect = self._dialect, None
         if dialect is not None:
             with contextlib.suppress(Exception):
-                dialect.link.discard()
+                dialect.sql.discard()
 
 
 class Databases:
-    """The databases of a coordinator. They are asked concurrently, because one may hang."""
+    """All databases of a coordinator. Queries go to them concurrently, because one may hang."""
 
     def __init__(self, sources: Mapping[str, Source]) -> None:
         self._all = [Database(name, source) for name, source in sources.items()]
@@ -157,25 +175,29 @@ class Databases:
         return iter(self._all)
 
     def install(self) -> None:
-        """Create the tables in each. Raises DatabaseUnsuitable if one cannot take part."""
+        """Create the tables in each database. Raises DatabaseUnsuitable if one cannot be used."""
         names: dict[str, str] = {}
         for database in self:
             database.install()
             other = names.setdefault(database.id, database.name)
             if other != database.name:
                 raise DatabaseUnsuitable(
-                    f"{other} and {database.name} are one database, or copies of one: name it "
-                    "once; or, in a copy, empty the tables quorate_database and quorate_receipts"
+                    f"databases {other!r} and {database.name!r} have the same id. If they are the "
+                    "same database, list it only once. If one is a copy of the other, empty its "
+                    "tables quorate_database and quorate_receipts"
                 )
 
     def known(self, id: str) -> Database | None:
-        """The database with this id, if it is known to be fit. This does not block."""
+        """Return the database with this id if it is already known to be suitable. Never blocks."""
         return next((each for each in self if each.id == id and not each.problems), None)
 
     def find(self, id: str) -> Database:
-        """The database with this id. Raises Aborted unless it can take part."""
+        """Inspect all databases, and return the one with this id.
+
+        Raises Aborted if it may be unreachable, and DatabaseUnsuitable if it is unknown or unsafe.
+        """
         inspections = {in_background(each.inspect): each for each in self}
-        silent = {each.name for each in self}
+        unreachable = {each.name for each in self}
         with contextlib.suppress(TimeoutError):
             for inspection in futures.as_completed(inspections, NETWORK_TIMEOUT_S):
                 database = inspections[inspection]
@@ -183,27 +205,28 @@ class Databases:
                     database.require_suitable()
                     return database
                 if isinstance(inspection.exception(), DatabaseUnsuitable | None):
-                    silent.discard(database.name)
-        if silent:
-            raise Aborted(f"nothing was committed: cannot reach {', '.join(sorted(silent))}")
+                    unreachable.discard(database.name)
+        if unreachable:
+            names = ", ".join(sorted(unreachable))
+            raise Aborted(f"transaction aborted: could not reach these databases: {names}")
         raise DatabaseUnsuitable(
-            "an enlisted database is not among the coordinator's `databases`, so nobody would "
-            "recover it: add it there"
+            "an enlisted database is not one of the coordinator's `databases`, so it could not be "
+            "recovered after a crash; add it to `databases`"
         )
 
-    def any_confirms(self, question: Callable[[Database], bool], timeout_s: float) -> bool:
-        """Whether some database answers yes in time."""
-        answers = [in_background(question, each) for each in self]
+    def any_confirms(self, query: Callable[[Database], bool], timeout_s: float) -> bool:
+        """Return whether `query` is true for some database in time. False proves nothing."""
+        results = [in_background(query, each) for each in self]
         with contextlib.suppress(TimeoutError):
-            for answer in futures.as_completed(answers, timeout_s):
-                if not answer.exception() and answer.result():
+            for result in futures.as_completed(results, timeout_s):
+                if not result.exception() and result.result():
                     return True
         return False
 
 
 def create_tables(dialect: TwoPhaseDialect) -> None:
-    """Create the tables that a database lacks, and give it an id unless it has one."""
-    run = dialect.link.run
+    """Create any missing tables, and give the database an id unless it has one."""
+    run = dialect.sql.execute_raw
     for name, columns in TABLES.items():
         run(f"CREATE TABLE IF NOT EXISTS {name} ({columns}){dialect.table_options}")
     if not run("SELECT 1 FROM quorate_database"):
@@ -211,7 +234,7 @@ def create_tables(dialect: TwoPhaseDialect) -> None:
 
 
 def in_background(function: Callable[..., T], *arguments: object) -> futures.Future[T]:
-    """Call a function in a thread that does not keep the program alive, unlike an executor's."""
+    """Call a function in a daemon thread. An executor's thread would delay the program's exit."""
     future: futures.Future[T] = futures.Future()
 
     def run() -> None:
@@ -225,33 +248,40 @@ def in_background(function: Callable[..., T], *arguments: object) -> futures.Fut
 
 
 def check_database(source: Source) -> list[Problem]:
-    """Find the reasons why a database cannot take part in atomic commit. This changes nothing.
+    """Check whether a database is suitable for two-phase commit, without changing anything.
 
     Args:
-        source: A URL, an engine of SQLAlchemy, or a function that returns a new connection.
+        source: A URL, a Django alias, a SQLAlchemy engine, or a connection factory.
 
     Returns:
-        The problems; none if the database is fit. If it cannot be reached, the driver's error is
-        raised.
+        The problems, or an empty list if the database is suitable. If the database is unreachable,
+        the driver's exception is raised.
     """
+    if source_dialect(source) is Dialect.SQLITE:  # connecting would create the file
+        return [requirements.SQLITE]
     try:
         dialect = _open(connector(source))
-    except DatabaseUnsuitable as refusal:
-        if refusal.args == (str(requirements.SQLITE),):
+    except DatabaseUnsuitable as error:
+        if error.args == (str(requirements.SQLITE),):
             return [requirements.SQLITE]
         raise
     try:
         return dialect.problems()
     finally:
-        dialect.link.discard()
+        dialect.sql.discard()
 
 
-def _open(connect: Callable[[], object]) -> TwoPhaseDialect:
-    link = Link(connect())
+def _open(connect: Connect) -> TwoPhaseDialect:
+    connection = connect()
     try:
-        dialect = dialect_of(link)
+        if driver_of(connection) is None:  # a framework's connection may be the application's, too
+            raise DatabaseUnsuitable(
+                "a connection factory must return a psycopg or PyMySQL connection, "
+                f"got {type(connection).__name__}"
+            )
+        dialect = dialect_of(connection)
         dialect.configure_for_recovery()
     except BaseException:
-        link.discard()
+        connection.close()
         raise
     return dialect

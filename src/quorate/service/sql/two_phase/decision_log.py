@@ -1,7 +1,25 @@
-"""The decisions. A lane is a counter in the store that one transaction at a time advances.
+"""The decision log: the record in the store of which transactions are committed.
 
-Transaction n of a lane is committed if and only if the counter reaches n. A closed lane never
-advances and a deleted one never comes back, so there are no abort records to keep or to forget.
+The log consists of *decision counters*. Each is one key, owned by one process, and serves one
+transaction at a time. A process has as many counters as it runs transactions concurrently.
+
+    Transaction n of a counter is committed if and only if the counter reaches n.
+
+A counter changes only in these ways, and never goes back:
+
+                     decide (owner)
+    create (owner)      +-----+      close (anyone)            delete (garbage collector)
+    -------------->  open, count=n  --------------->  closed  --------------------------->  gone
+
+`decide` commits transaction n + 1 by advancing the count. `close` aborts transaction n + 1 by
+making the count final. Each is a compare-and-set that requires the counter to be open at n, and the
+store applies writes one at a time, so at most one of the two succeeds. That is the single point at
+which a transaction's outcome is fixed for all of its databases.
+
+Why not one key for each transaction? An "aborted" key could never be deleted: a paused coordinator
+might wake up a day later, find no key, and write "committed" for branches that were rolled back. A
+decision here requires an existing, open counter, so deleting a closed one keeps late decisions out.
+`examples/specs/key_per_transaction.py` shows the other design failing.
 """
 
 from __future__ import annotations
@@ -24,7 +42,7 @@ from quorate.service.client.sync_client import Client
 from quorate.service.sql.two_phase.ids import TransactionId
 
 PREFIX = f"{LANES_PREFIX.decode()}transactions/"
-"""Users need the lock right for the name "transactions"."""
+"""The prefix of all counters. To use it, a user needs the lock permission for "transactions"."""
 
 
 class Decision(enum.Enum):
@@ -34,18 +52,19 @@ class Decision(enum.Enum):
     ABORTED = "aborted"
     UNDECIDED = "undecided"
     FORGOTTEN = "forgotten"
-    """The lane is gone: the transaction has committed in all databases, or it never can."""
+    """The counter was deleted. Either all databases have committed, or none ever will."""
     FOREIGN = "foreign"
-    """The transaction began with another store, which alone could tell."""
+    """The transaction began with another store, and only that store knows the decision."""
 
 
 class CounterRecord(msgspec.Struct, frozen=True):
-    """The value of a lane's key.
+    """The value of a counter's key.
 
     Attributes:
-        count: The number of its last committed transaction.
+        count: The number of the last committed transaction.
         closed: Whether the count is final.
-        owed: For each database, by id, the last committed transaction that wrote to it.
+        owed: For each database id, the number of the last committed transaction that wrote to that
+            database. The counter must be kept until each shows the commit marker for that number.
     """
 
     count: int = 0
@@ -54,14 +73,14 @@ class CounterRecord(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, item: Item) -> CounterRecord:
-        """The record in a lane's item."""
+        """Decode the value of a counter's key."""
         record: CounterRecord = decode_json(item.value, cls)
         return record
 
 
 @dataclass
 class DecisionCounter:
-    """A lane as its owner knows it. It is in the store only once a transaction has prepared."""
+    """The owner's copy of a counter. The key is created only when a transaction has to prepare."""
 
     store_id: int
     name: str = field(default_factory=lambda: secrets.token_hex(8))
@@ -70,16 +89,17 @@ class DecisionCounter:
 
     @property
     def next_id(self) -> TransactionId:
-        """The only transaction that the lane can commit next."""
+        """The id of the only transaction that this counter can commit next."""
         return TransactionId(self.store_id, self.name, self.record.count + 1)
 
 
 class DecisionLog:
-    """The lanes in a store, and those of them that this process owns and is not using.
+    """Reads and writes the counters in the store, and pools the idle ones of this process.
 
     Args:
         client: The client of the store.
-        reuse_s: Seconds for which an idle lane is used again. Later, it may have been closed.
+        reuse_s: Seconds after its last change for which a counter is reused. The garbage collector
+            closes idle counters, and a transaction that used a closed one would be aborted.
     """
 
     def __init__(self, client: Client, reuse_s: float) -> None:
@@ -88,10 +108,10 @@ class DecisionLog:
         self._idle: deque[DecisionCounter] = deque()
         self._store_id = 0
 
-    # For the owner of a lane.
+    # For the process that owns a counter.
 
     def take(self) -> DecisionCounter:
-        """An idle lane, or a new one."""
+        """Return an idle counter or a new one, for the exclusive use of one transaction."""
         store_id = self._store_id or self._learn_store_id()
         while True:
             try:
@@ -105,16 +125,19 @@ class DecisionLog:
                 return counter
 
     def release(self, counter: DecisionCounter) -> None:
-        """Let a lane serve another transaction."""
+        """Return a counter to the pool. See `Commit.release_counter` for when that is safe."""
         self._idle.append(counter)
 
     def create(self, counter: DecisionCounter) -> None:
-        """Put a new lane into the store. This must precede its first PREPARE."""
+        """Write a new counter to the store. This must complete before its first PREPARE is sent."""
+        # Recovery takes a missing counter for a deleted one, and rolls its branches back. If a
+        # branch could prepare first, recovery might do that while the coordinator was paused. The
+        # coordinator would then create the counter, decide to commit, and commit the other branch.
         key = _key(counter.next_id)
         self._write(key.version == 0, key, counter.record, counter.store_id)
 
     def decide(self, counter: DecisionCounter, database_ids: Iterable[str]) -> bool:
-        """Commit the lane's next transaction, unless the lane was closed or deleted."""
+        """Commit the counter's next transaction. Return False if the counter is closed or gone."""
         id = counter.next_id
         key = _key(id)
         owed = counter.record.owed | dict.fromkeys(database_ids, id.number)
@@ -126,42 +149,56 @@ class DecisionLog:
         return True
 
     def _is_open(self, key: Key, counter: DecisionCounter) -> Condition:
+        """Return the condition that the counter is exactly as its owner last wrote it."""
+        # The coordinator prepares branches in A and B, and is paused for 5 s. After 1 s, recovery
+        # closes the counter and rolls back the branch in A. When the coordinator resumes, its
+        # decision must fail, or it would commit in B alone. Comparing the whole value rejects the
+        # decision if the counter is closed, and also if it has been deleted since.
         return key.value == msgspec.json.encode(counter.record)
 
-    # For anybody.
+    # For any process.
 
     def read(self, id: TransactionId) -> Decision:
-        """The decision so far."""
+        """Return the decision so far. UNDECIDED may still become COMMITTED, so never act on it."""
         return self._read(id)[0]
 
     def settle(self, id: TransactionId) -> Decision:
-        """The final decision. This aborts a transaction that is undecided."""
+        """Return the final decision. An undecided transaction is aborted by closing its counter."""
         while True:
             decision, item = self._read(id)
             if item is None or decision is not Decision.UNDECIDED:
                 return decision
+            # The coordinator's decision may be in flight right now, and may win. So do not assume
+            # that closing succeeded: read again, and report whichever write came first.
             self.close(item, id.store_id)
 
     def items(self) -> Items:
-        """The lanes that began with the present store."""
+        """Return the counters that were created in this store, and not before a restore."""
         return self._client.range(prefix=f"{PREFIX}{self._learn_store_id():x}.")
 
     def close(self, item: Item, store_id: int) -> None:
-        """Make the count of a lane final, unless the lane has changed since it was read."""
+        """Make a counter's count final, unless the counter has changed since `item` was read."""
+        # Recovery reads count 4. The coordinator then advances the count to 5, and commits its
+        # branch in A. An unconditional write of "closed at 4" would now erase that decision, and
+        # recovery would roll back the branch in B. With the condition, this write fails instead.
         key = Key(item.key)
         closed = msgspec.structs.replace(CounterRecord.of(item), closed=True)
         self._write(key.value == item.value, key, closed, store_id)
 
     def delete(self, item: Item, store_id: int) -> None:
-        """Forget a closed lane."""
+        """Delete a closed counter. See `GarbageCollector` for when that is safe."""
         self._client.delete(item.key, store_id=store_id)
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
         key = PREFIX + id.counter_name
-        items = self._client.range(key, key + "\0")  # unlike `get`, this names the store
+        items = self._client.range(key, key + "\0")  # unlike `get`, this returns the store id
         item = items[0] if items else None
         record = CounterRecord.of(item) if item else None
-        if record and record.count >= id.number:  # a restored copy may lack commits, never add any
+        # The order of these tests matters. A store that was restored from a backup has a new id,
+        # and lacks whatever was decided after the backup. A commit that it does show is real. But
+        # an open or missing counter there proves nothing: the original store may have committed the
+        # transaction later, and some databases may have followed.
+        if record and record.count >= id.number:
             return Decision.COMMITTED, item
         if self._is_foreign(id, items.store_id):
             return Decision.FOREIGN, item
@@ -173,6 +210,9 @@ class DecisionLog:
         return id.store_id != store_id
 
     def _write(self, condition: Condition, key: Key, record: CounterRecord, store_id: int) -> bool:
+        # Each write names the store that it is meant for. Suppose a backup is taken while a counter
+        # is open, recovery then closes the counter and rolls back, and the backup is restored. The
+        # counter is open again, so without the id a paused coordinator's decision would succeed.
         put = key.put(msgspec.json.encode(record))
         try:
             return self._client.txn(condition, then=[put], store_id=store_id).succeeded
@@ -188,7 +228,7 @@ class DecisionLog:
 
 
 def transaction_of(item: Item, number: int) -> TransactionId:
-    """The transaction with this number in the lane that an item holds."""
+    """Return the id of the transaction with this number in the counter that `item` holds."""
     store, counter = item.key.decode().removeprefix(PREFIX).split(".")
     return TransactionId(int(store, 16), counter, number)
 

@@ -1,7 +1,7 @@
-"""The SQL of two-phase commit in PostgreSQL and in MariaDB.
+"""The SQL statements of two-phase commit, for PostgreSQL and for MariaDB.
 
-Statements are sent together where the server allows it: round trips are most of a commit's cost.
-All values within them are names that Quorate has made or parsed.
+Statements are batched where the server allows it, because round trips are most of a commit's cost.
+They have no parameters: every interpolated value is a name that Quorate generated or validated.
 """
 
 from __future__ import annotations
@@ -11,23 +11,24 @@ import contextlib
 import math
 import time
 from collections.abc import Collection
-from typing import ClassVar, NamedTuple
+from typing import Any, ClassVar, NamedTuple
 
+from quorate.errors import InvalidType
+from quorate.service.sql.connection import SqlConnection, adapt, wait
+from quorate.service.sql.drivers import Dialect, driver_of, error_code, in_transaction
 from quorate.service.sql.two_phase import requirements
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
-from quorate.service.sql.two_phase.links import Link, packages_of, wait
 from quorate.service.sql.two_phase.requirements import Problem
 
-POSTGRESQL_DRIVERS = {"psycopg", "psycopg2", "asyncpg"}
-MARIADB_DRIVERS = {"pymysql", "aiomysql", "MySQLdb"}
-IN_TRANSACTION = "this connection is in a transaction already: commit that before you enlist it"
+IN_TRANSACTION = "connection is already in a transaction; commit or roll back before enlist()"
+ROLLED_BACK = "transaction aborted: an enlisted connection was rolled back inside the block"
 DETACH_S = 0.1
-"""How long MariaDB gets to let go of a branch after the connection has released its locks."""
+"""How long to wait for MariaDB to detach a branch after its connection has released its locks."""
 
 
 class Timeouts(NamedTuple):
-    """Seconds that a branch may wait for a lock, and may be idle before it is prepared."""
+    """How many seconds a branch may wait for a lock, and may be idle before it is prepared."""
 
     lock_s: float
     idle_s: float
@@ -38,28 +39,31 @@ class TwoPhaseDialect(abc.ABC):
 
     table_options: ClassVar[str] = ""
     now: ClassVar[str]
-    """An expression for the seconds since 1970."""
+    """An SQL expression for the current Unix time in seconds."""
     missing_table: ClassVar[str | int]
     duplicate_key: ClassVar[str | int]
     conflicts: ClassVar[Collection[str | int]]
     """The codes of deadlocks, lock timeouts and serialization failures."""
 
-    def __init__(self, link: Link) -> None:
-        self.link = link
+    def __init__(self, sql: SqlConnection) -> None:
+        self.sql = sql
 
     # On the application's connection.
 
     @abc.abstractmethod
     def begin(self, name: str, timeouts: Timeouts) -> None:
-        """Begin a branch in which a stray COMMIT fails."""
+        """Begin a branch in which a COMMIT by the application fails.
+
+        Such a COMMIT would otherwise take effect in this database alone, before any decision.
+        """
 
     @abc.abstractmethod
     def examine(self, name: str) -> tuple[str, bool]:
-        """The id of the database, and whether the branch may have written."""
+        """Return the id of the database, and whether the branch may have written."""
 
     @abc.abstractmethod
     def prepare(self, name: str, id: TransactionId) -> None:
-        """Write the receipt, which shows once the branch commits, and prepare the branch."""
+        """Write the commit marker, which becomes visible if the branch commits, and prepare."""
 
     @abc.abstractmethod
     def end_unprepared(self, name: str, *, commit: bool) -> None:
@@ -71,29 +75,29 @@ class TwoPhaseDialect(abc.ABC):
 
     @abc.abstractmethod
     def has_rolled_back(self, error: BaseException) -> bool:
-        """Whether an error of PREPARE or COMMIT proves that the branch is rolled back."""
+        """Return whether an error from PREPARE or COMMIT proves that the branch was rolled back."""
 
-    # On a connection of the coordinator's own.
+    # On the coordinator's own connection.
 
     @abc.abstractmethod
     def configure_for_recovery(self) -> None:
-        """Turn autocommit on."""
+        """Turn autocommit on, so that each query sees the latest commits."""
 
     @abc.abstractmethod
     def with_short_lock_timeout(self, statement: str) -> str:
-        """A statement that waits only a second for locks: a prepared branch may hold them."""
+        """Limit a statement's lock waits to one second, since a prepared branch may hold a lock."""
 
     @abc.abstractmethod
     def problems(self) -> list[Problem]:
-        """The reasons why this database cannot take part."""
+        """Return the reasons why this database is unsuitable for two-phase commit."""
 
     @abc.abstractmethod
     def prepared(self) -> dict[str, float | None]:
-        """The names of all prepared branches, with their ages in seconds if the server knows."""
+        """Return the age in seconds of every prepared branch by name; None if it is not known."""
 
     @abc.abstractmethod
     def detach(self, names: Collection[str]) -> list[str]:
-        """Take branches from their connections. Returns those that may be finished from here."""
+        """Detach branches from their connections. Return those that this connection can finish."""
 
     @abc.abstractmethod
     def finish(self, name: str, *, commit: bool) -> None:
@@ -101,7 +105,7 @@ class TwoPhaseDialect(abc.ABC):
 
 
 class PostgreSql(TwoPhaseDialect):
-    """PostgreSQL. Nothing outlives a transaction on the connection, so PgBouncer may share it."""
+    """PostgreSQL. No session state outlives a transaction, so this works through PgBouncer."""
 
     now = "extract(epoch FROM now())::bigint"
     missing_table = "42P01"
@@ -109,37 +113,39 @@ class PostgreSql(TwoPhaseDialect):
     conflicts = "40001", "40P01", "55P03"
 
     def begin(self, name: str, timeouts: Timeouts) -> None:
-        if self.link.dbapi.autocommit:
-            raise DatabaseUnsuitable(
-                "this connection commits each statement: turn its autocommit off"
-            )
-        driver = self.link.driver
-        if driver.is_in_transaction() if self._is_asyncpg else driver.info.transaction_status:
+        if self.sql.dbapi.autocommit:
+            raise DatabaseUnsuitable("connection is in autocommit mode; turn autocommit off")
+        if in_transaction(self.sql.driver_connection):
             raise DatabaseUnsuitable(IN_TRANSACTION)
         self._run_all(
             f"SET LOCAL lock_timeout = {math.ceil(timeouts.lock_s * 1000)}",
             f"SET LOCAL idle_in_transaction_session_timeout = {math.ceil(timeouts.idle_s * 1000)}",
-            # A COMMIT evaluates this cursor, fails, and so rolls back.
+            # COMMIT has to evaluate a cursor WITH HOLD. This one fails, because no setting has such
+            # a name, so the COMMIT rolls back, and the name appears in the error message.
             "DECLARE quorate_guard CURSOR WITH HOLD FOR"
-            " SELECT current_setting('do not commit here: leave the transaction() block')",
+            " SELECT current_setting('commit() is not allowed inside a transaction() block')",
         )
 
     def examine(self, name: str) -> tuple[str, bool]:
-        [(database_id, has_written, is_intact)] = self.link.run(
+        [(database_id, has_written, is_intact)] = self.sql.execute_raw(
             "SELECT id, pg_current_xact_id_if_assigned() IS NOT NULL,"
             " EXISTS (SELECT FROM pg_cursors WHERE name = 'quorate_guard') FROM quorate_database"
         )
         if not is_intact:
-            raise Aborted("nothing was committed: a connection was rolled back within the block")
+            # The application rolled back, and the driver silently began a new transaction. To
+            # commit that one would commit only the statements that came after the rollback.
+            raise Aborted(ROLLED_BACK)
         return database_id, has_written or self._has_written_foreign_table()
 
     def _has_written_foreign_table(self) -> bool:
-        """Such a write takes no transaction id here. As a writer, the branch fails to prepare."""
+        """Detect a write through a foreign data wrapper, which assigns no transaction id here."""
+        # Taken for a reader, the branch would commit its remote write without having voted. As one
+        # of several writers it fails to prepare instead, and the transaction is aborted.
         query = (
             "SELECT 1 FROM pg_foreign_table JOIN pg_locks ON relation = ftrelid"
             " WHERE pid = pg_backend_pid() AND mode <> 'AccessShareLock'"
         )
-        return bool(self.link.run(query))
+        return bool(self.sql.execute_raw(query))
 
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
@@ -151,34 +157,35 @@ class PostgreSql(TwoPhaseDialect):
 
     def end_unprepared(self, name: str, *, commit: bool) -> None:
         if commit:
-            self.link.run("CLOSE quorate_guard")
-            wait(self.link.dbapi.commit())
+            self.sql.execute_raw("CLOSE quorate_guard")
+            wait(self.sql.dbapi.commit())
         else:
-            wait(self.link.dbapi.rollback())
+            wait(self.sql.dbapi.rollback())
 
     def end_prepared(self, name: str, *, commit: bool) -> None:
         if self._is_asyncpg:  # SQLAlchemy believes that the transaction goes on, and sends no BEGIN
             self.finish(name, commit=commit)
-            wait(self.link.dbapi.rollback())
+            wait(self.sql.dbapi.rollback())
             return
-        wait(self.link.dbapi.rollback())  # only psycopg2 needs to be told that it has ended
+        wait(self.sql.dbapi.rollback())  # only psycopg2 needs to be told that it has ended
         self._set_autocommit(True)
         self.finish(name, commit=commit)
         self._set_autocommit(False)
 
     def has_rolled_back(self, error: BaseException) -> bool:
-        # Trouble with the connection, the server or its resources may also come after the commit.
+        # These classes of SQLSTATE mean a failure of the connection, the server or its resources,
+        # which can also happen after the statement has taken effect.
         code = error_code(error)
         return isinstance(code, str) and not code.startswith(
             ("08", "40003", "53", "57", "58", "XX")
         )
 
     def configure_for_recovery(self) -> None:
-        self.link.dbapi.rollback()
+        self.sql.dbapi.rollback()
         self._set_autocommit(True)
 
     def problems(self) -> list[Problem]:
-        rows = self.link.run(
+        rows = self.sql.execute_raw(
             "SELECT name, setting FROM pg_settings"
             " WHERE name IN ('server_version_num', 'max_prepared_transactions', 'fsync')"
             " UNION ALL SELECT 'in_recovery', pg_is_in_recovery()::text"
@@ -186,7 +193,7 @@ class PostgreSql(TwoPhaseDialect):
         return list(requirements.postgresql_problems(dict(rows)))
 
     def prepared(self) -> dict[str, float | None]:
-        rows = self.link.run(
+        rows = self.sql.execute_raw(
             "SELECT gid, extract(epoch FROM now() - prepared)::float FROM pg_prepared_xacts"
             " WHERE database = current_database()"
         )
@@ -196,21 +203,21 @@ class PostgreSql(TwoPhaseDialect):
         return list(names)
 
     def finish(self, name: str, *, commit: bool) -> None:
-        self.link.run(f"{_verb(commit)} PREPARED '{name}'")
+        self.sql.execute_raw(f"{_verb(commit)} PREPARED '{name}'")
 
     def with_short_lock_timeout(self, statement: str) -> str:
         return f"SET LOCAL lock_timeout = 1000; {statement}"
 
     @property
     def _is_asyncpg(self) -> bool:
-        return hasattr(self.link.driver, "is_in_transaction")
+        return hasattr(self.sql.driver_connection, "is_in_transaction")
 
     def _run_all(self, *statements: str) -> None:
         for statement in statements if self._is_asyncpg else ["; ".join(statements)]:
-            self.link.run(statement)
+            self.sql.execute_raw(statement)
 
     def _set_autocommit(self, value: bool) -> None:
-        driver = self.link.driver
+        driver = self.sql.driver_connection
         if hasattr(driver, "set_autocommit"):
             wait(driver.set_autocommit(value))
         else:
@@ -218,7 +225,12 @@ class PostgreSql(TwoPhaseDialect):
 
 
 class MariaDb(TwoPhaseDialect):
-    """MariaDB. A branch belongs to its connection, which holds a named lock to show that."""
+    """MariaDB, with XA transactions.
+
+    A prepared branch stays attached to its connection, and no other connection can finish it until
+    that one ends. So each branch holds a named lock (`GET_LOCK`), through which recovery finds the
+    connection of a paused coordinator, and kills it.
+    """
 
     table_options = " ENGINE = InnoDB"
     now = "UNIX_TIMESTAMP()"
@@ -228,12 +240,12 @@ class MariaDb(TwoPhaseDialect):
     _OUTSIDE_XA = 1400
 
     def begin(self, name: str, timeouts: Timeouts) -> None:
-        version = self.link.driver.get_server_info()
+        version = self.sql.driver_connection.get_server_info()
         if "MariaDB" not in version:
             raise DatabaseUnsuitable(str(requirements.mysql_problem(version)))
         try:
             self._run_all(
-                f"XA START '{name}'",  # from here on, the server refuses a stray COMMIT
+                f"XA START '{name}'",  # from here on, the server rejects a plain COMMIT
                 "SET @quorate_lock = @@innodb_lock_wait_timeout,"
                 " @quorate_idle = @@idle_transaction_timeout,"
                 f" @@innodb_lock_wait_timeout = {math.ceil(timeouts.lock_s)},"
@@ -247,13 +259,13 @@ class MariaDb(TwoPhaseDialect):
 
     def examine(self, name: str) -> tuple[str, bool]:
         query = f"SELECT id, IS_USED_LOCK('{name}') = CONNECTION_ID() FROM quorate_database"
-        [(database_id, is_owner)] = self.link.run(query)
+        [(database_id, is_owner)] = self.sql.execute_raw(query)
         if not is_owner:
             raise DatabaseUnsuitable(
-                "the connection has lost the lock by which recovery finds it, as behind a proxy "
-                "that shares connections: connect directly, or turn multiplexing off"
+                "connection no longer holds the GET_LOCK() lock that recovery needs, probably "
+                "because a proxy multiplexes it; connect directly, or turn multiplexing off"
             )
-        return database_id, True  # there is no cheap way to know
+        return database_id, True  # MariaDB has no cheap way to tell whether it has written
 
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
@@ -268,7 +280,7 @@ class MariaDb(TwoPhaseDialect):
             self._run_all(f"XA END '{name}'", f"XA COMMIT '{name}' ONE PHASE", _restore(name))
             return
         with contextlib.suppress(Exception):  # after a deadlock, only XA ROLLBACK is allowed
-            self.link.run(f"XA END '{name}'")
+            self.sql.execute_raw(f"XA END '{name}'")
         self._run_all(f"XA ROLLBACK '{name}'", _restore(name))
 
     def end_prepared(self, name: str, *, commit: bool) -> None:
@@ -278,27 +290,30 @@ class MariaDb(TwoPhaseDialect):
         return error_code(error) in self.conflicts
 
     def configure_for_recovery(self) -> None:
-        self.link.dbapi.autocommit(True)
-        self.link.run("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
+        self.sql.dbapi.autocommit(True)
+        self.sql.execute_raw("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
 
     def problems(self) -> list[Problem]:
-        settings = self.link.run(
+        settings = self.sql.execute_raw(
             "SHOW GLOBAL VARIABLES WHERE variable_name IN"
             " ('version', 'innodb_flush_log_at_trx_commit', 'log_bin', 'sync_binlog', 'wsrep_on')"
         )
-        tables = self.link.run(
+        tables = self.sql.execute_raw(
             "SELECT table_name FROM information_schema.tables"
             " WHERE table_schema = DATABASE() AND engine <> 'InnoDB' ORDER BY 1"
         )
         return list(requirements.mariadb_problems(dict(settings), [name for (name,) in tables]))
 
     def prepared(self) -> dict[str, float | None]:
-        # This lists the whole server. The store decides, so any database may finish a branch.
-        return {row[3].decode(errors="replace"): None for row in self.link.run("XA RECOVER")}
+        # This lists the branches of all databases on the server. That is safe, because the outcome
+        # of a branch comes from the store, whichever connection finishes it.
+        return {row[3].decode(errors="replace"): None for row in self.sql.execute_raw("XA RECOVER")}
 
     def detach(self, names: Collection[str]) -> list[str]:
-        # While the owner's connection ends, XA COMMIT may answer OK and commit nothing: the branch
-        # is hidden until the next restart. Waiting makes that unlikely; receipts make it harmless.
+        # While the owner's connection is being torn down, XA COMMIT from another connection may
+        # report success and commit nothing. The branch then disappears from XA RECOVER until the
+        # server restarts. Waiting makes that unlikely. If it happens anyway, the commit marker is
+        # missing, so the decision is kept, and recovery commits the branch when it reappears.
         for owner in filter(None, map(self._owner, names)):
             self._kill(owner)
         free = [name for name in names if not self._owner(name)]
@@ -307,52 +322,48 @@ class MariaDb(TwoPhaseDialect):
         return free
 
     def finish(self, name: str, *, commit: bool) -> None:
-        self.link.run(f"XA {_verb(commit)} '{name}'")
+        self.sql.execute_raw(f"XA {_verb(commit)} '{name}'")
 
     def with_short_lock_timeout(self, statement: str) -> str:
         return f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {statement}"
 
     def _owner(self, name: str) -> int | None:
-        owner: int | None = self.link.run(f"SELECT IS_USED_LOCK('{name}')")[0][0]
+        owner: int | None = self.sql.execute_raw(f"SELECT IS_USED_LOCK('{name}')")[0][0]
         return owner
 
     def _kill(self, connection_id: int) -> None:
-        with contextlib.suppress(Exception):  # it has ended meanwhile, or is another user's
-            self.link.run(f"KILL CONNECTION {connection_id}")
+        with contextlib.suppress(Exception):  # it has already ended, or is another user's
+            self.sql.execute_raw(f"KILL CONNECTION {connection_id}")
             time.sleep(DETACH_S / 10)
 
     def _run_all(self, *statements: str) -> None:
-        self.link.run(f"BEGIN NOT ATOMIC {'; '.join(statements)}; END")
+        self.sql.execute_raw(f"BEGIN NOT ATOMIC {'; '.join(statements)}; END")
 
 
-def dialect_of(link: Link) -> TwoPhaseDialect:
-    """The dialect of a connection. Raises DatabaseUnsuitable if there is none."""
-    packages = packages_of(link.driver)
-    if packages & POSTGRESQL_DRIVERS and hasattr(link.dbapi, "rollback"):
-        return PostgreSql(link)
-    if packages & MARIADB_DRIVERS:
-        return MariaDb(link)
-    if packages & {"sqlite3", "aiosqlite"}:
+def dialect_of(connection: Any) -> TwoPhaseDialect:
+    """Return the dialect for a connection. Raises DatabaseUnsuitable if it is not supported."""
+    try:
+        sql = adapt(connection)
+    except InvalidType as error:
+        raise unsupported_connection(connection) from error
+    driver = driver_of(sql.driver_connection)
+    if driver is None or not hasattr(sql.dbapi, "rollback"):  # asyncpg works only in SQLAlchemy
+        raise unsupported_connection(sql.driver_connection)
+    if driver.dialect is Dialect.SQLITE:
         raise DatabaseUnsuitable(str(requirements.SQLITE))
-    raise DatabaseUnsuitable(
-        f"{link.driver.__class__.__name__} is not supported: use a Session or Connection of "
-        "SQLAlchemy, a connection of psycopg, PyMySQL or aiomysql, or a Django alias"
+    return PostgreSql(sql) if driver.dialect is Dialect.POSTGRESQL else MariaDb(sql)
+
+
+def unsupported_connection(connection: object) -> DatabaseUnsuitable:
+    """Return the exception for an object that cannot be enlisted."""
+    return DatabaseUnsuitable(
+        "expected a SQLAlchemy Session or Connection, a connection of psycopg, PyMySQL or "
+        f"aiomysql, or a Django alias; got {connection.__class__.__name__}"
     )
 
 
-def error_code(error: BaseException | None) -> str | int | None:
-    """PostgreSQL's SQLSTATE or MariaDB's error number, even if a framework has wrapped it."""
-    while error is not None:
-        if packages_of(error) & MARIADB_DRIVERS:
-            return error.args[0] if error.args and isinstance(error.args[0], int) else None
-        if state := getattr(error, "sqlstate", None) or getattr(error, "pgcode", None):
-            return str(state)
-        error = error.__cause__ if packages_of(error) & {"sqlalchemy", "django"} else None
-    return None
-
-
 def is_conflict(error: BaseException) -> bool:
-    """Whether an error is a deadlock, a lock timeout or a serialization failure."""
+    """Return whether an error is a deadlock, a lock timeout or a serialization failure."""
     return error_code(error) in (*PostgreSql.conflicts, *MariaDb.conflicts)
 
 

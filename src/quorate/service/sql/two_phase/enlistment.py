@@ -1,4 +1,9 @@
-"""The things that can be enlisted, and how each is kept in step with its framework."""
+"""What `enlist` accepts, and how each framework is kept in step with the transaction.
+
+Quorate begins and ends branches directly on the driver's connection. SQLAlchemy and Django keep
+their own transaction state and hooks, so a `Resource` tells its framework what happened, and stops
+the framework from committing or rolling back one database on its own.
+"""
 
 from __future__ import annotations
 
@@ -7,16 +12,17 @@ import inspect
 from collections.abc import Callable
 from typing import Any
 
+from quorate.service.sql.drivers import driver_of, packages_of
 from quorate.service.sql.two_phase.branch import Branch
 from quorate.service.sql.two_phase.commit import Commit
+from quorate.service.sql.two_phase.dialects import unsupported_connection
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
-from quorate.service.sql.two_phase.links import DjangoLink, Link, SqlAlchemyLink, packages_of
 
 Step = Callable[[], None]
 
 
 class Resource:
-    """Something that the application has enlisted."""
+    """A session, connection or Django database that the application has enlisted."""
 
     def __init__(self, commit: Commit) -> None:
         self._commit = commit
@@ -25,11 +31,11 @@ class Resource:
         """Begin a branch, or arrange for one to begin with the first statement."""
 
     def around_commit(self, commit: Step) -> None:
-        """Make the last writes, and call `commit`."""
+        """Flush the framework's pending writes, and call `commit`."""
         commit()
 
     def leave(self, *, committed: bool) -> None:
-        """Tell the framework that the transaction is over. The branches have ended by then."""
+        """Tell the framework that the transaction is over. All branches have ended by then."""
 
 
 class DriverConnection(Resource):
@@ -37,7 +43,7 @@ class DriverConnection(Resource):
 
     def __init__(self, commit: Commit, connection: Any) -> None:
         super().__init__(commit)
-        self._branch = commit.add(Link(connection))
+        self._branch = commit.add(connection)
 
     def join(self) -> None:
         self._commit.begin(self._branch)
@@ -48,7 +54,7 @@ class _SqlAlchemyResource(Resource):
         super().__init__(commit)
         if target.in_transaction():
             raise DatabaseUnsuitable(
-                f"this {type(target).__name__} is in a transaction already: enlist it before its "
+                f"{type(target).__name__} is already in a transaction; call enlist() before its "
                 "first statement, or commit first"
             )
         self._target = target
@@ -70,8 +76,8 @@ class _SqlAlchemyResource(Resource):
     def _begin_branch(self, connection: Any) -> None:
         if connection in self._branches:
             return
-        branch = self._branches[connection] = self._commit.add(SqlAlchemyLink(connection))
-        # A failed flush sends ROLLBACK, which MariaDB refuses within XA.
+        branch = self._branches[connection] = self._commit.add(connection)
+        # A failed flush sends ROLLBACK, which MariaDB rejects in an XA transaction.
         self._listen(connection, "rollback", lambda _: branch.roll_back())
         self._commit.begin(branch)
 
@@ -80,7 +86,7 @@ class SqlAlchemyConnection(_SqlAlchemyResource):
     """A `Connection`, or the one within an `AsyncConnection`."""
 
     def join(self) -> None:
-        if self._target.dialect.is_async:  # `enlist` cannot wait, but a statement can
+        if self._target.dialect.is_async:  # `enlist` is not awaited, so begin lazily
             self._listen(self._target, "before_cursor_execute", self._before_statement)
         else:
             self._target.begin()
@@ -112,25 +118,27 @@ class SqlAlchemySession(_SqlAlchemyResource):
         self._listen(self._target, "after_transaction_end", self._after_end)
 
     def _after_begin(self, _session: Any, _transaction: Any, connection: Any) -> None:
-        if connection not in self._branches:  # a savepoint begins, too
+        if connection not in self._branches:  # the event also fires for savepoints
             self._listen(connection, "commit", lambda _: self._take_step())
             self._begin_branch(connection)
 
     def _before_commit(self, session: Any) -> None:
         if not (self._is_leaving or session.in_nested_transaction()):
-            raise DatabaseUnsuitable("do not commit here: leave the transaction() block")
+            raise DatabaseUnsuitable("commit() is not allowed inside a transaction() block")
 
     def _after_end(self, _session: Any, transaction: Any) -> None:
-        # No branch would notice the loss of changes that were never flushed.
+        # Closing or rolling back a session drops its unflushed changes without sending any SQL.
+        # No branch would notice, and the other databases would commit without those changes.
         self._has_ended_early |= transaction.parent is None
 
     def around_commit(self, commit: Step) -> None:
         if self._has_ended_early:
             raise Aborted(
-                "nothing was committed: a session was closed or rolled back within the block; "
-                "open it outside of the block"
+                "transaction aborted: an enlisted Session was closed or rolled back inside the "
+                "block; open the Session outside the transaction() block"
             )
-        # The commit runs within Session.commit: after its hooks and its flush, which may write.
+        # Run our commit from inside Session.commit, through the "commit" event of its first
+        # connection. The session's hooks and its flush may still write, and have run by then.
         self._is_leaving = True
         self._steps.append(commit)
         self._target.commit()
@@ -146,8 +154,8 @@ class SqlAlchemySession(_SqlAlchemyResource):
             if not committed:
                 self._target.rollback()
             elif interrupted := self._target.get_transaction():
-                # Session.commit has failed after the decision. A rollback would tell hooks and
-                # objects that nothing was committed, and warn of connections that have.
+                # Session.commit failed after the decision. A rollback would wrongly tell the
+                # session's hooks and objects that nothing was committed.
                 interrupted.close()
                 self._target.expire_all()
         except Exception:
@@ -157,7 +165,7 @@ class SqlAlchemySession(_SqlAlchemyResource):
 
 
 class DjangoAlias(Resource):
-    """A database of Django. The transaction is its outermost `atomic` block."""
+    """A Django database. The branch is the outermost `atomic` block of its connection."""
 
     def __init__(self, commit: Commit, alias: str) -> None:
         from django.db import transaction
@@ -165,8 +173,8 @@ class DjangoAlias(Resource):
         super().__init__(commit)
         if not transaction.get_autocommit(alias):
             raise DatabaseUnsuitable(
-                f"{alias} is in a transaction already: enlist it outside of atomic(), and exempt "
-                "the view from ATOMIC_REQUESTS with non_atomic_requests"
+                f"database {alias!r} is already in a transaction; call enlist() outside atomic(), "
+                "and exempt the view from ATOMIC_REQUESTS with @non_atomic_requests"
             )
         self._alias = alias
         self._atomic = transaction.atomic(alias)
@@ -175,13 +183,13 @@ class DjangoAlias(Resource):
     def join(self) -> None:
         from django.db import connections
 
-        self._commit.begin(self._commit.add(DjangoLink(connections[self._alias])))
+        self._commit.begin(self._commit.add(connections[self._alias]))
 
     def around_commit(self, commit: Step) -> None:
         from django.db import transaction
 
         if transaction.get_rollback(self._alias):
-            raise Aborted(f"nothing was committed: {self._alias} is marked for rollback")
+            raise Aborted(f"transaction aborted: database {self._alias!r} is marked for rollback")
         commit()
 
     def leave(self, *, committed: bool) -> None:
@@ -193,20 +201,22 @@ class DjangoAlias(Resource):
 
 
 def is_asynchronous(target: Any) -> bool:
-    """Whether the statements of a session or connection are awaited."""
+    """Return whether the statements of a session or connection must be awaited."""
     return inspect.iscoroutinefunction(getattr(target, "commit", None))
 
 
 def resource_for(commit: Commit, target: Any) -> Resource:
-    """The resource for an argument of `enlist`."""
+    """Return the resource for an argument of `enlist`."""
     if isinstance(target, str):
         return DjangoAlias(commit, target)
-    if "sqlalchemy" not in packages_of(target):
+    if driver_of(target) is not None:
         return DriverConnection(commit, target)
+    if "sqlalchemy" not in packages_of(target):
+        raise unsupported_connection(target)
     if hasattr(target, "registry"):  # a scoped session
         target = target()
     if hasattr(target, "get_bind"):
         return SqlAlchemySession(commit, getattr(target, "sync_session", target))
     if hasattr(target, "in_transaction"):
         return SqlAlchemyConnection(commit, getattr(target, "sync_connection", target))
-    raise DatabaseUnsuitable(f"enlist a Session or a Connection, not {type(target).__name__}")
+    raise unsupported_connection(target)

@@ -1,4 +1,4 @@
-"""The errors of a transaction across databases. If its block raises nothing, it is committed."""
+"""The exceptions of two-phase commit. Each tells the caller the outcome of the transaction."""
 
 from __future__ import annotations
 
@@ -6,20 +6,21 @@ from quorate.errors import QuorateError
 
 
 class Aborted(QuorateError):
-    """No database has committed this transaction, or ever will. It is safe to try again."""
+    """No database has committed this transaction, and none ever will. It is safe to retry."""
 
 
 class DatabaseUnsuitable(Aborted):
-    """A database, connection or statement cannot take part, so trying again does not help.
+    """A database, connection or statement cannot be used in two-phase commit.
 
-    The message has the reason, and what to change.
+    The transaction is aborted, and retrying will not help. The message says what to change.
     """
 
 
 class InDoubt(QuorateError):
-    """All databases commit or none does, but it is not yet known which.
+    """The outcome is not known yet. Either all databases will commit, or none will.
 
-    Ask `Coordinator.outcome` later. If the transaction has an idempotency key, just call again.
+    Call `Coordinator.outcome` later. If the transaction has an idempotency key, you can simply
+    retry it with the same key.
 
     Args:
         id: The id of the transaction.
@@ -38,10 +39,11 @@ class InDoubt(QuorateError):
 
 
 class HeuristicMixed(QuorateError):
-    """The transaction is committed, but a database has lost its part. Do not repeat it.
+    """The transaction is committed, but one database has lost its branch. Do not retry it.
 
-    Its branch was rolled back by hand, or the database was restored or has failed over to a replica
-    that was behind. A person must compare the databases.
+    This happens if someone rolls back a prepared branch by hand, or if the database is restored or
+    fails over to a replica that was behind. An operator must compare the databases and repair the
+    data. The name is the one that XA and JTA use for this outcome.
 
     Args:
         id: The id of the transaction.
@@ -49,7 +51,7 @@ class HeuristicMixed(QuorateError):
 
     Attributes:
         id: The id of the transaction.
-        database: The name of the database that lacks its part.
+        database: The name of the database in which the transaction's changes are missing.
     """
 
     def __init__(self, id: str, database: str) -> None:
@@ -58,4 +60,7 @@ class HeuristicMixed(QuorateError):
         self.database = database
 
     def __str__(self) -> str:
-        return f"transaction {self.id} is committed, but {self.database} has lost its part"
+        return (
+            f"transaction {self.id} is committed, but database {self.database!r} has lost its "
+            "branch; compare the databases, and do not retry the transaction"
+        )

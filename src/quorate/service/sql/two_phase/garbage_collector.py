@@ -1,4 +1,14 @@
-"""Forgets old decisions, once every database has shown that it no longer needs them."""
+"""Deletes old decision counters and commit markers, once no database needs them any more.
+
+The steps for one counter must be in this order:
+
+1. Close the counter. Otherwise its owner could commit one more transaction between steps 2 and 3,
+   and we would delete a decision that the databases have yet to follow.
+2. Find the commit marker in every database that the counter's transactions wrote to.
+3. Delete the counter. From now on, recovery rolls back any prepared branch that names it.
+4. Delete the markers. If they went first and we crashed, step 2 could never succeed again, and
+   would report that the databases had lost their branches.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +30,7 @@ log = logging.getLogger("quorate")
 
 
 class GarbageCollector:
-    """Closes lanes that have been idle for `retention_s`, and deletes them after twice that."""
+    """Closes counters that have been idle for `retention_s`, and deletes them after twice that."""
 
     def __init__(self, decisions: DecisionLog, databases: Databases, retention_s: float) -> None:
         self._decisions = decisions
@@ -29,7 +39,7 @@ class GarbageCollector:
         self._unchanged_since: dict[Item, float] = {}
 
     def collect(self) -> None:
-        """Look at each lane once."""
+        """Examine each counter once."""
         items = self._decisions.items()
         now = time.monotonic()
         self._unchanged_since = {item: self._unchanged_since.get(item, now) for item in items}
@@ -42,26 +52,31 @@ class GarbageCollector:
                 self._decisions.close(item, transaction_of(item, 0).store_id)
 
     def _forget(self, item: Item) -> None:
+        """Delete a closed counter and its markers, if all of its databases have committed."""
         owed = CounterRecord.of(item).owed
-        debts = {
+        last_commits = {
             database: transaction_of(item, owed[database.id])
             for database in self._databases
             if database.id in owed
         }
-        if {database.id for database in debts} != owed.keys():
-            return  # it is left to a process that knows all of its databases
-        if all(self._has_committed(database, id) for database, id in debts.items()):
+        if {database.id for database in last_commits} != owed.keys():
+            return  # leave the counter to a process that knows all of its databases
+        if all(self._has_committed(database, id) for database, id in last_commits.items()):
             self._decisions.delete(item, transaction_of(item, 0).store_id)
-            for database, id in debts.items():
+            for database, id in last_commits.items():
                 database.delete_commit_marker(id)
 
     def _has_committed(self, database: Database, id: TransactionId) -> bool:
-        """Whether a database has the receipt of a transaction. It is not enough that it lists no
-        prepared branch: one may be hidden, and come back."""
+        """Return whether a database has the commit marker of a transaction."""
+        # It is not enough that the database lists no prepared branch. MariaDB can acknowledge
+        # XA COMMIT, commit nothing, and hide the branch until its next restart (see
+        # `MariaDb.detach`). If we had deleted the counter by then, recovery would roll back the
+        # reappearing branch, although the other databases have committed theirs.
         is_listed = any(of == id for of, _ in database.prepared().values())
         if database.has_commit_marker(id):
             return True
-        # Another collector may have deleted the receipt; then it has deleted the lane before.
+        # The marker is also missing if another process has just collected this counter. But that
+        # process deleted the counter first, so report a loss only if the counter still exists.
         if not is_listed and self._decisions.read(id) is Decision.COMMITTED:
             log.error("%s", HeuristicMixed(str(id), database.name))
         return False

@@ -1,4 +1,4 @@
-"""The block whose changes are committed in all enlisted databases, or in none."""
+"""`GlobalTransaction`: a `with` block whose changes commit in all databases or in none."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any, Protocol, Self, TypeVar, overload
 
 from quorate.errors import UsageError
-from quorate.service.sql.connection import Asynchronous, Awaited
+from quorate.service.sql.connection import Asynchronous, Awaited, wait
 from quorate.service.sql.two_phase.commit import Commit, Offload, Services, aborted_by
 from quorate.service.sql.two_phase.dialects import Timeouts, is_conflict
 from quorate.service.sql.two_phase.enlistment import (
@@ -20,7 +20,6 @@ from quorate.service.sql.two_phase.enlistment import (
 )
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, HeuristicMixed, InDoubt
 from quorate.service.sql.two_phase.ids import key_id
-from quorate.service.sql.two_phase.links import wait
 from quorate.service.sql.two_phase.recovery import Outcome
 
 log = logging.getLogger("quorate")
@@ -37,9 +36,9 @@ AsyncDriver = TypeVar("AsyncDriver", bound=Asynchronous)
 
 
 class GlobalTransaction:
-    """A transaction across databases, for one `with` or `async with` block.
+    """A transaction across databases. Use it in exactly one `with` or `async with` block.
 
-    Created by `Coordinator.transaction`, which says what leaving the block may raise.
+    Created by `Coordinator.transaction`, which describes the exceptions that the block can raise.
     """
 
     def __init__(self, services: Services, timeouts: Timeouts, key: str | None) -> None:
@@ -54,7 +53,7 @@ class GlobalTransaction:
 
     @property
     def id(self) -> str | None:
-        """The id for `Coordinator.outcome`. It is None until the commit begins."""
+        """The id to pass to `Coordinator.outcome`, or None until the commit begins."""
         return self._commit.id if self._commit else None
 
     @property
@@ -66,12 +65,15 @@ class GlobalTransaction:
 
     @property
     def repeated(self) -> bool:
-        """Whether an earlier call had committed the idempotency key, so this one did nothing."""
+        """Whether an earlier call had committed the idempotency key, so this call did nothing."""
         return self._commit is not None and self._commit.repeated
 
     @property
     def pending(self) -> list[str]:
-        """The names of databases that were down after the decision. Recovery commits there."""
+        """The names of the databases that were unreachable after the decision to commit.
+
+        Recovery commits the transaction there once they are reachable again.
+        """
         return list(self._commit.pending) if self._commit else []
 
     @overload
@@ -81,18 +83,19 @@ class GlobalTransaction:
     @overload
     def enlist(self, resource: T) -> T: ...
     def enlist(self, resource: Any) -> Any:
-        """Make a session or connection part of the transaction, before its first statement.
+        """Add a session or connection to the transaction. Call this before its first statement.
 
         Args:
-            resource: A `Session`, `Connection`, `AsyncSession` or `AsyncConnection` of SQLAlchemy;
-                a connection of psycopg, PyMySQL or aiomysql; or the alias of a Django database.
+            resource: A SQLAlchemy `Session`, `Connection`, `AsyncSession` or `AsyncConnection`; a
+                connection of psycopg, PyMySQL or aiomysql; or the alias of a Django database.
 
         Returns:
-            The resource. For a connection of an asynchronous driver, without SQLAlchemy, the call
-            must be awaited.
+            `resource`. If that is a connection of an asynchronous driver, used without SQLAlchemy,
+            the call must be awaited.
 
         Raises:
-            DatabaseUnsuitable: If it cannot take part, or is in a transaction already.
+            DatabaseUnsuitable: If the resource is not supported or is already in a transaction, or
+                if this is called outside the transaction's block.
 
         Example:
             >>> from sqlalchemy import text
@@ -102,13 +105,14 @@ class GlobalTransaction:
             1
         """
         if self._commit is None or not self._is_open:
-            raise DatabaseUnsuitable("enlist within the `with` block of the transaction")
+            raise DatabaseUnsuitable("enlist() must be called inside the transaction() block")
         if resource in self._enlisted:
             enlisted = self._resources[self._enlisted.index(resource)]
             return asyncio.sleep(0, resource) if self._is_awaited(enlisted) else resource
         if is_asynchronous(resource) != self._is_async:
             raise DatabaseUnsuitable(
-                "use `async with` for asynchronous sessions and connections, and `with` for others"
+                "asynchronous sessions and connections require `async with transaction()`, and "
+                "blocking ones require `with transaction()`"
             )
         enlisted = resource_for(self._commit, resource)
         self._enlisted.append(resource)
@@ -136,11 +140,11 @@ class GlobalTransaction:
         finally:
             self._leave(commit)
         if not isinstance(failure, Exception | None):
-            return False  # a cancellation or an interrupt goes on
-        verdict = _verdict(commit, failure)
-        if verdict is None or verdict is error:
-            return verdict is None
-        raise verdict
+            return False  # let a cancellation or KeyboardInterrupt propagate
+        to_raise = _error_to_raise(commit, failure)
+        if to_raise is None or to_raise is error:
+            return to_raise is None
+        raise to_raise
 
     async def __aenter__(self) -> Self:
         self._is_async = True
@@ -152,7 +156,7 @@ class GlobalTransaction:
 
     def _begin(self, offload: Offload) -> Self:
         if self._commit is not None:
-            raise UsageError("a transaction is used once: call transaction() again")
+            raise UsageError("a transaction cannot be reused; call transaction() again")
         self._commit = Commit(self._services, self._timeouts, self._key_id, offload)
         self._is_open = True
         return self
@@ -172,20 +176,24 @@ class GlobalTransaction:
             commit.release_counter()
 
 
-def rules_out_earlier_calls(transaction: GlobalTransaction) -> bool:
-    """Whether a transaction has found that no earlier call committed its idempotency key."""
+def has_inserted_key(transaction: GlobalTransaction) -> bool:
+    """Return whether a transaction has inserted its idempotency key in some database."""
     return transaction._commit is not None and transaction._commit.owns_key
 
 
-def _verdict(commit: Commit, failure: BaseException | None) -> BaseException | None:
-    """The error that the block raises at its end; None if the transaction is committed."""
+def _error_to_raise(commit: Commit, failure: BaseException | None) -> BaseException | None:
+    """Return the exception that leaving the block raises, or None if the transaction committed."""
     if commit.repeated:
         return None
     if commit.outcome is Outcome.COMMITTED:
+        # Callers take any other exception to mean that nothing was committed, and may retry. So an
+        # error after the decision, as from a framework's hook, is logged and not raised.
         if isinstance(commit.error, HeuristicMixed):
             return commit.error
         if failure is not None:
-            log.warning("transaction %s is committed, in spite of %r", commit.id, failure)
+            log.warning(
+                "transaction %s is committed; ignoring the later error %r", commit.id, failure
+            )
         return None
     if commit.error is not None:
         return commit.error
@@ -197,12 +205,12 @@ def _verdict(commit: Commit, failure: BaseException | None) -> BaseException | N
 
 
 def _leave_quietly(resource: Resource, committed: bool) -> None:
-    """Only the framework's bookkeeping and hooks are left, which must not hide the outcome."""
+    """Run a framework's cleanup and hooks. An error in them must not hide the outcome."""
     try:
         resource.leave(committed=committed)
     except Exception:
         level = logging.WARNING if committed else logging.DEBUG
-        log.log(level, "an error after the end of a transaction changes nothing", exc_info=True)
+        log.log(level, "ignoring an error raised after the transaction ended", exc_info=True)
 
 
 async def _join_later(resource: Resource, connection: object) -> object:
@@ -215,7 +223,10 @@ async def _in_greenlet(function: Callable[..., Any], *arguments: object) -> Any:
         import greenlet  # noqa: F401
         from sqlalchemy.util import greenlet_spawn
     except ImportError:
-        raise UsageError("`async with` needs: pip install 'sqlalchemy[asyncio]'") from None
+        raise UsageError(
+            "`async with transaction()` requires SQLAlchemy and greenlet; "
+            "run `pip install 'sqlalchemy[asyncio]'`"
+        ) from None
     return await greenlet_spawn(function, *arguments)
 
 

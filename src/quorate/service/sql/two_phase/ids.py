@@ -1,4 +1,8 @@
-"""The names of transactions, of their branches, and of their idempotency keys."""
+"""The ids of transactions, branches and idempotency keys.
+
+A branch is named `q1.STORE.COUNTER.NUMBER.INDEX`. A database keeps that name with the prepared
+branch, and it is all that recovery needs in order to look up the decision.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ _KEY_ID = re.compile(r"k1\.[0-9a-f]{40}")
 
 
 class TransactionId(NamedTuple):
-    """A transaction's place in a store: the lane, and its number in that lane."""
+    """Where a transaction is decided: the store, the decision counter, and the number in it."""
 
     store_id: int
     counter: str
@@ -22,25 +26,25 @@ class TransactionId(NamedTuple):
 
     @property
     def counter_name(self) -> str:
-        """The name of the lane among those of all stores."""
+        """The name of the counter, which is unique across stores."""
         return f"{self.store_id:x}.{self.counter}"
 
     def branch_name(self, index: int) -> str:
-        """The name under which a database knows its branch."""
+        """Return the name under which a database prepares this transaction's `index`th branch."""
         return f"{self}.{index}"
 
     @classmethod
     def parse(cls, name: str) -> TransactionId | None:
-        """The transaction with this id or branch name; None if Quorate has not made the name."""
+        """Parse a transaction id or a branch name. Return None if it is not one of Quorate's."""
         match = _NAME.fullmatch(name)
         return cls(int(match[1], 16), match[2], int(match[3])) if match else None
 
 
 def key_id(key: str) -> str:
-    """The id of whichever transaction commits with an idempotency key. It is safe within SQL."""
+    """Return the id under which an idempotency key is stored. It needs no quoting in SQL."""
     return f"k1.{hashlib.sha256(key.encode()).hexdigest()[:40]}"
 
 
 def is_key_id(id: str) -> bool:
-    """Whether `key_id` has made this id."""
+    """Return whether `id` has the form of a result of `key_id`."""
     return _KEY_ID.fullmatch(id) is not None

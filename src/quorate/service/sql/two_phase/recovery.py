@@ -1,6 +1,12 @@
-"""Finishes the transactions that others have begun. Any number of processes may do so at once.
+"""Recovery: finishes the transactions whose coordinators have died, hung or lost their connections.
 
-Clocks only decide when recovery acts. With any timing, the outcome is the same in all databases.
+Recovery lists the prepared branches of a database, looks up the decision for each by its name, and
+commits or rolls back accordingly. If there is no decision yet, it first aborts the transaction in
+the store (`DecisionLog.settle`), so that the coordinator can no longer commit it.
+
+Any number of processes may run recovery at the same time, even while the coordinator is alive,
+because all of them follow the same final decision. Clocks determine only when recovery acts. If it
+acts too early, it aborts a transaction that could have committed, but does so in all databases.
 """
 
 from __future__ import annotations
@@ -11,27 +17,28 @@ import time
 from dataclasses import dataclass
 
 from quorate.service.api.errors import ServiceError
+from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.status import IDS_MAX, InDoubtStatus
 from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
-from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S
 
 log = logging.getLogger("quorate")
 
 RETRY_S = 0.02
 MARKER_WAIT_S = 0.25
-"""How long to look for a receipt, where the answer is safe even without one."""
+"""How long to look for a commit marker, in places where it is safe not to find one."""
 
 
 class Outcome(enum.Enum):
-    """What has become of a transaction across databases.
+    """The outcome of a transaction across databases.
 
     Attributes:
-        COMMITTED: All databases have committed it, or will when they can be reached.
-        ABORTED: No database has committed it, or ever will.
-        UNKNOWN: It is not decided yet, was forgotten, or left no record in this store.
+        COMMITTED: All databases have committed the transaction, or will once they are reachable.
+        ABORTED: No database has committed the transaction, and none ever will.
+        UNKNOWN: The transaction is not decided yet, its decision has been deleted, or this store
+            never had a record of it.
     """
 
     COMMITTED = "committed"
@@ -40,12 +47,17 @@ class Outcome(enum.Enum):
 
 
 OUTCOMES = {Decision.COMMITTED: Outcome.COMMITTED, Decision.ABORTED: Outcome.ABORTED}
-"""The decisions that a caller may rely on. A forgotten transaction may have had either outcome."""
+"""The decisions that can be reported to a caller. All others are reported as UNKNOWN.
+
+In particular, FORGOTTEN does not mean ABORTED. A coordinator may lose the response to its decision
+and then be paused, while recovery commits all branches and the garbage collector deletes the
+counter. If its caller were told "aborted", it would make the same payment a second time.
+"""
 
 
 @dataclass(frozen=True)
 class PreparedBranch:
-    """A transaction's part in one database, which holds its locks and waits for the outcome.
+    """The part of a transaction in one database, which is prepared and still holds its locks.
 
     Created by `Coordinator.in_doubt`.
 
@@ -53,10 +65,10 @@ class PreparedBranch:
         database: The name of the database.
         id: The id of the transaction.
         name: The name of the branch in the database.
-        age: Seconds since it was prepared. MariaDB does not tell, so there it counts from when this
-            process first saw the branch.
+        age: Seconds since the branch was prepared. MariaDB does not report this, so there the age
+            counts from when this process first saw the branch.
         outcome: The decision in the store so far.
-        foreign: Whether it began with another store, so that this one cannot decide it.
+        foreign: Whether the transaction began with another store, so this store cannot decide it.
     """
 
     database: str
@@ -68,11 +80,11 @@ class PreparedBranch:
 
 
 class Recovery:
-    """Finds prepared branches, and ends them as the store has decided.
+    """Finds prepared branches, and commits or rolls back each as the store has decided.
 
     Attributes:
-        recovery_delay_s: Seconds for which a prepared branch is left to its own coordinator.
-        statuses: For each database, the overdue branches that the last sweep has found.
+        delay_s: Seconds for which a prepared branch is left to its own coordinator.
+        statuses: For each database, the overdue branches that the last sweep found.
     """
 
     def __init__(self, decisions: DecisionLog, databases: Databases, delay_s: float) -> None:
@@ -84,22 +96,31 @@ class Recovery:
         self._reported: set[str] = set()
 
     def sweep(self, database: Database) -> None:
-        """Finish the branches that have been prepared for too long."""
+        """Finish the branches in a database that have been prepared for at least `delay_s`."""
         branches = self._prepared(database)
         overdue = {name: (id, age) for name, (id, age) in branches.items() if age >= self.delay_s}
-        self._note(database, list(overdue.values()))
+        self._update_status(database, list(overdue.values()))
         commits = {}
         for name, (id, _) in overdue.items():
             decision = self.settle(id)
             if decision is Decision.FOREIGN:
+                # A program that uses another store shares this database, or our store has been
+                # restored. The other store may have decided to commit, so rolling back is unsafe.
                 self._report_foreign(database, id)
             else:
+                # A FORGOTTEN branch is rolled back, too. A counter is deleted only once all of its
+                # committed transactions have finished everywhere, so a branch that is still
+                # prepared belongs to an aborted one, whose PREPARE may have arrived very late.
                 commits[name] = decision is Decision.COMMITTED
         if commits:
             database.take_over(commits)
 
     def settle(self, id: TransactionId) -> Decision:
-        """The final decision. A receipt proves a commit, whatever has happened to the store."""
+        """Return the final decision, aborting the transaction if it is undecided.
+
+        A commit marker in any database proves that the decision was to commit. So it counts even
+        if the store is unreachable, or has been restored from an older backup.
+        """
         try:
             decision = self._decisions.settle(id)
         except ServiceError:
@@ -111,11 +132,11 @@ class Recovery:
         return decision
 
     def outcome(self, id: TransactionId) -> Outcome:
-        """The final decision, as a caller may be told it."""
+        """Like `settle`, but return only what may be reported to a caller."""
         return OUTCOMES.get(self.settle(id), Outcome.UNKNOWN)
 
     def in_doubt(self) -> list[PreparedBranch]:
-        """All prepared branches, the oldest first. This decides nothing."""
+        """Return all prepared branches, oldest first, without deciding or finishing any."""
         found: dict[str, PreparedBranch] = {}
         for database in self._databases:
             for name, (id, age) in self._prepared(database).items():
@@ -123,19 +144,21 @@ class Recovery:
                 outcome = OUTCOMES.get(decision, Outcome.UNKNOWN)
                 foreign = decision is Decision.FOREIGN
                 branch = PreparedBranch(database.name, str(id), name, age, outcome, foreign)
-                found.setdefault(name, branch)  # databases of one MariaDB list the same branches
+                found.setdefault(name, branch)  # MariaDB lists a whole server's branches
         return sorted(found.values(), key=lambda branch: -branch.age)
 
     def resolve(self, id: TransactionId, *, adopt: bool) -> Outcome:
-        """Finish the branches of one transaction now."""
+        """Finish the branches of one transaction now. See `Coordinator.resolve`."""
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
             if not adopt:
                 raise DatabaseUnsuitable(
-                    f"{id} began with another store: let a program of that store finish it; or, if "
-                    "the store is lost for good, stop all of its programs and adopt the transaction"
+                    f"transaction {id} began with another store; let a program that uses that "
+                    "store finish it. If that store is permanently lost, stop all of its programs "
+                    "and pass adopt=True (--adopt on the command line)"
                 )
-            # Without the store, only receipts tell. So every database must answer.
+            # Without the store, commit markers are the only evidence. Rolling back is safe only if
+            # no database has committed, so an unreachable one must raise here, not count as no.
             is_committed = any(each.has_commit_marker(id) for each in self._databases)
             decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
         is_committed = decision is Decision.COMMITTED
@@ -150,8 +173,8 @@ class Recovery:
         while names := [name for name, (of, _) in database.prepared().items() if of == id]:
             if time.monotonic() > deadline:
                 raise DatabaseUnsuitable(
-                    f"{database.name} does not let this user finish {id}: connect as the user that "
-                    "prepared it"
+                    f"could not finish transaction {id} in database {database.name!r} within "
+                    f"{NETWORK_TIMEOUT_S} s; connect as the database user that prepared it"
                 )
             had_branches = True
             database.take_over(dict.fromkeys(names, commit))
@@ -166,7 +189,9 @@ class Recovery:
         self._first_seen[database.name] = seen
         return {name: (id, now - seen[name]) for name, (id, _) in branches.items()}
 
-    def _note(self, database: Database, overdue: list[tuple[TransactionId, float]]) -> None:
+    def _update_status(
+        self, database: Database, overdue: list[tuple[TransactionId, float]]
+    ) -> None:
         overdue.sort(key=lambda branch: -branch[1])
         ids = tuple(str(id) for id, _ in overdue[:IDS_MAX])
         before = self.statuses.get(database.name)
@@ -181,7 +206,8 @@ class Recovery:
         if str(id) not in self._reported:
             self._reported.add(str(id))
             log.error(
-                "transaction %s holds locks in %s, and began with another store: see `quorate tx`",
+                "transaction %s holds locks in database %r, but began with another store and "
+                "cannot be recovered here; see `quorate tx resolve --help`",
                 id,
                 database.name,
             )

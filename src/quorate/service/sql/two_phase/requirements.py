@@ -1,4 +1,8 @@
-"""The settings that a database needs in order to keep a prepared transaction."""
+"""The server versions and settings that two-phase commit requires.
+
+A yes vote is a promise that the branch will survive a crash. If a database lost a prepared branch,
+for example because it had not synced it to disk, the other databases would commit without it.
+"""
 
 from __future__ import annotations
 
@@ -13,10 +17,10 @@ MARIADB_MIN = (10, 11, 14), (11, 4, 8), (11, 8, 3)
 
 @dataclass(frozen=True)
 class Problem:
-    """A reason why a database cannot take part in atomic commit.
+    """A reason why a database is unsuitable for two-phase commit.
 
     Attributes:
-        setting: The name of the setting, or else "version", "engine" or "database".
+        setting: The name of the server setting, or else "version", "engine" or "database".
         reason: What could go wrong.
         remedy: What to change.
     """
@@ -26,25 +30,27 @@ class Problem:
     remedy: str
 
     def __str__(self) -> str:
-        return f"{self.reason}: {self.remedy}"
+        return f"{self.reason}; {self.remedy}"
 
 
 SQLITE = Problem(
-    "database", "SQLite cannot prepare a transaction", "use the outbox, or PostgreSQL or MariaDB"
+    "database",
+    "SQLite does not support two-phase commit",
+    "use the outbox, or PostgreSQL or MariaDB",
 )
 
 
 def mysql_problem(version: str) -> Problem:
-    """The refusal of a MySQL server."""
+    """Return the problem to report for a MySQL server."""
     return Problem(
         "database",
         f"MySQL ({version}) is not supported, because its recovery has not been tested",
-        "use the outbox, or MariaDB or PostgreSQL",
+        "use MariaDB or PostgreSQL",
     )
 
 
 def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
-    """The problems of a PostgreSQL server with these settings."""
+    """Yield the problems of a PostgreSQL server with these settings."""
     major = int(settings["server_version_num"]) // 10_000
     if major < POSTGRESQL_MIN:
         yield Problem(
@@ -53,7 +59,7 @@ def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
     if settings["max_prepared_transactions"] == "0":
         yield Problem(
             "max_prepared_transactions",
-            "prepared transactions are off",
+            "prepared transactions are disabled",
             "set max_prepared_transactions to the value of max_connections, and restart PostgreSQL",
         )
     if settings["fsync"] != "on":
@@ -61,13 +67,13 @@ def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
     if settings["in_recovery"] == "true":
         yield Problem(
             "database",
-            "this PostgreSQL is a standby, which cannot finish prepared transactions",
+            "the server is a standby, which cannot finish prepared transactions",
             "connect to the primary",
         )
 
 
 def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
-    """The problems of a MariaDB server with these settings, and these tables outside InnoDB."""
+    """Yield the problems of a MariaDB server with these settings and these non-InnoDB tables."""
     version = settings["version"]
     if "MariaDB" not in version:
         yield mysql_problem(version)
@@ -76,7 +82,7 @@ def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -
         releases = ", ".join(".".join(map(str, release)) for release in MARIADB_MIN)
         yield Problem(
             "version",
-            f"{version} has known faults in XA transactions (MDEV-37141)",
+            f"{version} has known bugs in XA transactions (MDEV-37141)",
             f"upgrade to at least one of {releases}",
         )
     if settings["innodb_flush_log_at_trx_commit"] not in ("1", "3"):
@@ -100,7 +106,7 @@ def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -
     if other_tables:
         yield Problem(
             "engine",
-            f"tables outside InnoDB cannot be prepared ({', '.join(other_tables)})",
+            f"only InnoDB supports XA, but some tables do not use it ({', '.join(other_tables)})",
             "convert each with ALTER TABLE … ENGINE = InnoDB",
         )
 

@@ -1,4 +1,4 @@
-"""Calls a function in new transactions until one of them commits."""
+"""The loop behind `Coordinator.retrying`: calls a function until its transaction commits."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from quorate.service.sql.two_phase.errors import (
 )
 from quorate.service.sql.two_phase.global_transaction import (
     GlobalTransaction,
-    rules_out_earlier_calls,
+    has_inserted_key,
 )
 
 DELAY_MAX_S = 2.0
 
 
 class _Attempts:
-    """The attempts of one call."""
+    """The retry state of one call of a decorated function."""
 
     def __init__(self, limit: int, backoff_s: float, key: str | None) -> None:
         self.key = key
@@ -34,9 +34,9 @@ class _Attempts:
         self._doubt: InDoubt | None = None
 
     def delay_after(self, error: Exception, transaction: GlobalTransaction) -> float:
-        """Seconds to wait for the next attempt. If there is none, raises the error of the call."""
+        """Return the seconds to wait before the next attempt, or raise the call's final error."""
         self._left -= 1
-        if rules_out_earlier_calls(transaction):
+        if has_inserted_key(transaction):
             self._doubt = None
         if isinstance(error, InDoubt):
             self._doubt = error
@@ -44,12 +44,13 @@ class _Attempts:
             return self._backoff.next_pause_s()
         if self._doubt in (None, error) or isinstance(error, HeuristicMixed):
             raise error
-        raise self._doubt from error  # this attempt has failed, but an earlier one may commit
+        raise self._doubt from error  # this attempt failed, but an earlier one may commit
 
     def _is_worth_retrying(self, error: Exception) -> bool:
         if isinstance(error, DatabaseUnsuitable | HeuristicMixed):
             return False
         if self._doubt is not None:
+            # An earlier attempt may have committed. Without a key, a retry could apply it twice.
             return self.key is not None
         return isinstance(error, Aborted)
 

@@ -1,14 +1,15 @@
 """The protocol of `quorate.sql.Coordinator`: two-phase commit, decided in a replicated store.
 
-A lane is a counter in the store that one coordinator advances. Transaction n of a lane is committed
-if and only if the counter reaches n. Recovery aborts a transaction by closing its lane. No step of
-the coordinator is fair, so it may pause or die anywhere. Its requests may arrive very late.
+A decision counter is a key in the store that one coordinator advances. Transaction n of a counter
+is committed if and only if the counter reaches n. Recovery aborts a transaction by closing its
+counter. No step of the coordinator is fair, so the coordinator may pause or die anywhere, and its
+requests may arrive very late.
 
-    quorate check examples/specs/lanes.py
-    quorate check examples/specs/lanes.py --mutants
-    quorate check examples/specs/lanes.py --set transactions=2 --set agents=2
+    quorate check examples/specs/decision_counters.py
+    quorate check examples/specs/decision_counters.py --mutants
+    quorate check examples/specs/decision_counters.py --set transactions=2 --set agents=2
 
-The model leaves out commits in one phase, idempotency keys and `resolve(adopt=True)`.
+The model leaves out one-phase commits, idempotency keys and `resolve(adopt=True)`.
 key_per_transaction.py shows why the obvious design does not work.
 """
 
@@ -17,39 +18,37 @@ from typing import Any
 from quorate.workbench.spec import Map, Spec, States, action, always, leads_to, mutant, sometimes
 
 DBS = ("pg", "maria")
-GONE = (-1, True)  # a lane is (counter, is_closed)
+GONE = (-1, True)  # a counter is (count, is_closed)
 IDLE: tuple[Any, ...] = ("idle",)
 
 
-def numbers(s: "Lanes") -> range:
+def numbers(s: "DecisionCounters") -> range:
     return range(1, s.transactions + 1)
 
 
-def each_agent(s: "Lanes") -> range:
+def each_agent(s: "DecisionCounters") -> range:
     return range(s.agents)
 
 
-class Lanes(Spec):
-    """One lane, its coordinator, two databases, recovery, and the collector that forgets."""
+class DecisionCounters(Spec):
+    """One decision counter, its coordinator, two databases, recovery, and the garbage collector."""
 
     transactions: int = 1  # 1 or 2
     agents: int = 1  # processes that run recovery: 1 or 2
     restores: bool = True  # the store may be restored from a backup
-    hides: bool = False  # MariaDB may answer OK, and hide the branch until it restarts
+    hides: bool = False  # MariaDB may respond OK, and hide the branch until it restarts
 
-    # The store. A restore replaces it by an older copy, which has another store number.
-    lane: tuple[int, bool] = (0, False)
+    # The store. A restore replaces it by an older copy, which has another store id.
+    counter: tuple[int, bool] = (0, False)
     backup: tuple[int, bool] | None = None
     is_restored: bool = False
-    # The databases. A branch writes n into its lane's receipt row; that shows once it commits.
+    # The databases. A branch writes n into its counter's commit marker; that shows once it commits.
     branch: Map[tuple[int, str], str] = Map.fromkeys(
         [(n, db) for n in (1, 2) for db in DBS], "active"
     )
-    receipt: Map[str, int] = Map.fromkeys(DBS, 0)
+    marker: Map[str, int] = Map.fromkeys(DBS, 0)
     attached: frozenset[int] = frozenset()  # MariaDB lets only the owner finish these
-    sent: frozenset[tuple[int, str]] = (
-        frozenset()
-    )  # requests on their way, which may arrive very late
+    sent: frozenset[tuple[int, str]] = frozenset()  # requests in flight, which may arrive very late
     hidden: frozenset[int] = frozenset()
     # The coordinator.
     n: int = 1
@@ -64,53 +63,53 @@ class Lanes(Spec):
     # The guards. Each has a mutant below that lacks it.
 
     def is_foreign(self) -> bool:
-        """Whether the store's number differs from that in the names of the branches."""
+        """Whether the store's id differs from that in the names of the branches."""
         return self.is_restored
 
     def has_votes(self, votes: list[bool]) -> bool:
         return all(votes)
 
-    def lane_accepts(self, n: int) -> bool:
-        return self.lane == (n - 1, False)
+    def counter_accepts(self, n: int) -> bool:
+        return self.counter == (n - 1, False)
 
-    def store_refuses_decision(self) -> bool:
+    def store_rejects_decision(self) -> bool:
         return self.is_foreign()
 
-    def without_answer(self) -> "Lanes":
+    def without_response(self) -> "DecisionCounters":
         return self.replace(at="unsure")
 
-    def without_lane(self) -> "Lanes":
+    def without_counter(self) -> "DecisionCounters":
         return self.replace(at="forgotten")
 
     def closed_by_coordinator(self) -> tuple[int, bool]:
-        return self.lane[0], True
+        return self.counter[0], True
 
     def coordinator_distrusts_store(self) -> bool:
         return self.is_foreign()
 
     def store_confirms_commit(self) -> bool:
-        return self.lane[0] >= self.n and not self.is_foreign()
+        return self.counter[0] >= self.n and not self.is_foreign()
 
-    def may_reuse_lane(self) -> bool:
+    def may_reuse_counter(self) -> bool:
         return self.at == "commit"
 
     def agent_may_abort(self) -> bool:
-        return self.lane[1]
+        return self.counter[1]
 
     def is_unchanged(self, count: int) -> bool:
-        return self.lane == (count, False)
+        return self.counter == (count, False)
 
     def agent_distrusts_store(self) -> bool:
         return self.is_foreign()
 
-    def with_owner_killed(self, a: int, n: int) -> "Lanes":
+    def with_owner_killed(self, a: int, n: int) -> "DecisionCounters":
         return self.replace(attached=self.attached - {n})
 
     def closed_by_collector(self) -> tuple[int, bool]:
-        return self.lane[0], True
+        return self.counter[0], True
 
     def is_done(self, db: str, count: int) -> bool:
-        return self.receipt[db] >= count
+        return self.marker[db] >= count
 
     def may_forget(self, done: frozenset[str]) -> bool:
         return len(done) == len(DBS)
@@ -120,16 +119,14 @@ class Lanes(Spec):
     def is_listed(self, n: int, db: str) -> bool:
         return self.branch[n, db] == "prepared" and not (db == "maria" and n in self.hidden)
 
-    def finished(self, n: int, db: str, how: str) -> "Lanes":
+    def finished(self, n: int, db: str, how: str) -> "DecisionCounters":
         if not self.is_listed(n, db):
             return self  # "does not exist"
-        receipt = self.receipt.put(db, n) if how == "commit" else self.receipt
+        marker = self.marker.put(db, n) if how == "commit" else self.marker
         attached = self.attached - {n} if db == "maria" else self.attached
-        return self.replace(
-            branch=self.branch.put((n, db), how), receipt=receipt, attached=attached
-        )
+        return self.replace(branch=self.branch.put((n, db), how), marker=marker, attached=attached)
 
-    def tell(self, what: str, at: str) -> "Lanes":
+    def tell(self, what: str, at: str) -> "DecisionCounters":
         return self.replace(told=self.told.put(self.n, what), at=at)
 
     # The world
@@ -137,16 +134,18 @@ class Lanes(Spec):
     @action
     def back_up(self) -> States:
         if self.restores and not self.backup:
-            return self.replace(backup=self.lane)
+            return self.replace(backup=self.counter)
 
     @action
     def restore(self) -> States:
         if self.backup and not self.is_restored:
-            return self.replace(lane=self.backup, is_restored=True)
+            return self.replace(counter=self.backup, is_restored=True)
 
     @action(n=numbers, db=DBS)
     def prepare_arrives(self, n: int, db: str) -> States:
-        is_locked = any(self.branch[m, db] == "prepared" for m in numbers(self))  # the receipt row
+        is_locked = any(
+            self.branch[m, db] == "prepared" for m in numbers(self)
+        )  # the commit marker
         if (n, db) in self.sent and not is_locked:
             attached = self.attached | {n} if db == "maria" else self.attached
             branch = self.branch.put((n, db), "prepared")
@@ -164,13 +163,13 @@ class Lanes(Spec):
     @action(n=numbers)
     def decision_arrives(self, n: int) -> States:
         if (n, "store") in self.sent:
-            fits = self.lane_accepts(n) and not self.store_refuses_decision()
+            fits = self.counter_accepts(n) and not self.store_rejects_decision()
             at = self.at
             if (self.at, self.n) == ("deciding", n):
                 at = "commit" if fits else "unsure"
-            lane = (n, False) if fits else self.lane
+            counter = (n, False) if fits else self.counter
             told = self.told.put(n, "commit") if at == "commit" != self.at else self.told
-            return self.replace(lane=lane, at=at, told=told, sent=self.sent - {(n, "store")})
+            return self.replace(counter=counter, at=at, told=told, sent=self.sent - {(n, "store")})
 
     # The coordinator
 
@@ -180,7 +179,7 @@ class Lanes(Spec):
             return self.replace(asked=self.asked | {db}, sent=self.sent | {(self.n, db)})
 
     @action
-    def give_up(self) -> States:
+    def abort_before_deciding(self) -> States:
         if self.at == "voting":
             return self.tell("abort", "abort")
 
@@ -191,23 +190,23 @@ class Lanes(Spec):
             return self.replace(at="deciding", sent=self.sent | {(self.n, "store")})
 
     @action
-    def no_answer(self) -> States:
+    def no_response(self) -> States:
         if self.at == "deciding":
-            return self.without_answer()
+            return self.without_response()
 
     @action
     def coordinator_closes(self) -> States:
         if self.at == "unsure":
-            if self.lane == GONE:
-                return self.without_lane()
-            if self.lane[0] >= self.n:
+            if self.counter == GONE:
+                return self.without_counter()
+            if self.counter[0] >= self.n:
                 return self.replace(at="won")
-            return self.replace(lane=self.closed_by_coordinator(), at="lost")
+            return self.replace(counter=self.closed_by_coordinator(), at="lost")
 
     @action
     def coordinator_checks_store(self) -> States:
         if self.at in ("won", "lost", "forgotten"):
-            if max(self.receipt.values()) >= self.n:  # unless that database does not answer
+            if max(self.marker.values()) >= self.n:  # unless that database does not respond
                 yield self.tell("commit", "commit")
             if self.at == "forgotten" or self.coordinator_distrusts_store():
                 yield self.tell("unknown", "gone")
@@ -223,7 +222,7 @@ class Lanes(Spec):
     @action(db=DBS)
     def coordinator_misses_its_branch(self, db: str) -> States:
         """After "does not exist": is it neither prepared nor committed?"""
-        if self.at == "commit" and not self.is_listed(self.n, db) and self.receipt[db] < self.n:
+        if self.at == "commit" and not self.is_listed(self.n, db) and self.marker[db] < self.n:
             return self.replace(at="worried")
 
     @action
@@ -233,12 +232,12 @@ class Lanes(Spec):
 
     @action
     def begin_next(self) -> States:
-        if self.may_reuse_lane() and self.n < self.transactions:
+        if self.may_reuse_counter() and self.n < self.transactions:
             return self.replace(n=self.n + 1, at="voting", asked=frozenset())
 
     # Recovery
 
-    def go(self, a: int, *to: object) -> "Lanes":
+    def go(self, a: int, *to: object) -> "DecisionCounters":
         return self.replace(agent=self.agent.put(a, to))
 
     @action(a=each_agent, fair=True)
@@ -252,7 +251,7 @@ class Lanes(Spec):
     def agent_reads(self, a: int) -> States:
         if self.agent[a][0] == "read":
             _, n, db = self.agent[a]
-            count = self.lane[0]
+            count = self.counter[0]
             if count >= n:
                 return self.go(a, "check", n, db, "commit")
             if self.agent_may_abort():
@@ -264,14 +263,14 @@ class Lanes(Spec):
         if self.agent[a][0] == "close":
             _, n, db, count = self.agent[a]
             if self.is_unchanged(count):
-                return self.replace(lane=(count, True)).go(a, "check", n, db, "abort")
+                return self.replace(counter=(count, True)).go(a, "check", n, db, "abort")
             return self.go(a, "read", n, db)
 
     @action(a=each_agent, fair=True)
     def agent_checks_store(self, a: int) -> States:
         if self.agent[a][0] == "check":
             _, n, db, how = self.agent[a]
-            if max(self.receipt.values()) >= n:  # unless that database does not answer
+            if max(self.marker.values()) >= n:  # unless that database does not respond
                 yield self.go(a, "finish", n, db, "commit")
             if self.agent_distrusts_store():
                 yield self.go(a, *IDLE)
@@ -297,12 +296,12 @@ class Lanes(Spec):
 
     @action
     def collector_closes(self) -> States:
-        if self.collector == IDLE and self.lane != GONE and not self.is_foreign():
-            collector = (self.lane[0], frozenset[str]())
-            return self.replace(lane=self.closed_by_collector(), collector=collector)
+        if self.collector == IDLE and self.counter != GONE and not self.is_foreign():
+            collector = (self.counter[0], frozenset[str]())
+            return self.replace(counter=self.closed_by_collector(), collector=collector)
 
     @action(db=DBS)
-    def collector_sees_receipt(self, db: str) -> States:
+    def collector_sees_marker(self, db: str) -> States:
         if self.collector != IDLE:
             count, seen = self.collector
             if self.is_done(db, count):
@@ -311,12 +310,12 @@ class Lanes(Spec):
     @action
     def collector_forgets(self) -> States:
         if self.collector != IDLE and self.may_forget(self.collector[1]):
-            return self.replace(lane=GONE, collector=IDLE, is_forgotten=True)
+            return self.replace(counter=GONE, collector=IDLE, is_forgotten=True)
 
     @action(db=DBS)
-    def collector_deletes_receipt(self, db: str) -> States:
+    def collector_deletes_marker(self, db: str) -> States:
         if self.is_forgotten and all(self.branch[n, db] != "prepared" for n in numbers(self)):
-            return self.replace(receipt=self.receipt.put(db, 0))
+            return self.replace(marker=self.marker.put(db, 0))
 
     # Properties
 
@@ -344,8 +343,8 @@ class Lanes(Spec):
         return self.states(self.transactions) == {"commit"} and self.at == "won"
 
     @sometimes
-    def a_prepare_arrives_after_the_lane_is_forgotten(self) -> bool:
-        return self.lane == GONE and "prepared" in self.states(1)
+    def a_prepare_arrives_after_the_counter_is_forgotten(self) -> bool:
+        return self.counter == GONE and "prepared" in self.states(1)
 
     nothing_stays_in_doubt = leads_to(
         lambda s: "prepared" in s.branch.values(),
@@ -354,15 +353,15 @@ class Lanes(Spec):
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class RestoreKeepsNumber(Lanes):
-    """A restored store has the number of the original."""
+class RestoreKeepsId(DecisionCounters):
+    """A restored store has the id of the original."""
 
     def is_foreign(self) -> bool:
         return False
 
 
 @mutant(breaks="all_or_nothing")
-class OneVoteIsEnough(Lanes):
+class OneVoteIsEnough(DecisionCounters):
     """The coordinator decides before all branches are prepared."""
 
     def has_votes(self, votes: list[bool]) -> bool:
@@ -370,119 +369,119 @@ class OneVoteIsEnough(Lanes):
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class DecisionCreatesLane(Lanes):
-    """The decision is also accepted if its lane has been deleted."""
+class DecisionCreatesCounter(DecisionCounters):
+    """The decision is also accepted if its counter has been deleted."""
 
-    def lane_accepts(self, n: int) -> bool:
-        return self.lane in ((n - 1, False), GONE)
+    def counter_accepts(self, n: int) -> bool:
+        return self.counter in ((n - 1, False), GONE)
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class DecisionInAnyStore(Lanes):
+class DecisionInAnyStore(DecisionCounters):
     """The decision does not name the store that it is meant for."""
 
-    def store_refuses_decision(self) -> bool:
+    def store_rejects_decision(self) -> bool:
         return False
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class NoAnswerMeansAbort(Lanes):
-    """The coordinator rolls back when the store does not answer."""
+class NoResponseMeansAbort(DecisionCounters):
+    """The coordinator rolls back when the store does not respond."""
 
-    def without_answer(self) -> Lanes:
+    def without_response(self) -> DecisionCounters:
         return self.tell("abort", "abort")
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class ForgottenMeansAbort(Lanes):
-    """The caller is told "aborted" if the lane has been deleted."""
+class ForgottenMeansAbort(DecisionCounters):
+    """The caller is told "aborted" if the counter has been deleted."""
 
-    def without_lane(self) -> Lanes:
+    def without_counter(self) -> DecisionCounters:
         return self.replace(at="lost")
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class CoordinatorOnlyReads(Lanes):
-    """After a lost answer, the coordinator reads the lane without closing it."""
+class CoordinatorOnlyReads(DecisionCounters):
+    """After a lost response, the coordinator reads the counter without closing it."""
 
     def closed_by_coordinator(self) -> tuple[int, bool]:
-        return self.lane
+        return self.counter
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class CoordinatorTrustsAnyStore(Lanes):
-    """The coordinator does not check which store has answered."""
+class CoordinatorTrustsAnyStore(DecisionCounters):
+    """The coordinator does not check which store has responded."""
 
     def coordinator_distrusts_store(self) -> bool:
         return False
 
 
 @mutant(breaks="no_false_alarm")
-class AlarmWithoutStore(Lanes):
-    """A missing receipt raises the alarm, although it may have been deleted."""
+class AlarmWithoutStore(DecisionCounters):
+    """A missing commit marker raises the alarm, although it may have been deleted."""
 
     def store_confirms_commit(self) -> bool:
         return True
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class AbortKeepsLane(Lanes):
-    """A lane serves the next transaction after an abort, and skips a number."""
+class AbortKeepsCounter(DecisionCounters):
+    """A counter serves the next transaction after an abort, and skips a number."""
 
     transactions = 2
     restores = False
 
-    def may_reuse_lane(self) -> bool:
+    def may_reuse_counter(self) -> bool:
         return self.at in ("commit", "abort")
 
     @action
     def skip_number(self) -> States:
-        if self.at == "voting" and not self.lane[1]:
-            return self.replace(lane=(self.n - 1, False))
+        if self.at == "voting" and not self.counter[1]:
+            return self.replace(counter=(self.n - 1, False))
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class AbortWithoutClosing(Lanes):
-    """Recovery rolls back an undecided transaction without closing its lane."""
+class AbortWithoutClosing(DecisionCounters):
+    """Recovery rolls back an undecided transaction without closing its counter."""
 
     def agent_may_abort(self) -> bool:
         return True
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class CloseWithoutComparing(Lanes):
-    """Recovery closes a lane with a plain write."""
+class CloseWithoutComparing(DecisionCounters):
+    """Recovery closes a counter with a plain write."""
 
     def is_unchanged(self, count: int) -> bool:
         return True
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class AgentTrustsAnyStore(Lanes):
-    """Recovery does not check which store has answered."""
+class AgentTrustsAnyStore(DecisionCounters):
+    """Recovery does not check which store has responded."""
 
     def agent_distrusts_store(self) -> bool:
         return False
 
 
 @mutant(breaks="nothing_stays_in_doubt")
-class OwnerStaysConnected(Lanes):
+class OwnerStaysConnected(DecisionCounters):
     """Recovery does not kill the connection that owns a branch in MariaDB."""
 
-    def with_owner_killed(self, a: int, n: int) -> Lanes:
+    def with_owner_killed(self, a: int, n: int) -> DecisionCounters:
         return self.go(a, *IDLE)
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class ForgetWithoutClosing(Lanes):
-    """The collector deletes a lane that is still open."""
+class ForgetWithoutClosing(DecisionCounters):
+    """The collector deletes a counter that is still open."""
 
     def closed_by_collector(self) -> tuple[int, bool]:
-        return self.lane
+        return self.counter
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class ForgetWhatIsNotListed(Lanes):
+class ForgetWhatIsNotListed(DecisionCounters):
     """A database that lists no prepared branch is taken to have committed."""
 
     hides = True
@@ -492,8 +491,8 @@ class ForgetWhatIsNotListed(Lanes):
 
 
 @mutant(breaks="the_caller_is_told_the_truth")
-class ForgetOnOneReceipt(Lanes):
-    """The receipt of one database is enough to delete a lane."""
+class ForgetOnOneMarker(DecisionCounters):
+    """The commit marker of one database is enough to delete a counter."""
 
     def may_forget(self, done: frozenset[str]) -> bool:
         return bool(done)

@@ -1,0 +1,41 @@
+"""A coordinator and a relay accept the same kinds of database, and reject the same mistakes."""
+
+from __future__ import annotations
+
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+import sqlalchemy
+
+from quorate import Client
+from quorate.errors import InvalidType, InvalidValue
+from quorate.service.sql.sources import connector
+from quorate.sql import Coordinator, Outbox
+
+
+def test_a_connection_is_not_a_source_although_it_is_callable(tmp_path: Path) -> None:
+    with Client(str(tmp_path)) as client, closing(sqlite3.connect(":memory:")) as connection:
+        with pytest.raises(InvalidType, match="Connection"):
+            Coordinator(client, {"orders": connection})
+        with pytest.raises(InvalidType, match="Connection"):
+            Outbox("orders").relay(client, connection)
+
+
+@pytest.mark.parametrize("source", ["oracle://me:hunter2@host/orders", "me:hunter2@host/orders"])
+def test_a_bad_url_is_rejected_without_quoting_its_password(source: str, tmp_path: Path) -> None:
+    with Client(str(tmp_path)) as client, pytest.raises(InvalidValue) as raised:
+        Coordinator(client, {"orders": source})
+    assert "hunter2" not in str(raised.value)
+
+
+def test_recovery_can_connect_while_the_pool_is_exhausted(tmp_path: Path) -> None:
+    url = f"sqlite:///{tmp_path / 'shop.db'}"
+    engine = sqlalchemy.create_engine(url, pool_size=1, max_overflow=0, pool_timeout=0)
+    with engine.connect():
+        with closing(connector(engine)()) as connection:
+            assert isinstance(connection, sqlite3.Connection)
+        with pytest.raises(sqlalchemy.exc.TimeoutError):
+            connector(engine, use_pool=True)()
+    engine.dispose()
