@@ -37,9 +37,9 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import Unsupported as Unsupported
     from quorate.service.api.errors import WrongStore as WrongStore
     from quorate.service.api.items import Change as Change
-    from quorate.service.api.items import Event as Event
     from quorate.service.api.items import Item as Item
     from quorate.service.api.items import Items as Items
+    from quorate.service.api.items import KeyEvent as KeyEvent
     from quorate.service.api.messages import Operation as Operation
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
@@ -135,7 +135,7 @@ _EXPORTS = {
         "WrongStore",
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
-    "quorate.service.api.items": ("Change", "Event", "Item", "Items"),
+    "quorate.service.api.items": ("Change", "Item", "Items", "KeyEvent"),
     "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
     "quorate.service.client.sync_users": ("Users",),

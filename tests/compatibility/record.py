@@ -49,7 +49,7 @@ from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client import async_users
 from quorate.service.config import CLUSTER_FILE, Auth, Members, save_config
 from quorate.service.location import Where
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.pbft import checkpoints
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
@@ -115,7 +115,7 @@ async def record_store(
         for name in "first", "second":
             await fill(client, connect(), name, held)
             with (
-                mock.patch.object(compaction, "LOG_BYTES_MIN", 0),
+                mock.patch.object(log_compaction, "LOG_BYTES_MIN", 0),
                 mock.patch.object(checkpoints, "LOG_BYTES_MIN", 0),
             ):
                 for _ in range(writes):

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import CONNECTION_FILE, load_config
-from quorate.service.server.http import serving
+from quorate.service.server.monitoring import serving
 from quorate.service.server.replica import Server
 from waiting import HANG_S
 

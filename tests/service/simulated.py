@@ -13,7 +13,7 @@ from unittest import mock
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos import corruption
 from quorate.service.store import history, keyspace
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
@@ -36,7 +36,7 @@ def limits(world: World) -> Iterator[None]:
     log_bytes = world.draw.choice((4 << 20, 20_000, 2_000))
     changes = world.draw.choice((10_000, 50))
     with (
-        mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes),
+        mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
         mock.patch.object(corruption, "COMPARE_EVERY", 16),
         mock.patch.object(history, "HISTORY_MAX", changes),
         mock.patch.object(messages, "PAGE_MAX", 4),

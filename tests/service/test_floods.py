@@ -19,7 +19,7 @@ from quorate._util import tls
 from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.connection_string import ConnectionString
-from quorate.service.server.connections import UNAUTHENTICATED_MAX
+from quorate.service.server.connection_limits import UNAUTHENTICATED_MAX
 from quorate.service.server.replica import raise_file_limit
 
 pytestmark = pytest.mark.slow

@@ -18,7 +18,7 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import Members
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos.health_check import HealthCheck
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
@@ -116,7 +116,7 @@ def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_kn
         async with asyncio.timeout(30):
             await until("n3", lambda it: (it.role, it.leader) == ("follower", "n4"))
 
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes):
         simulate(scenario, seeds=2)
 
 

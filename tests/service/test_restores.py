@@ -15,7 +15,7 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from service.members import change, until
@@ -79,7 +79,7 @@ def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state(
             assert item is not None
             assert item.value == b"1" * 500
 
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 2_000):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 2_000):
         simulate(scenario, seeds=2)
 
 
@@ -244,7 +244,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
 @simulate(seeds=1)
 async def test_a_copy_with_only_the_snapshot_is_refused(world: World) -> None:
     """A new log would begin at slot 1, and the store would skip its writes."""
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 2_000):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 2_000):
         start_replicas(world)
         async with AsyncClient(ENDPOINTS, timeout=20) as client:
             await client.put("key", 10_000 * "x")

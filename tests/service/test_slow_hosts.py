@@ -12,7 +12,7 @@ import pytest
 
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction, read_responder
+from quorate.service.replication import log_compaction, read_responder
 from quorate.service.store import cursor
 from quorate.testing import World, run_seed, simulate
 from quorate.testing.loop import Loop
@@ -80,7 +80,7 @@ def test_a_slow_disk_that_is_always_busy_still_truncates_its_log() -> None:
         (log,) = directory.glob("data/*.wal")
         assert int(log.stem) > 1
 
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 20_000):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 20_000):
         simulate(scenario, seeds=1)
 
 
@@ -133,7 +133,7 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
             assert (await status(f"{far}:7001")).decided > 0
 
     with (
-        mock.patch.object(compaction, "LOG_BYTES_MIN", 20_000),
+        mock.patch.object(log_compaction, "LOG_BYTES_MIN", 20_000),
         mock.patch.object(cursor, "CHUNK_BYTES", 2500),
     ):
         beside_replicas(work, seeds=1)

@@ -27,7 +27,7 @@ from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request, status
 from quorate.service.config import Tls, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.server.connections import HANDSHAKE_S
+from quorate.service.server.connection_limits import HANDSHAKE_S
 from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls

@@ -16,7 +16,7 @@ from quorate import AsyncClient, Key
 from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.client.sync_client import Client
 from waiting import HANG_S
 
@@ -98,7 +98,7 @@ def test_a_watch_that_resynchronizes_warns_and_prints_the_differences(
         assert resync
         for revision, key in ((1, b"old"), (9, b"new")):
             item = Item(key, b"x", revision, revision, 1)
-            yield Change(revision, (Event(key, item),), is_snapshot=True)
+            yield Change(revision, (KeyEvent(key, item),), is_snapshot=True)
 
     monkeypatch.setattr(AsyncClient, "watch", snapshots)
     assert run(["watch", "--resync"]) == 0
@@ -118,7 +118,7 @@ def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
     seen = UpdateFilter()
     for value in (b"former", b"new"):
         item = Item(b"key", value, 1, 1, 1)
-        present = Change(1, (Event(b"key", item),), is_snapshot=True)
+        present = Change(1, (KeyEvent(b"key", item),), is_snapshot=True)
         assert [*seen.updates(present)] == [(b"key", item, 1)]
         assert [*seen.updates(present)] == []
 

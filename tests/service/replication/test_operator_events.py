@@ -8,7 +8,7 @@ from unittest import mock
 from quorate import AsyncClient
 from quorate.service.api.messages import EventKind
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.operator_events import BURST, INTERVAL_S, OperatorEvents
 from quorate.testing import World, simulate, start_service
 
@@ -63,7 +63,7 @@ async def test_each_replica_tells_of_the_election_after_a_leader_is_paused(world
 
 @simulate(seeds=2)
 async def test_snapshots_and_slow_disks_are_told_of(world: World) -> None:
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 2_000):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 2_000):
         async with AsyncClient(start_service(world, NAMES), timeout=30) as client:
             await client.put("key", "")
             leader = await leader_of("n1") or await leader_of("n2")

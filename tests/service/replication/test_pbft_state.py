@@ -19,7 +19,7 @@ from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.admin import collect_reports
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.service.replication.snapshots import SnapshotWriter
@@ -187,7 +187,7 @@ def test_acknowledged_writes_survive_when_all_replicas_lose_power(seed: int) -> 
         assert (".state" in files) == bool(seed % 2)
         assert files.count(".changes") < (5 if seed % 2 else 100)
 
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 100_000 if seed % 2 else 4 << 20):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 100_000 if seed % 2 else 4 << 20):
         play(script, seed)
 
 

@@ -54,7 +54,7 @@ def test_a_log_does_not_grow_with_each_start(
         return size
 
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("quorate.service.replication.compaction.LOG_BYTES_MIN", 10_000)
+    monkeypatch.setattr("quorate.service.replication.log_compaction.LOG_BYTES_MIN", 10_000)
     config = folder_config(tmp_path)
     assert max(asyncio.run(start()) for _ in range(60)) < 20_000
 

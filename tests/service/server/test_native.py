@@ -16,7 +16,7 @@ from quorate.service.api.errors import Code
 from quorate.service.api.messages import MemberAction
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.server import native
-from quorate.service.server.connections import Connections
+from quorate.service.server.connection_limits import Connections
 from quorate.service.server.native import NativeConnection
 
 
@@ -53,7 +53,7 @@ def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) ->
 def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
+    monkeypatch.setattr("quorate.service.server.connection_limits.MEMORY_CHECK_BYTES", 1)
     connections = Connections(10, 10_000, OperatorEvents())
     transports = []
     for sent, unread in ((100, 0), (5_000, 0), (100, 5_500)):
@@ -134,8 +134,8 @@ def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
 
 
 def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("quorate.service.server.connections.UNAUTHENTICATED_BYTES_MAX", 3_000)
-    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
+    monkeypatch.setattr("quorate.service.server.connection_limits.UNAUTHENTICATED_BYTES_MAX", 3_000)
+    monkeypatch.setattr("quorate.service.server.connection_limits.MEMORY_CHECK_BYTES", 1)
     port = Port(limit=100)
     head = (1 << 20).to_bytes(4)
     client = port.connect("valid", head + bytes(9_000))

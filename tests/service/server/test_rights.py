@@ -40,8 +40,8 @@ QUEUE = b"quorate/locks/app%2Fnightly/"
 JOB = b"quorate/jobs/app%2Fnightly/state"
 
 
-def exists(key: bytes, end: bytes | None = None) -> m.Compare:
-    return m.Compare(key, m.Target.VERSION, m.Relation.GREATER, 0, end)
+def exists(key: bytes, end: bytes | None = None) -> m.Comparison:
+    return m.Comparison(key, m.Target.VERSION, m.Relation.GREATER, 0, end)
 
 
 OPERATIONS: list[tuple[Any, set[str]]] = [
@@ -215,7 +215,7 @@ def removals() -> Iterator[Any]:
 
 @pytest.mark.parametrize(("removal", "kind"), list(removals()))
 def test_a_removed_check_is_caught(removal: Any, kind: type, tmp_path: Path) -> None:
-    shown_by = m.Txn if kind is m.Compare else kind
+    shown_by = m.Txn if kind is m.Comparison else kind
     cases = [case for case in CASES if type(case[0]) is shown_by][-12:]
     with removal:
         assert asyncio.run(wrong_cells(tmp_path, cases))

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from quorate import Code, Item, RangeResult
 from quorate.service.api import messages
-from quorate.service.api.messages import Compare, Delete, Put, Range, Relation, Target, Txn
+from quorate.service.api.messages import Comparison, Delete, Put, Range, Relation, Target, Txn
 from service.store.machines import advance, encoded, opened, reloaded, write
 
 State = dict[bytes, Item]
@@ -23,7 +23,7 @@ def within(state: State, start: bytes, end: bytes | None) -> list[Item]:
     return sorted(item for key, item in state.items() if start <= key < end)
 
 
-def holds(state: State, compare: Compare) -> bool:
+def holds(state: State, compare: Comparison) -> bool:
     items = within(state, compare.key, compare.end)
     if not items and compare.target is Target.VALUE:
         return False
@@ -87,8 +87,8 @@ RANGES = st.builds(Range, KEYS, ENDS, SMALL, st.none() | REVISIONS, st.booleans(
 RELATION = st.sampled_from(Relation)
 NUMERIC = st.sampled_from([target for target in Target if target is not Target.VALUE])
 COMPARES = st.one_of(
-    st.builds(Compare, KEYS, st.just(Target.VALUE), RELATION, VALUES, st.none() | ENDS),
-    st.builds(Compare, KEYS, NUMERIC, RELATION, SMALL, st.none() | ENDS),
+    st.builds(Comparison, KEYS, st.just(Target.VALUE), RELATION, VALUES, st.none() | ENDS),
+    st.builds(Comparison, KEYS, NUMERIC, RELATION, SMALL, st.none() | ENDS),
 )
 
 
@@ -110,7 +110,7 @@ STEPS = st.one_of(
 )
 
 
-class Comparison:
+class ModelCheck:
     """A store and its model. A twin of the store takes the same steps, but never a snapshot."""
 
     def __init__(self) -> None:
@@ -193,7 +193,7 @@ class Comparison:
 @settings(max_examples=150, deadline=None)
 @given(st.lists(STEPS, min_size=5, max_size=25))
 def test_the_store_is_a_list_of_dictionaries(steps: list[Any]) -> None:
-    comparison = Comparison()
+    model = ModelCheck()
     for step in steps:
-        comparison.step(step)
-        comparison.check()
+        model.step(step)
+        model.check()

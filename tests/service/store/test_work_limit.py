@@ -13,7 +13,7 @@ from quorate import Code, InvalidArgument
 from quorate.service.api import messages
 from quorate.service.api.messages import (
     KEYS_MAX,
-    Compare,
+    Comparison,
     Delete,
     Grant,
     Put,
@@ -30,7 +30,7 @@ from quorate.service.store.state_machine import RESERVE_BYTES
 from service.store.machines import ME, advance, encoded, opened, reloaded, write
 
 BIG = bytes(messages.VALUE_BYTES_MAX)
-EVERY_KEY = Compare(b"", Target.VERSION, Relation.GREATER, 0, end=b"")
+EVERY_KEY = Comparison(b"", Target.VERSION, Relation.GREATER, 0, end=b"")
 
 
 class Writer:
@@ -64,7 +64,7 @@ def large() -> Writer:
         Txn([EVERY_KEY], []),
         Txn([], [Put(b"a", b""), Delete(b"", b"006000"), Delete(b"", b"006000")]),
         Txn([], [Range(b"", b"", revision=1, count_only=True)] * 100),
-        Txn([Compare(b"", Target.VALUE, Relation.LESS, BIG, end=b"001000")], []),
+        Txn([Comparison(b"", Target.VALUE, Relation.LESS, BIG, end=b"001000")], []),
         Txn([], [Put(b"000001", b"", keep_value=True)] * 400),
     ],
     ids=["delete", "compare", "two deletes", "reads of the past", "long values", "kept values"],
@@ -195,7 +195,7 @@ def nested(depth: int) -> Txn:
         Write(ME, 1, 1, 0, [Delete(b"a")] * (messages.OPERATIONS_MAX + 1)),
         Write(ME, 1, 1, 0, [Txn([], [Txn([], [Delete(b"a")] * 8000)])] * 3),
         Write(ME, 1, 1, 0, [nested(messages.TRANSACTION_DEPTH_MAX + 1)]),
-        Write(ME, 1, 1, 0, [Txn([Compare(b"a", Target.VALUE, Relation.LESS, 1)], [])]),
+        Write(ME, 1, 1, 0, [Txn([Comparison(b"a", Target.VALUE, Relation.LESS, 1)], [])]),
         Write(ME, 1, 1, 0, [Txn([], [], [Range(b"", b"", -1)])]),
         Write(ME, 1, 1, 0, [Delete(b"", b"", limit=-1)]),
         Write(ME, 1, 1, 0, [messages.SetLimits(history_changes=10**6)]),

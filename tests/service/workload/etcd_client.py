@@ -10,7 +10,7 @@ from collections.abc import AsyncGenerator, Iterator
 from typing import Any
 
 from quorate import Change, Compacted, Item, OutcomeUnknown, Unavailable
-from quorate.service.api.items import Event
+from quorate.service.api.items import KeyEvent
 from quorate.service.client.etcd import errors
 from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.etcd import schema
@@ -72,7 +72,7 @@ class EtcdClient:
         if since is None:
             response = await self._call(Method.RANGE, **EVERYTHING)
             since = int(response.header.revision)
-            events = tuple(Event(kv.key, _item(kv)) for kv in response.kvs)
+            events = tuple(KeyEvent(kv.key, _item(kv)) for kv in response.kvs)
             yield Change(since, events, is_snapshot=True)
         create = schema.WatchCreateRequest(**EVERYTHING, start_revision=since + 1, prev_kv=True)
         await self._connect()
@@ -140,6 +140,6 @@ def _revision_of(told: schema.Event) -> int:
     return told.kv.mod_revision
 
 
-def _event(told: schema.Event) -> Event:
+def _event(told: schema.Event) -> KeyEvent:
     item = None if told.type == EventType.DELETE else _item(told.kv)
-    return Event(told.kv.key, item, _item(told.prev_kv) if told.HasField("prev_kv") else None)
+    return KeyEvent(told.kv.key, item, _item(told.prev_kv) if told.HasField("prev_kv") else None)

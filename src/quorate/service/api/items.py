@@ -26,7 +26,7 @@ class Item(NamedTuple):
     lease: int = 0
 
 
-class Event(NamedTuple):
+class KeyEvent(NamedTuple):
     """A put or delete of one watched key.
 
     Attributes:
@@ -68,6 +68,6 @@ class Change(NamedTuple):
     """
 
     revision: int
-    events: tuple[Event, ...]
+    events: tuple[KeyEvent, ...]
     is_snapshot: bool = False
     store_id: int = 0

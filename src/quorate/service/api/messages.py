@@ -190,7 +190,7 @@ class Relation(enum.IntEnum):
     GREATER_OR_EQUAL = 5
 
 
-class Compare(StrictStruct, frozen=True):
+class Comparison(StrictStruct, frozen=True):
     """A condition on a key, or on every key of a range (`end` is as in Delete).
 
     If there is no such key, any comparison of the value is false, and the other fields are 0.
@@ -211,7 +211,7 @@ class Txn(StrictStruct, frozen=True, tag=11):
     other store rejects the command with Code.WRONG_STORE.
     """
 
-    compares: list[Compare]
+    compares: list[Comparison]
     success: list[Put | Delete | Range | Txn]
     failure: list[Put | Delete | Range | Txn] = []
     store_id: int = 0
@@ -224,9 +224,9 @@ Operation = Put | Delete | Range | Txn
 def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
     """The command that sets `key` to `value` if it holds `expected` (None: if it is absent)."""
     if expected is None:
-        compare = Compare(key, Target.VERSION, Relation.EQUAL, 0)
+        compare = Comparison(key, Target.VERSION, Relation.EQUAL, 0)
     else:
-        compare = Compare(key, Target.VALUE, Relation.EQUAL, expected)
+        compare = Comparison(key, Target.VALUE, Relation.EQUAL, expected)
     # Only the value is replaced. Otherwise, incrementing a counter that was put with a time to live
     # would make the counter permanent.
     return Txn([compare], [Put(key, value, keep_lease=expected is not None)])
@@ -378,7 +378,7 @@ Result = WriteResult | Code
 log entry had reached the work limit, and the command may be retried. Any other code is final."""
 
 
-def parts_of(command: Command | Range) -> Iterator[Command | Range | Compare]:
+def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]:
     """A command, and the comparisons and operations within it, in both branches."""
     yield command
     if isinstance(command, Txn):

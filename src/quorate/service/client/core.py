@@ -209,7 +209,9 @@ class ClientCore:
         The keys in `keep_lease` keep their leases. `reads` must guarantee that these keys exist.
         """
         compares = [
-            messages.Compare(key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision)
+            messages.Comparison(
+                key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision
+            )
             for key, revision in reads.items()
         ]
         operations: list[messages.Operation] = [

@@ -33,7 +33,7 @@ class Condition:
     Created by comparing a field of a `Key` or `KeyRange`, as in `Key("owner").version == 0`.
     """
 
-    def __init__(self, compare: messages.Compare) -> None:
+    def __init__(self, compare: messages.Comparison) -> None:
         self.compare = compare
 
     def __bool__(self) -> NoReturn:
@@ -50,7 +50,7 @@ class Field:
 
     def _compared(self, relation: Relation, other: Any) -> Condition:
         operand = as_bytes(other) if self._target is Target.VALUE else index(other)
-        return Condition(messages.Compare(self._key, self._target, relation, operand, self._end))
+        return Condition(messages.Comparison(self._key, self._target, relation, operand, self._end))
 
     def __eq__(self, other: object) -> Condition:  # type: ignore[override]
         return self._compared(Relation.EQUAL, other)

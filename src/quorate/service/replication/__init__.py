@@ -5,8 +5,8 @@ modules do not depend on the protocol:
 
 - `watchers` and `range_index` send changes to the clients that watch keys.
 - `read_responder` and `backup_streams` send large responses at the pace of each client.
-- `snapshots`, `compaction` and `disk_space` save the store, truncate the log, and keep enough disk
-  space free to do both.
+- `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
+  disk space free to do both.
 - `operator_events` and `statistics` record what operators see in status reports and metrics.
 
 Invariants:

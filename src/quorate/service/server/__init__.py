@@ -5,9 +5,9 @@
 - `native` and the package `etcd` are the adapters for the two wire protocols. `relay` forwards the
   connections of clients that cannot reach the leader.
 - `handler` receives the requests of both adapters, and uses `auth` to identify their users.
-- `connections` limits the sockets and memory that clients can use.
+- `connection_limits` bounds the sockets and memory that clients can use.
 - `tls` and `pbft_keys` hold the replica's own credentials.
-- `http`, `metrics` and `log_format` serve probes and metrics, and format the log.
+- `monitoring` serves the probes and the `metrics` over HTTP. `log_format` formats the log.
 
 Invariants:
 

@@ -112,6 +112,6 @@ def _http_port(
     if not can_serve_http():
         log.warning(MISSING_HTTP_PACKAGES)
         return contextlib.nullcontext()
-    from quorate.service.server.http import serving
+    from quorate.service.server.monitoring import serving
 
     return serving(server, address)

@@ -1,7 +1,7 @@
 """The adapter for Quorate's own wire protocol: client connections in front of the handler.
 
-This module handles framing, greetings, pings and relaying. `connections` limits the resources that
-the connections use.
+This module handles framing, greetings, pings and relaying. `connection_limits` bounds the resources
+that the connections use.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, Ser
 from quorate.service.api.pbft.signed_config import is_valid_login
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
-from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name
+from quorate.service.server.connection_limits import HANDSHAKE_S, Connections, common_name
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 

@@ -28,7 +28,7 @@ from quorate.service.config import Config
 from quorate.service.etcd import require_extra
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
-from quorate.service.server.connections import Connections
+from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
 from quorate.service.store.invariants import InvariantChecker

@@ -130,7 +130,7 @@ class Permissions:
         if delete.previous:
             self._require_read(delete.key, delete.end)
 
-    def _compare(self, compare: messages.Compare) -> None:
+    def _compare(self, compare: messages.Comparison) -> None:
         self._require_read(compare.key, compare.end)
 
     def _get(self, get: messages.Get) -> None:
@@ -186,7 +186,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Put: Permissions._put,
     messages.Delete: Permissions._delete,
     messages.Txn: Permissions._txn,
-    messages.Compare: Permissions._compare,
+    messages.Comparison: Permissions._compare,
     # The store checks the owners of sessions and leases: they may not exist yet at this point.
     messages.OpenSession: Permissions._anybody,
     messages.CloseSession: Permissions._anybody,

@@ -14,7 +14,7 @@ from typing import NamedTuple, Protocol
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.api.items import Item
-from quorate.service.api.messages import KEYS_MAX, Compare, Delete, Put, Range, Relation, Txn
+from quorate.service.api.messages import KEYS_MAX, Comparison, Delete, Put, Range, Relation, Txn
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.store.cursor import (
     LEASE,
@@ -127,7 +127,7 @@ class TxnExecution:
         succeeded = all(map(self._holds, txn.compares))
         return _Branch(succeeded, list(map(self._plan, txn.success if succeeded else txn.failure)))
 
-    def _holds(self, compare: Compare) -> bool:
+    def _holds(self, compare: Comparison) -> bool:
         keys = self._keyspace.keys(compare.key, compare.end, KEYS_MAX + 1)
         operand = compare.operand
         work_per_key = 1 + len(operand) // BYTES_PER_UNIT if isinstance(operand, bytes) else 1

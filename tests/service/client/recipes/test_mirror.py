@@ -15,7 +15,7 @@ import pytest
 from quorate._util import clock
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.api.values import decode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
@@ -208,11 +208,11 @@ def test_a_change_of_one_key_does_not_decode_all_others() -> None:
     """Otherwise, a mirror of thousands of keys would block the program with each change."""
     numbers = Decoder(b"", dict[str, int])
     items = [Item(b"%d" % number, b"1", 1, 1, 1) for number in range(100)]
-    numbers.apply(Change(1, tuple(Event(item.key, item) for item in items), is_snapshot=True))
+    numbers.apply(Change(1, tuple(KeyEvent(item.key, item) for item in items), is_snapshot=True))
     numbers.build()
     numbers._raw = Crowd(numbers._raw)
     with mock.patch.object(mirror, "decode", side_effect=decode) as decoded:
-        numbers.apply(Change(2, (Event(b"7", items[7]._replace(value=b"2")),)))
+        numbers.apply(Change(2, (KeyEvent(b"7", items[7]._replace(value=b"2")),)))
         value = numbers.build()
     assert value == {str(number): 1 for number in range(100)} | {"7": 2}
     assert decoded.call_count == 1

@@ -7,7 +7,7 @@ import itertools
 import time
 from dataclasses import dataclass
 
-from quorate import Event, Item, Key
+from quorate import Item, Key, KeyEvent
 from service.conformance.stage import Stage
 from waiting import eventually
 
@@ -20,12 +20,15 @@ async def a_watch_shows_a_snapshot_and_then_whole_revisions(stage: Stage) -> Non
     async with contextlib.aclosing(stage.rival.watch(prefix, previous=True)) as changes:
         snapshot = await anext(changes)
         assert snapshot.is_snapshot
-        assert snapshot.events == (Event(a, old),)
+        assert snapshot.events == (KeyEvent(a, old),)
         await client.put(stage.name, "outside")
         moved = (await client.txn(then=[Key(b).put("2"), Key(a).delete()])).revision
         change = await anext(changes)
         assert (change.revision, change.is_snapshot) == (moved, False)
-        assert change.events == (Event(b, Item(b, b"2", moved, moved, 1)), Event(a, None, old))
+        assert change.events == (
+            KeyEvent(b, Item(b, b"2", moved, moved, 1)),
+            KeyEvent(a, None, old),
+        )
     again = stage.rival.watch(prefix, since=created, store_id=change.store_id, previous=True)
     async with contextlib.aclosing(again):
         assert await anext(again) == change

@@ -18,7 +18,7 @@ from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.store.log_entry import Entry, Stamp
 from quorate.testing import Host, World, simulate, start_service
 from service.fakes import FakeClient, decided, first_write, paxos_leader
@@ -77,7 +77,7 @@ def test_the_time_counts_in_which_a_single_replica_is_not_running(
 ) -> None:
     """This is a folder that is used now and then. The time of day is of no help."""
     if snapshots:
-        monkeypatch.setattr(compaction.Compactor, "_is_due", lambda _: True)
+        monkeypatch.setattr(log_compaction.Compactor, "_is_due", lambda _: True)
 
     async def scenario(world: World) -> None:
         start_service(world, ["n1"])

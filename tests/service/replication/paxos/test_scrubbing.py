@@ -13,7 +13,7 @@ from quorate import AsyncClient, LocalCluster
 from quorate.cli import run
 from quorate.service.api.messages import ScrubStatus, Status
 from quorate.service.client.rpc.admin import send_request, status
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos import scrubbing
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
@@ -25,7 +25,7 @@ from waiting import HANG_S
 
 @pytest.fixture(autouse=True)
 def early_snapshots() -> Iterator[None]:
-    with mock.patch.object(compaction, "LOG_BYTES_MIN", 5_000):
+    with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 5_000):
         yield
 
 

@@ -18,7 +18,7 @@ import pytest
 from quorate import AsyncClient, Unavailable
 from quorate._util import progress
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.state_transfer import StateTransfer
 from quorate.service.replication.snapshots import (
@@ -96,7 +96,7 @@ def test_a_new_member_reports_how_much_of_the_snapshot_it_has_copied(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     monkeypatch.setattr(cursor, "CHUNK_ITEMS", 1)
-    monkeypatch.setattr(compaction, "LOG_BYTES_MIN", 1 << 10)
+    monkeypatch.setattr(log_compaction, "LOG_BYTES_MIN", 1 << 10)
     monkeypatch.setattr(progress, "LINE_INTERVAL_S", 0)
     caplog.set_level(logging.INFO, "quorate")
 

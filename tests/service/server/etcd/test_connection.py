@@ -13,7 +13,7 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.server import native
-from quorate.service.server.connections import HANDSHAKE_S
+from quorate.service.server.connection_limits import HANDSHAKE_S
 from quorate.service.server.etcd.connection import TURN_STEPS
 from quorate.service.server.etcd.http2 import PREFACE
 from quorate.testing import World, simulate
@@ -121,7 +121,7 @@ def test_connections_without_a_login_displace_only_each_other() -> None:
 def test_the_client_that_hoards_memory_is_disconnected(
     hoard: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 10_000)
+    monkeypatch.setattr("quorate.service.server.connection_limits.MEMORY_CHECK_BYTES", 10_000)
     watch = schema.WatchRequest(create_request=schema.WatchCreateRequest(start_revision=1))
 
     async def test(front: Front) -> None:

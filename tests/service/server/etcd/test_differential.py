@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import uvloop
 
-from quorate.service.api.items import Change, Event
+from quorate.service.api.items import Change, KeyEvent
 from quorate.service.server.etcd import commands, watch
 from quorate.service.store.transaction import TxnExecution
 from service.differential.comparison import Mismatch, comparison
@@ -37,7 +37,7 @@ def test_answers_errors_and_events_are_those_of_etcd() -> None:
     assert counts["events"] > 2 * len(SEEDS)
 
 
-def without_previous_items(change: Change) -> Iterator[Event]:
+def without_previous_items(change: Change) -> Iterator[KeyEvent]:
     return (event._replace(previous=None) for event in change.events)
 
 

@@ -56,7 +56,7 @@ def range_request(query: messages.Range) -> schema.RangeRequest:
     )
 
 
-def comparison(compare: messages.Compare) -> schema.Compare:
+def comparison(compare: messages.Comparison) -> schema.Compare:
     """Translate a comparison for etcd, which has neither <= nor >=. Raises Unsupported."""
     operand = compare.operand
     if compare.relation is Relation.LESS_OR_EQUAL:

@@ -183,7 +183,9 @@ class WatchFeeder:
             if revision >= goal and store_id == keys.identity.store_id:
                 return
             start, end = self._range.start, self._range.end
-            is_old = messages.Compare(start, Target.MOD_REVISION, Relation.LESS, revision + 1, end)
+            is_old = messages.Comparison(
+                start, Target.MOD_REVISION, Relation.LESS, revision + 1, end
+            )
             txn = schema.TxnRequest(compare=[translation.comparison(is_old)], success=steps)
             found = await keys.transact(txn, 0, deadline)
             goal = min(goal, found.header.revision)

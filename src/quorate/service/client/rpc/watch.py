@@ -15,7 +15,7 @@ import msgspec
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, RequestFailed, ServiceError, Unavailable
-from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.api.messages import NO_REVISION
 
 UNREAD_BYTES_MAX = 64 << 20
@@ -160,9 +160,9 @@ class WatchBuffer:
         return change
 
 
-def _events(events: Iterable[messages.WatchEvent]) -> tuple[Event, ...]:
+def _events(events: Iterable[messages.WatchEvent]) -> tuple[KeyEvent, ...]:
     return tuple(
-        Event(key, item and Item(key, *item), previous and Item(key, *previous))
+        KeyEvent(key, item and Item(key, *item), previous and Item(key, *previous))
         for key, item, _, previous in events
     )
 

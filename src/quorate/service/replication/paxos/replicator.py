@@ -19,8 +19,8 @@ from quorate.service.api.errors import Overloaded, ServiceError, StoreFull
 from quorate.service.api.messages import MemberRole, ReplicaRole
 from quorate.service.config import Config
 from quorate.service.replication.backup_streams import BackupStreams
-from quorate.service.replication.compaction import Compactor
 from quorate.service.replication.disk_space import DiskQuota
+from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.paxos.corruption import CorruptionDetector, Digest
 from quorate.service.replication.paxos.health_check import HealthCheck, HealthPing, HealthPong

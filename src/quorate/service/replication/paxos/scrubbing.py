@@ -19,7 +19,7 @@ from quorate._util.tasks import TaskSet
 from quorate.errors import StorageError
 from quorate.runtime import Node, wal_segment
 from quorate.service.api.messages import ScrubStatus
-from quorate.service.replication.compaction import Compactor
+from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.snapshots import SnapshotStore
 
 log = logging.getLogger(__name__)

@@ -28,7 +28,7 @@ from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL, WINDOW
-from quorate.service.replication import compaction
+from quorate.service.replication import log_compaction
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.merkle import InnerNode, Leaf, digest_of
@@ -216,7 +216,7 @@ class Archive:
 
     def _threshold_bytes(self) -> int:
         """The size of the files of changes at which a snapshot is due."""
-        return max(compaction.LOG_BYTES_MIN, self.latest.size_bytes // 2)
+        return max(log_compaction.LOG_BYTES_MIN, self.latest.size_bytes // 2)
 
     async def _save(self, kept: _Kept) -> None:
         def is_urgent() -> bool:

@@ -147,13 +147,13 @@ def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.T
     )
 
 
-def _compare_of(compare: schema.Compare) -> messages.Compare:
+def _compare_of(compare: schema.Compare) -> messages.Comparison:
     key = _required(compare.key)
     if compare.target not in _TARGETS or compare.result not in _RELATIONS:
         raise EtcdError.INVALID_COMPARISON.error()
     target, operand = _TARGETS[compare.target]
     relation = _RELATIONS[compare.result]
-    return messages.Compare(
+    return messages.Comparison(
         key, target, relation, getattr(compare, operand), _end(compare.range_end)
     )
 

@@ -15,7 +15,7 @@ from typing import Protocol, cast
 
 from quorate._util.net import set_keepalive
 from quorate.service.server.auth import Principal
-from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name
+from quorate.service.server.connection_limits import HANDSHAKE_S, Connections, common_name
 from quorate.service.server.etcd.calls import CallCredentials
 
 TURN_STEPS = 64

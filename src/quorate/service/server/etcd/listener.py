@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from quorate.runtime.event_loop import listen
 from quorate.service.addresses import Address
 from quorate.service.server.auth import Principal
-from quorate.service.server.connections import Connections
+from quorate.service.server.connection_limits import Connections
 from quorate.service.server.etcd.calls import Api
 from quorate.service.server.etcd.connection import EtcdClientConnection, HttpSession, Port
 from quorate.service.server.etcd.dispatch import CallDispatcher

@@ -30,7 +30,7 @@ async def lock(session: ProxySession, request: schema.LockRequest) -> schema.Loc
     prefix = request.name + b"/"
     key = b"%s%x" % (prefix, lease)
     put = commands.put_of(schema.PutRequest(key=key, lease=lease))
-    is_absent = messages.Compare(key, messages.Target.VERSION, messages.Relation.EQUAL, 0)
+    is_absent = messages.Comparison(key, messages.Target.VERSION, messages.Relation.EQUAL, 0)
     try:
         await session.write(messages.Txn([is_absent], [put]))
     except LeaseExpired:

@@ -15,7 +15,7 @@ from quorate.service.api.errors import (
     ServiceError,
     Unavailable,
 )
-from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
@@ -199,7 +199,7 @@ class _Watcher:
         response.header.revision = max(self.position, self._store.revision)
         return response
 
-    def _wanted(self, changes: list[Change]) -> Iterator[tuple[int, Event]]:
+    def _wanted(self, changes: list[Change]) -> Iterator[tuple[int, KeyEvent]]:
         filters = self.request.filters
         for change in changes:
             if change.revision >= self.request.start_revision:
@@ -208,7 +208,7 @@ class _Watcher:
                     if hidden_by not in filters:
                         yield change.revision, event
 
-    def _fill(self, message: schema.Event, event: Event, revision: int) -> None:
+    def _fill(self, message: schema.Event, event: KeyEvent, revision: int) -> None:
         if event.item is None:
             message.type = EventType.DELETE
             message.kv.key = event.key
@@ -345,7 +345,7 @@ def _reason(error: ServiceError) -> str:
     return f"rpc error: code = {code} desc = {refusal.message}"
 
 
-def _with_items_before(change: Change) -> Iterator[Event]:
+def _with_items_before(change: Change) -> Iterator[KeyEvent]:
     """The events of a revision. If that changes a key twice, etcd's previous item is both times the
     one before the revision, and an event that creates the key has none."""
     before: dict[bytes, Item | None] = {}
@@ -358,7 +358,7 @@ def _with_items_before(change: Change) -> Iterator[Event]:
             yield event
 
 
-def _event_bytes(event: Event) -> int:
+def _event_bytes(event: KeyEvent) -> int:
     items = (item for item in (event.item, event.previous) if item is not None)
     return MESSAGE_BYTES + len(event.key) + sum(len(item.value) for item in items)
 

@@ -12,7 +12,7 @@ import pytest
 
 from quorate import AsyncClient, Unauthenticated
 from quorate.service.api.messages import EventKind
-from quorate.service.server.http import CONNECTIONS_MAX, serving
+from quorate.service.server.monitoring import CONNECTIONS_MAX, serving
 from service.monitored import monitored_replica
 from waiting import HANG_S
 

@@ -13,9 +13,9 @@ import pytest
 
 from quorate.kernel import Ballot, Message
 from quorate.protocols.multi_paxos import Truncate, Vote
-from quorate.service.replication import compaction
-from quorate.service.replication.compaction import Compactor
+from quorate.service.replication import log_compaction
 from quorate.service.replication.disk_space import DiskQuota
+from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.snapshots import (
     FetchRecord,
@@ -56,7 +56,7 @@ def test_small_writes_use_no_more_memory_than_large_ones_before_a_snapshot(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Lease renewals are such writes. Each slot of the log takes more memory than its value."""
-    monkeypatch.setattr(compaction, "LOG_BYTES_MIN", 20_000)
+    monkeypatch.setattr(log_compaction, "LOG_BYTES_MIN", 20_000)
     node = fake_node()
     compactor = compactor_of(store_at(1), saved(tmp_path), node)
     value = bytes(50)
