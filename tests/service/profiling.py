@@ -8,7 +8,7 @@ from typing import Self
 from unittest import mock
 
 import quorate
-from quorate.service.store.invariants import InvariantChecker
+from quorate.service.replication.invariant_checker import InvariantChecker
 
 PACKAGE = Path(quorate.__file__).parent
 

@@ -443,7 +443,11 @@ class Node:
     # Stopping.
 
     def fail(self, error: BaseException) -> None:
-        """Stop for good. Messages and outputs that have not left yet are dropped."""
+        """Stop permanently. Messages and outputs that have not been released yet are dropped.
+
+        Args:
+            error: The reason, which is logged and passed to `on_stop`.
+        """
         if not self._running:
             return
         self._error = error

@@ -15,7 +15,7 @@ from quorate import AsyncClient, Code
 from quorate.errors import ProtocolBug
 from quorate.service.api.messages import Delete, Grant, Put, Revoke
 from quorate.service.api.users import Token, User
-from quorate.service.store.invariants import OBJECTS_PER_ENTRY, InvariantChecker
+from quorate.service.replication.invariant_checker import OBJECTS_PER_ENTRY, InvariantChecker
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed, start_service

@@ -8,6 +8,7 @@ modules do not depend on the protocol:
 - `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
   disk space free to do both.
 - `operator_events` and `statistics` record what operators see in status reports and metrics.
+- `invariant_checker` checks the store's consistency in simulations.
 
 Invariants:
 

@@ -23,9 +23,9 @@ from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.config import Config
+from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.statistics import Statistics
-from quorate.service.store.invariants import InvariantChecker
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 

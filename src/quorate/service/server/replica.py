@@ -26,12 +26,12 @@ from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config
 from quorate.service.etcd import require_extra
+from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
-from quorate.service.store.invariants import InvariantChecker
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
