@@ -15,7 +15,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate._util.files import explain_os_errors, read_file
-from quorate.errors import UsageError
+from quorate.errors import InvalidType, UsageError
 from quorate.service.addresses import is_path, redact
 from quorate.service.api.auth_tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.config import (
@@ -75,7 +75,7 @@ def locate(where: NativeWhere) -> Location:
         endpoints = list(where) if isinstance(where, Iterable) else [where]
         if any(not isinstance(each, str) for each in endpoints):
             shown = redact(repr(where))
-            raise TypeError(
+            raise InvalidType(
                 f"endpoints must be a folder or addresses such as host1:7001, got {shown}"
             )
         return endpoints

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 import enum
+import re
 from collections import Counter
 from ipaddress import IPv6Address
 from pathlib import PurePosixPath
@@ -49,7 +50,7 @@ def test_text_can_be_converted_to_types_made_from_text() -> None:
     """Such types are used in settings, which people write without JSON's quotes."""
     assert decode(b"/srv/data", PurePosixPath) == PurePosixPath("/srv/data")
     assert decode(b"::1", IPv6Address | None) == IPv6Address("::1")  # type: ignore[arg-type]
-    with pytest.raises(msgspec.ValidationError, match="b'abc' is not a valid Counter"):
+    with pytest.raises(msgspec.ValidationError, match=r"b'abc'.*Counter"):
         decode(b"abc", Counter)
 
 
@@ -67,7 +68,7 @@ def test_a_value_may_be_written_informally(text: str, value: Any) -> None:
 
 
 def test_a_value_of_another_type_is_refused() -> None:
-    with pytest.raises(msgspec.ValidationError, match="b'green' is not a valid int"):
+    with pytest.raises(msgspec.ValidationError, match=r"b'green'.*int"):
         decode(b"green", int)
 
 
@@ -79,7 +80,7 @@ def test_an_update_that_returns_nothing_does_not_destroy_the_previous_value(
     function: Any, default: Any
 ) -> None:
     """Otherwise, the value would become `null`, and could no longer be read."""
-    with pytest.raises(TypeError, match="could not be read again as"):
+    with pytest.raises(TypeError, match=type(default).__name__):
         apply_update(encode(default), function, default)
 
 
@@ -87,9 +88,9 @@ def test_an_update_that_returns_nothing_does_not_destroy_the_previous_value(
 def test_a_key_that_would_not_be_found_again_is_refused(key: Any) -> None:
     """5 becomes "5" in JSON, so each vote would seem to be the first."""
     none: dict[Any, int] = {}
-    with pytest.raises(TypeError, match="keys within a value must be text"):
+    with pytest.raises(TypeError, match=re.escape(repr(key))):
         apply_update(b"{}", lambda votes: {**votes, key: votes.get(key, 0) + 1}, none)
-    with pytest.raises(TypeError, match="keys within a value must be text"):
+    with pytest.raises(TypeError, match=re.escape(repr(key))):
         encode([{"votes": {key: 1}}])
 
 

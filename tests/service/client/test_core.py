@@ -166,8 +166,9 @@ def test_a_client_without_open_calls_ends_its_session_when_it_closes() -> None:
             3,
             [CloseSession()],
         )
-        with pytest.raises(Unavailable, match="closed"):
+        with pytest.raises(Unavailable) as raised:
             await client.get("a")
+        assert not raised.value.retryable
 
     asyncio.run(body())
 
@@ -180,8 +181,10 @@ def test_leaving_a_client_does_not_close_it_for_others_that_have_entered_it() ->
                 pass
             with pytest.raises(Unavailable, match=TIMED_OUT):
                 await client.get("a", timeout=0)
-        with pytest.raises(Unavailable, match="closed"):
+            assert raised.value.retryable
+        with pytest.raises(Unavailable) as raised:
             await client.get("a")
+        assert not raised.value.retryable
 
     asyncio.run(body())
 
@@ -193,8 +196,9 @@ def test_a_block_that_ended_with_its_event_loop_does_not_keep_a_client_open() ->
     async def body() -> None:
         async with client:
             pass
-        with pytest.raises(Unavailable, match="closed"):
+        with pytest.raises(Unavailable) as raised:
             await client.get("a")
+        assert not raised.value.retryable
 
     asyncio.run(body())
 
@@ -230,5 +234,5 @@ def test_waiting_calls_fail_when_another_event_loop_takes_over_their_client() ->
         calls = one.run(watch_and_call())
         other.run(watch_and_call())
         for call in calls:
-            with pytest.raises((Unavailable, OutcomeUnknown), match="another event loop"):
+            with pytest.raises((Unavailable, OutcomeUnknown), match="loop"):
                 one.run(asyncio.wait_for(call, 10))

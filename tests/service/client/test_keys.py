@@ -35,10 +35,11 @@ async def test_keys_are_read_counted_and_deleted_by_prefix(world: World) -> None
         assert (keys_of(left), left.revision) == (["a", "c"], before + 2)
         assert await client.count(prefix="b/", revision=before) == 3
         assert await client.get("b/1", revision=before) is not None
-        with pytest.raises(TypeError, match="name the keys"):
+        with pytest.raises(TypeError, match="prefix"):
             await client.delete_range()
-        with pytest.raises(quorate.InvalidArgument, match="not reached"):
+        with pytest.raises(quorate.InvalidArgument) as raised:
             await client.get("a", revision=before + 3)
+        assert raised.value.code is quorate.Code.FUTURE_REVISION
         await client.compact(before + 1)
         with pytest.raises(quorate.Compacted):
             await client.range(revision=before)
@@ -151,7 +152,7 @@ async def test_a_key_lives_for_its_latest_ttl_and_leaves_no_lease(world: World) 
         assert keys_of(await client.range()) == ["a", "b"]
         await asyncio.sleep(2)
         assert keys_of(await client.range()) == ["b"]
-        with pytest.raises(quorate.InvalidArgument, match="must be positive"):
+        with pytest.raises(quorate.InvalidArgument, match="ttl"):
             await client.put("a", "", ttl=0)
 
 
@@ -160,7 +161,7 @@ async def test_a_lease_outlives_its_keys_and_ends_unless_it_is_renewed(world: Wo
     start_service(world)
     async with AsyncClient() as client:
         lease = client.lease(10)
-        with pytest.raises(quorate.UsageError, match="not been granted"):
+        with pytest.raises(quorate.UsageError, match=r"grant\(\)"):
             await client.put("a", "", lease=lease)
         await lease.grant()
         await client.put("a", "", lease=lease)
@@ -213,11 +214,11 @@ async def test_the_limits_are_those_of_every_replica(world: World) -> None:
 
 
 def test_a_condition_cannot_be_mistaken_for_a_truth_value() -> None:
-    with pytest.raises(TypeError, match="only the store"):
+    with pytest.raises(TypeError, match=r"txn\(\)"):
         bool(Key("a").version == 0)
-    with pytest.raises(TypeError, match="a condition is like"):
+    with pytest.raises(TypeError, match=r"conditions.*bool"):
         nested_txn(True)  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="brackets"):
+    with pytest.raises(TypeError, match=r"then=\["):
         nested_txn(then=Key("a").delete())  # type: ignore[arg-type]
 
 
@@ -243,6 +244,6 @@ def test_options_are_keyword_only_and_durations_take_a_timedelta() -> None:
 async def test_a_number_that_cannot_be_sent_fails_only_its_own_call(world: World) -> None:
     async with AsyncClient(start_service(world)) as client:
         other = asyncio.create_task(client.put("other", ""))
-        with pytest.raises(OverflowError):
+        with pytest.raises(quorate.InvalidValue, match="lease"):
             await client.put("key", "", lease=1 << 64)
         assert await other

@@ -17,8 +17,10 @@ from unittest import mock
 
 import pytest
 
+from quorate import UsageError
 from quorate._util.fork import ProcessToken
 from quorate.service.admin.bootstrap import prepare
+from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.fencing.tokens import fence_headers
@@ -49,7 +51,7 @@ def use(endpoint: str) -> None:
         assert client.members("web") == ["me"]
         with client.semaphore("export", 2) as place, client.semaphore("export", 2):
             for wait in (-1, 0, 0.1):
-                with pytest.raises(TimeoutError, match="not free"):
+                with pytest.raises(TimeoutError, match="'export'"):
                     client.semaphore("export", 2, wait=wait).__enter__()
             assert place.held
             with mock.patch.object(ProcessToken, "is_current", False):
@@ -75,7 +77,7 @@ def share(endpoint: str) -> None:
         assert client.locks() == []
         with gate:
             assert gate.held
-        with pytest.raises(Fenced, match="not held"):  # its former place fences nothing now
+        with pytest.raises(Fenced):  # its former place fences nothing now
             fence_headers(gate)
         with (
             pytest.raises(SystemExit),
@@ -184,7 +186,7 @@ def run_program(endpoint: str) -> None:
 
 def test_an_invalid_timeout_is_refused() -> None:
     for time_out in (None, "3", math.nan):
-        with pytest.raises(TypeError, match="number of seconds"):
+        with pytest.raises(UsageError, match="timeout"):
             Client(["host1"], timeout=time_out)  # type: ignore[arg-type]
 
 
@@ -198,16 +200,18 @@ def test_clients_and_their_errors_can_be_sent_to_other_processes() -> None:
     sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], timeout=0.1)))
     with pytest.raises(Unavailable, match=TIMED_OUT):
         sent.get("colour")
+    assert raised.value.retryable
     client = AsyncClient(["127.0.0.1:1"], timeout=0.1)
     for _ in range(2):
         with pytest.raises(Unavailable, match=TIMED_OUT):
             asyncio.run(client.get("colour"))
+        assert raised.value.retryable
         client = pickle.loads(pickle.dumps(client))
     error = pickle.loads(pickle.dumps(OutcomeUnknown("no answer", mock.Mock())))
-    with pytest.raises(OutcomeUnknown, match="only the process that wrote"):
+    with pytest.raises(OutcomeUnknown, match=r"resolve\(\)"):
         sent.resolve(error)
     sent.close()
-    with pytest.raises(OutcomeUnknown, match="the client is closed"):
+    with pytest.raises(OutcomeUnknown):
         sent.resolve(error)
 
 
@@ -246,3 +250,26 @@ def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], Non
             await server.stop()
 
     asyncio.run(serve())
+
+
+def test_a_repr_shows_the_state_of_an_object(endpoints: str) -> None:
+    with Client(endpoints, timeout=30) as client:
+        assert repr(client) == f"<Client {[endpoints]} timeout=30>"
+        with client.lock("invoices") as lock, client.lease(10) as lease:
+            assert repr(lock) == f"<Lock 'invoices' held token={lock.token}>"
+            assert repr(lease) == f"<Lease id={lease.id} ttl=10>"
+    assert repr(lock) == "<Lock 'invoices' not held>"
+    assert repr(client).endswith(" closed>")
+
+    unused = AsyncClient(endpoints)  # no event loop is running, as in a debugger
+    assert repr(unused.semaphore("exports", 2)) == "<AsyncLock 'exports' permits=2 not held>"
+    assert repr(unused.lease(0.5)) == "<AsyncLease id=None ttl=0.5>"
+
+
+@pytest.mark.parametrize("kind", [Client, AsyncClient])
+@pytest.mark.parametrize("url", ["quorate://{}@host1:7001?insecure=1", "etcd://root:{}@host1?tls"])
+def test_a_repr_shows_no_credential(kind: type, url: str) -> None:
+    secret = new_token()
+    shown = repr(kind(url.format(secret)))
+    assert "host1" in shown
+    assert secret[-20:] not in shown

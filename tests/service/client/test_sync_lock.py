@@ -140,7 +140,7 @@ def test_a_thread_cannot_release_the_hold_of_another(client: Client) -> None:
     def intrude() -> None:
         assert not lock.acquire(blocking=False)
         assert not lock.held
-        with pytest.raises(UsageError, match="this thread has not acquired"):
+        with pytest.raises(UsageError, match="release"):
             lock.release()
 
     lock = client.lock("owned")
@@ -151,7 +151,7 @@ def test_a_thread_cannot_release_the_hold_of_another(client: Client) -> None:
         lock.acquire()
         pool.submit(intrude).result()
         lock.release()
-    with pytest.raises(UsageError, match="has not acquired"):
+    with pytest.raises(UsageError, match="release"):
         lock.release()
 
 
@@ -197,7 +197,7 @@ def test_a_lock_decorates_only_functions_that_run_when_they_are_called(client: C
 
     assert (work(number=1), lock.locked(), work.__name__) == ((1, True), False, "work")
     for function in (generator, asyncio.sleep):
-        with pytest.raises(UsageError, match="decorate"):
+        with pytest.raises(TypeError, match="Lock"):
             lock(function)
 
 

@@ -33,5 +33,5 @@ def test_another_thread_can_end_a_loop_over_a_watch(endpoints: str) -> None:
         wait_until(lambda: changes.revision is not None)
         changes.close()
         assert [change.is_snapshot for change in reading.result(60)] == [True]
-        with pytest.raises(UsageError, match="closed"):
+        with pytest.raises(UsageError, match=r"watch\(\)"):
             changes.poll(0)

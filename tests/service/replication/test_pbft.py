@@ -103,7 +103,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
         async with replicas(tmp_path) as cluster, patient(cluster) as one:
             assert await one.put("k", "v") == 1
             put = asyncio.ensure_future(one.put("k", "w"))
-            quorum = store_of(one)._backend.connections.link
+            quorum = store_of(one)._transport.connections.link
             assert quorum is not None
             while not quorum.is_busy:
                 await asyncio.sleep(0)

@@ -1,4 +1,4 @@
-"""The errors of the service. The class says what became of a call, and whether to try again.
+"""The errors of the service. The class tells whether a call took effect, and whether to retry.
 
 ServiceError
     RequestFailed           the call has no effect, now or later
@@ -14,8 +14,8 @@ ServiceError
         Unauthenticated
         PermissionDenied
         TlsError
-    ResultTruncated         the write has happened
-    OutcomeUnknown          the write may have happened
+    ResultTruncated         the write was applied
+    OutcomeUnknown          the write may have been applied
     LockLost
     Fenced
 """
@@ -36,34 +36,34 @@ class Code(enum.IntEnum):
     """Why a request failed. The numbers are part of the wire protocol and never change.
 
     Attributes:
-        NOT_LEADER: The replica does not lead. Nothing was done; clients ask the leader.
+        NOT_LEADER: The replica is not the leader. Nothing was done; clients retry at the leader.
         OUTCOME_UNKNOWN: The request may have taken effect.
         OVERLOADED: The service has too much work or too many sessions. Nothing was done.
-        DEADLINE_EXCEEDED: The request's deadline passed before it could be carried out.
-        SESSION_EXPIRED: The store does not know the session. Clients begin a new one.
+        DEADLINE_EXCEEDED: The request's deadline passed before it could be executed.
+        SESSION_EXPIRED: The store does not know the session. Clients open a new one.
         STORE_FULL: The store or the leader's disk has no room for the write.
-        UNSUPPORTED: This kind of cluster does not offer the call.
+        UNSUPPORTED: This kind of cluster does not support the call.
         INVALID_ARGUMENT: The request is malformed or exceeds a limit.
         INCOMPATIBLE_VERSION: Client and replica speak different versions of the protocol.
         UNAVAILABLE: No leader was reached in time.
-        ABANDONED: The caller gave the write up before it was applied, and it never will be.
-        LOCK_LOST: The lease of a lock ran out.
-        FENCED: A later holder of the lock has used the resource.
+        ABANDONED: The caller abandoned the write before it was applied, and it never will be.
+        LOCK_LOST: The lease of a lock has expired.
+        FENCED: The resource has seen a newer fencing token.
         COMPACTED: The revision is older than the store's history.
         FUTURE_REVISION: The store has not reached the revision.
-        LEASE_EXPIRED: The lease has ended, or never existed.
+        LEASE_EXPIRED: The lease has expired, was revoked, or never existed.
         WRONG_STORE: The request was meant for another store.
-        TOO_MANY_KEYS: The command would touch too many keys, or bind too many to one lease.
+        TOO_MANY_KEYS: The command would touch too many keys, or attach too many to one lease.
         RESULT_TRUNCATED: The write was applied, but items are missing from its result.
         UNAUTHENTICATED: The client's token or certificate is missing, or names no user.
-        PERMISSION_DENIED: The user lacks a right that the request needs.
+        PERMISSION_DENIED: The user lacks a permission that the request requires.
         UNKNOWN_USER: The command names a user that does not exist.
         UNKNOWN_ROLE: The command names a role that does not exist.
         AUTHENTICATION_OFF: The command is about users, but this store does not authenticate.
         TLS_FAILED: No secure connection could be made. Nothing was sent.
         KEY_NOT_FOUND: The put keeps the value or the lease of a key that does not exist.
         LEASE_EXISTS: The id that was chosen for a lease is in use.
-        RESERVED_LEASE: The lease belongs to a lock or a job, and the client is one of etcd's.
+        RESERVED_LEASE: An etcd client tried to use the lease of a lock or a job.
     """
 
     NOT_LEADER = 1
@@ -99,16 +99,16 @@ class Code(enum.IntEnum):
 class ServiceError(QuorateError):
     """The service did not do what was asked, or did not confirm it in time.
 
-    The message is for people and may change. Programs look at the class or the attributes.
+    The message may change between versions. Programs should test the class or the attributes.
 
     Args:
         message: What went wrong and, if known, what to do about it.
-        code: Replaces the usual code of the class.
-        retryable: Replaces the usual value of the class.
+        code: Overrides the default code of the class.
+        retryable: Overrides the default of the class.
 
     Attributes:
         code: The cause, as a `Code`.
-        retryable: Whether it is safe and useful to repeat the same call after a pause.
+        retryable: Whether it is safe and useful to retry the same call after a delay.
 
     Example:
         >>> import quorate
@@ -156,7 +156,7 @@ class StoreFull(RequestFailed):
 
 
 class Unsupported(RequestFailed, UsageError):
-    """This kind of cluster does not offer the call: PBFT, for example, cannot change members."""
+    """This kind of cluster does not support the call: PBFT, for example, cannot change members."""
 
     code = Code.UNSUPPORTED
 
@@ -190,13 +190,13 @@ class Compacted(RequestFailed):
 
 
 class LeaseExpired(RequestFailed):
-    """The lease has run out or was revoked, and its keys are gone."""
+    """The lease has expired or was revoked, and its keys have been deleted."""
 
     code = Code.LEASE_EXPIRED
 
 
 class WrongStore(RequestFailed):
-    """Another store has answered: the expected one was replaced, or restored from a backup."""
+    """The store has an unexpected id: it was replaced, or restored from a backup."""
 
     code = Code.WRONG_STORE
 
@@ -208,13 +208,13 @@ class Unauthenticated(RequestFailed):
 
 
 class PermissionDenied(RequestFailed):
-    """The client's user lacks a right that the call needs, or the lease is another user's."""
+    """The user lacks a required permission, or the lease belongs to another user."""
 
     code = Code.PERMISSION_DENIED
 
 
 ACCESS_ERRORS = Unauthenticated, PermissionDenied
-"""The refusals that last until an administrator acts, so that retrying only hides them."""
+"""The errors that persist until an administrator acts. Retrying would only hide them."""
 
 
 class TlsError(RequestFailed):
@@ -224,14 +224,14 @@ class TlsError(RequestFailed):
 
 
 class ResultTruncated(ServiceError):
-    """The write was applied, but items that it was to return are missing. Do not repeat it.
+    """The write was applied, but items are missing from its result. Do not retry the write.
 
-    A result holds about 1 MiB of items. It may also lose them if it has to be sent a second time
-    while the store holds many other large results.
+    A result is limited to about 1 MiB of items. Items can also be missing if the response had to be
+    resent, and the store had evicted them from its cache of results in the meantime.
 
     Args:
         message: What is missing.
-        result: What is known.
+        result: The incomplete result.
 
     Attributes:
         result: The result, whose `succeeded` and `revision` are valid.
@@ -248,19 +248,19 @@ class ResultTruncated(ServiceError):
 
 
 async def _cannot_resolve(_: float | None) -> WriteResult | None:
-    raise OutcomeUnknown("only the process that wrote it can find out")
+    raise OutcomeUnknown("resolve() must be called in the process that sent the write")
 
 
 class OutcomeUnknown(ServiceError):
-    """The write was sent, but its result did not come in time: it may have happened.
+    """The write was sent, but no response arrived in time. It may have been applied.
 
-    The client makes sure that it does not happen later. Repeating the call could apply it twice,
-    so first find out with `client.resolve(error)`. On etcd, neither holds: the write may still
-    happen, and `resolve` cannot tell.
+    Retrying could apply the write twice, so call `client.resolve(error)` first. The client cancels
+    the write as soon as a leader can be reached, and `resolve` reports whether that was in time.
+    On etcd, neither is possible: the write may still be applied later, and `resolve` cannot tell.
 
     Args:
         message: Why the result is unknown.
-        resolve: The function behind the client's `resolve`.
+        resolve: The function that implements the client's `resolve`.
     """
 
     code = Code.OUTCOME_UNKNOWN
@@ -284,13 +284,13 @@ async def outcome_of(error: OutcomeUnknown, timeout_s: float | None) -> WriteRes
 
 
 class LockLost(ServiceError):
-    """Another client may hold the lock now: its lease ran out before it could be renewed."""
+    """Another client may hold the lock now: its lease expired before it could be renewed."""
 
     code = Code.LOCK_LOST
 
 
 class Fenced(ServiceError):
-    """A later holder of the lock has been here, so this one must not write any more."""
+    """The resource has seen a newer fencing token, so this holder must stop writing."""
 
     code = Code.FENCED
 
@@ -315,24 +315,24 @@ _CLASSES: dict[Code, type[ServiceError]] = {
     )
 }
 _MESSAGES = {
-    Code.STORE_FULL: "the store is full: delete something first, or raise its quota",
-    Code.ABANDONED: "it was given up",
-    Code.COMPACTED: "that revision has been compacted: the store's history no longer reaches it",
-    Code.FUTURE_REVISION: "the store has not reached that revision",
-    Code.LEASE_EXPIRED: "the lease has ended",
-    Code.WRONG_STORE: "this is another store: the expected one was replaced or restored",
+    Code.STORE_FULL: "the store is full; delete keys, or raise the quota with `quorate limits`",
+    Code.ABANDONED: "the write was abandoned before it was applied",
+    Code.COMPACTED: "the requested revision has been compacted; read a newer revision",
+    Code.FUTURE_REVISION: "the requested revision is newer than the store's current revision",
+    Code.LEASE_EXPIRED: "the lease has expired or was revoked",
+    Code.WRONG_STORE: "store id mismatch: the store was replaced or restored from a backup",
     Code.PERMISSION_DENIED: "the lease belongs to another user",
-    Code.UNKNOWN_USER: "there is no such user: create it first, with `quorate user set`",
-    Code.UNKNOWN_ROLE: "there is no such role: create it first, with `quorate role set`",
+    Code.UNKNOWN_USER: "user not found; create it with `quorate user set`",
+    Code.UNKNOWN_ROLE: "role not found; create it with `quorate role set`",
     Code.AUTHENTICATION_OFF: (
-        "authentication is off here, so there are no users: it needs a cluster whose "
-        "configuration has the table [auth], as `quorate init` writes it"
+        "authentication is not enabled; users require a cluster whose configuration has an "
+        "[auth] table, as written by `quorate init`"
     ),
-    Code.KEY_NOT_FOUND: "there is no such key, so it has no value or lease to keep",
-    Code.LEASE_EXISTS: "there is a lease with that id already",
+    Code.KEY_NOT_FOUND: "key not found, so its value or lease cannot be kept",
+    Code.LEASE_EXISTS: "a lease with this id already exists",
     Code.RESERVED_LEASE: "the lease belongs to a lock, a group or a job",
     Code.TOO_MANY_KEYS: (
-        "one command may touch, and one lease may have, at most 10,000 keys: work in parts, for "
+        "too many keys: the limit is 10,000 per command and per lease; split the work, for "
         "example by deleting with a limit"
     ),
 }
@@ -340,7 +340,7 @@ _MESSAGES = {
 
 
 def error_for(code: Code, message: str = "") -> ServiceError:
-    """The exception for a code. Causes that pass by themselves are all `Unavailable`."""
+    """Return the exception for a code. Transient causes without a class become `Unavailable`."""
     message = message or _MESSAGES.get(code, "")
     if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS, Code.UNKNOWN_USER, Code.UNKNOWN_ROLE):
         return InvalidArgument(message, code=code)

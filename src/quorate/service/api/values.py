@@ -1,27 +1,29 @@
-"""Conversion of values, prefixes and timeouts between programs and the service.
+"""Checks the arguments of the public API, and converts values to and from their stored form.
 
-Text and bytes are stored as they are, everything else as JSON.
+The checks take the name of the argument for their message, and raise InvalidType or InvalidValue.
+
+`str` and `bytes` values are stored unchanged, and all other values as JSON.
 """
 
 from __future__ import annotations
 
-import math
+import operator
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from copy import deepcopy
 from datetime import timedelta
 from types import UnionType
-from typing import Annotated, Any, TypeVar, Union, get_args, get_origin
+from typing import Annotated, Any, SupportsIndex, TypeVar, Union, get_args, get_origin
 
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate.errors import InvalidType
+from quorate.errors import InvalidType, InvalidValue
 
 T = TypeVar("T")
 Duration = float | timedelta
-"""A length of time. A number counts seconds."""
+"""A length of time: a number of seconds, or a `timedelta`."""
 
 BYTES_TYPES = bytes, bytearray, memoryview
 TIME_WITHOUT_SECONDS = re.compile(r"([\d-]+[ T])?\d\d:\d\d")
@@ -29,58 +31,111 @@ FOREVER_S = 1e9
 """The finite number that replaces a timeout of `math.inf`: 30 years."""
 
 
-def seconds(time: Duration) -> float:
-    """A duration as a finite number, which can be added to a time."""
+def seconds(time: Duration, name: str = "duration") -> float:
+    """Return a duration as a finite number of seconds, which can be added to a point in time."""
     if isinstance(time, timedelta):
         time = time.total_seconds()
-    if not isinstance(time, int | float) or math.isnan(time):
-        raise TypeError(f"a time is a number of seconds, a timedelta or math.inf, not {time!r}")
-    return min(time, FOREVER_S)
+    if not isinstance(time, int | float):
+        raise _wrong_type(time, name, "a number of seconds or a timedelta")
+    if -FOREVER_S <= time <= FOREVER_S:
+        return time
+    if time != time:
+        raise InvalidValue(f"{name} must be a number of seconds, got nan")
+    return FOREVER_S if time > 0 else -FOREVER_S
 
 
-def optional_seconds(time: Duration | None) -> float | None:
-    """The same for a duration that may be left out."""
-    return None if time is None else seconds(time)
+def optional_seconds(time: Duration | None, name: str = "timeout") -> float | None:
+    """Like `seconds`, but return None unchanged."""
+    return None if time is None else seconds(time, name)
 
 
-def as_bytes(text: str | bytes) -> bytes:
-    """A key or value as bytes."""
+def as_bytes(text: str | bytes, name: str = "key") -> bytes:
+    """Return a key or value as bytes. A `str` is encoded as UTF-8."""
     if type(text) is bytes:
         return text
     if isinstance(text, str):
-        return text.encode()
+        try:
+            return text.encode()
+        except UnicodeEncodeError as error:
+            raise InvalidValue(f"{name} cannot be encoded as UTF-8: {error.reason}") from None
     if isinstance(text, BYTES_TYPES):
         return bytes(text)
-    kind = type(text).__name__
-    raise TypeError(f"keys and values are str or bytes, not {kind}: encode it, with str() or json")
+    raise _wrong_type(text, name, "str or bytes")
+
+
+def as_str(text: str, name: str) -> str:
+    """Return an argument that must be a `str` which can be encoded as UTF-8."""
+    if not isinstance(text, str):
+        raise _wrong_type(text, name, "str")
+    return as_bytes(text, name).decode()
+
+
+def as_int(number: SupportsIndex, name: str) -> int:
+    """Return an argument that must be an integer."""
+    try:
+        return operator.index(number)
+    except TypeError:
+        raise _wrong_type(number, name, "int") from None
+
+
+def optional_int(number: SupportsIndex | None, name: str) -> int | None:
+    """Like `as_int`, but return None unchanged."""
+    return None if number is None else as_int(number, name)
+
+
+def as_int64(number: Any, name: str) -> int:
+    """Return an argument that must fit the signed 64-bit integers of the wire protocol."""
+    integer = as_int(number, name)
+    if not -(2**63) <= integer < 2**63:
+        raise InvalidValue(f"{name} must fit in a signed 64-bit integer, got {integer}")
+    return integer
+
+
+def as_list(values: Iterable[T], name: str) -> list[T]:
+    """Return an iterable as a list. A string is rejected, and not split into its characters."""
+    if isinstance(values, str | bytes) or not isinstance(values, Iterable):
+        raise InvalidType(f"{name} must be a list, got {type(values).__name__}; use {name}=[…]")
+    return list(values)
 
 
 def require_callable(function: object, name: str) -> None:
-    """Raise InvalidType unless the argument called `name` can be called."""
+    """Check that an argument can be called."""
     if not callable(function):
-        raise InvalidType(f"{name} must be callable, got {type(function).__name__}")
+        raise _wrong_type(function, name, "callable")
+
+
+def _wrong_type(value: object, name: str, expected: str) -> InvalidType:
+    return InvalidType(f"{name} must be {expected}, got {type(value).__name__}")
 
 
 def prefix_end(prefix: bytes) -> bytes:
-    """The first key after all those that begin with `prefix`; b"" if there is none."""
+    """Return the exclusive end of the range of keys with a prefix, or b"" if it is unbounded."""
     rest = prefix.rstrip(b"\xff")
     return rest[:-1] + bytes([rest[-1] + 1]) if rest else b""
 
 
 def encode(value: Any) -> bytes:
-    """The stored form of `value`. Raises TypeError if it contains mappings with keys that are not
-    text: JSON would turn them into text, and later lookups would miss them."""
-    if isinstance(value, BYTES_TYPES):
-        return bytes(value)
-    if isinstance(value, str):
-        return value.encode()
+    """Return the stored form of a value. Raises InvalidType and InvalidValue."""
+    if isinstance(value, str | bytes | bytearray | memoryview):
+        return as_bytes(value, "value")  # type: ignore[arg-type]
+    # JSON would turn {1: "a"} into {"1": "a"}, and the next reader's lookup of 1 would miss.
     if _has_non_text_keys(value):
-        raise TypeError(f"keys within a value must be text, as in JSON, not as in {value!r:.99}")
-    return msgspec.json.encode(value)
+        raise InvalidType(f"dictionary keys in a value must be str, got {value!r:.99}")
+    return encode_json(value, "value")
+
+
+def encode_json(value: Any, name: str) -> bytes:
+    """Return an argument as JSON."""
+    try:
+        return msgspec.json.encode(value)
+    except TypeError as error:
+        raise InvalidType(f"{name} is not JSON serializable: {error}") from None
+    except (ValueError, RecursionError) as error:
+        raise InvalidValue(f"{name} is not JSON serializable: {error}") from None
 
 
 def _has_non_text_keys(value: Any) -> bool:
-    """Whether a plain value contains mappings with keys that are not text."""
+    """Whether a value of built-in types contains a dictionary with a key that is not a `str`."""
     if isinstance(value, dict):
         return any(
             not isinstance(key, str) or _has_non_text_keys(item) for key, item in value.items()
@@ -89,8 +144,11 @@ def _has_non_text_keys(value: Any) -> bool:
 
 
 def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -> tuple[T, bytes]:
-    """The result of `function` for the stored value, and its stored form. Raises TypeError if that
-    could not be read again, for example because the function returns nothing."""
+    """Apply `function` to the stored value. Returns the new value, and its stored form.
+
+    Raises InvalidType if the new value could not be decoded as the type of `default`, for example
+    because the function forgot to return it. Once stored, it would make every later update fail.
+    """
     kind = type(default)
     value = function(decode_or(stored, default))
     why = ""
@@ -100,20 +158,21 @@ def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -
             return value, raw
     except (TypeError, msgspec.ValidationError) as error:
         why = f": {error}"
-    raise TypeError(
-        f"the function returned {value!r:.99}, which could not be read again as {kind.__name__}, "
-        f"the type of `default`{why}"
+    raise InvalidType(
+        f"function must return {kind.__name__}, the type of default, got {value!r:.99}{why}"
     )
 
 
 def decode_or(raw: bytes | None, default: T) -> T:
-    """The stored value, which has the type of `default`. If there is none, a copy of `default`,
-    because the caller may change the result in place."""
+    """Decode a stored value as the type of `default`.
+
+    If `raw` is None, return a copy of `default`, because the caller may modify the result in place.
+    """
     return deepcopy(default) if raw is None else decode(raw, type(default))
 
 
 def decode(raw: bytes, kind: type[T]) -> T:
-    """The stored value as one of type `kind`. Raises msgspec.ValidationError."""
+    """Decode a stored value as type `kind`. Raises msgspec.ValidationError."""
     if (bytes_type := _bytes_type_in(kind)) is not None:
         return bytes_type(raw)  # type: ignore[no-any-return]
     with suppress(msgspec.ValidationError, UnicodeDecodeError):  # plain text, such as green or 12
@@ -130,8 +189,8 @@ def decode(raw: bytes, kind: type[T]) -> T:
 
 
 def _informal_spellings(raw: bytes) -> Iterator[str]:
-    """The texts that a person may have meant: unchanged, without surrounding whitespace, and
-    with seconds added to a time such as 22:00."""
+    """Yield the ways to read text that a person typed: unchanged, without surrounding whitespace,
+    and with seconds added to a time such as 22:00."""
     with suppress(UnicodeDecodeError):
         text = raw.decode()
         yield text
@@ -141,14 +200,14 @@ def _informal_spellings(raw: bytes) -> Iterator[str]:
 
 
 def _bytes_type_in(kind: Any) -> Any:
-    """The bytes type that a type such as `bytes | None` contains, or None."""
+    """Return the bytes type that a type such as `bytes | None` contains, or None."""
     if get_origin(kind) in (Union, UnionType, Annotated):
         return next(filter(None, map(_bytes_type_in, get_args(kind))), None)
     return kind if kind in BYTES_TYPES else None
 
 
 def _construct(kind: Callable[[Any], T], plain: Any) -> T:
-    """A value of a type that JSON does not know, such as collections.Counter."""
+    """Build a value of a type that msgspec does not support, such as collections.Counter."""
     if isinstance(plain, str) and isinstance(kind, type) and issubclass(kind, Collection):
-        raise TypeError("text is not a collection of letters")
+        raise TypeError("expected a JSON array or object, got a string")
     return kind(plain)

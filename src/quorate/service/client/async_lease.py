@@ -1,9 +1,8 @@
-"""The leases that programs hold, for the asyncio client."""
+"""The lease of the asyncio client."""
 
 from __future__ import annotations
 
 import contextlib
-from operator import index
 from types import TracebackType
 from typing import Self
 
@@ -12,24 +11,24 @@ from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
-from quorate.service.api.values import Duration
+from quorate.service.api.values import Duration, as_int64
 from quorate.service.client.core import ClientCore
 from quorate.service.client.operations import milliseconds_to_live
 from quorate.service.client.recipes.lease import Renewal
 
 
 class AsyncLease:
-    """A time limit on up to 10,000 keys: when it ends, they are deleted together.
+    """A time to live that up to 10,000 keys share. When the lease expires, they are all deleted.
 
     Created by `AsyncClient.lease`.
 
     An `async with` block grants the lease, renews it in the background, and revokes it at the end.
-    If it ran out meanwhile, the block is not interrupted, and raises `LeaseExpired` at its end.
+    If the lease expires earlier, the block is not interrupted, but raises `LeaseExpired` on exit.
     Without a block, call `grant`, `keep_alive` and `revoke` yourself. Like any write, these may
     raise `Unavailable` or `OutcomeUnknown`.
 
-    A lease outlives its keys. It is no lock: a paused process does not notice at once that its
-    lease has ended.
+    A lease remains valid when its last key is deleted. Do not use a lease as a lock: a process that
+    was paused does not notice immediately that its lease has expired.
 
     Example:
         >>> async with client.lease(ttl=10) as lease:
@@ -43,30 +42,33 @@ class AsyncLease:
     def __init__(self, store: ClientCore, ttl: Duration, id: int | None) -> None:
         self._store = store
         self._ttl_ms = milliseconds_to_live(ttl)
-        self._id = index(id or 0)
+        self._id = 0 if id is None else as_int64(id, "id")
         self._is_revoked = False
         self._has_expired = False
         self._renewal = PerProcess[Renewal]()  # of the process that entered the `with` block
 
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {describe(self)}>"
+
     @property
     def id(self) -> int:
-        """The store's number for the lease; 0 until it has been granted."""
+        """The id that the store assigned to the lease, or 0 if it has not been granted yet."""
         return self._id
 
     async def grant(self, *, timeout: Duration | None = None) -> int:
-        """Begin the lease. It then ends after its `ttl`, unless `keep_alive` is called.
+        """Grant the lease. It then expires after its `ttl`, unless `keep_alive` is called.
 
         Args:
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The id of the lease.
 
         Raises:
-            UsageError: If it has been granted before.
+            UsageError: If the lease has already been granted.
         """
         if self._id:
-            raise UsageError("this lease has been granted already: make a new one")
+            raise UsageError(f"lease {self._id} has already been granted; create a new lease")
         self._id = (await self._store.write(messages.Grant(self._ttl_ms), timeout)).lease
         return self._id
 
@@ -74,44 +76,44 @@ class AsyncLease:
         """Renew the lease for its full `ttl`.
 
         Args:
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Raises:
-            LeaseExpired: If it has ended.
+            LeaseExpired: If the lease has expired or was revoked.
         """
         result = await self._store.write(messages.KeepAlive(self._granted_id()), timeout)
         if not result.succeeded:
             raise error_for(Code.LEASE_EXPIRED)
 
     async def time_to_live(self, *, timeout: Duration | None = None) -> float | None:
-        """Ask the store how long the lease has left.
+        """Read the lease's remaining time to live from the store.
 
         Args:
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
-            The seconds until it ends unless it is renewed, or None if it has ended.
+            The seconds until the lease expires, or None if it has expired or was revoked.
 
         Raises:
             Unavailable: If no leader was reached in time.
-            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            OutcomeUnknown: If the request was sent, but no response arrived in time.
             UsageError: If the lease has not been granted.
         """
         result = await self._store.write(messages.TimeToLive(self._granted_id()), timeout)
         return result.ttl_ms / 1000 if result.succeeded else None
 
     async def revoke(self, *, timeout: Duration | None = None) -> bool:
-        """End the lease, and delete its keys in one revision.
+        """Revoke the lease, and delete its keys in one revision.
 
         Args:
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
-            False if it had ended before.
+            False if the lease had already expired or been revoked.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was changed.
-            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            OutcomeUnknown: If the request was sent, but no response arrived in time.
             UsageError: If the lease has not been granted.
         """
         command = messages.Revoke(self._granted_id())
@@ -120,8 +122,8 @@ class AsyncLease:
 
     async def __aenter__(self) -> Self:
         if self._renewal.get() is not None:
-            raise UsageError("a lease serves one `with` block: make a new one")
-        asked_at = clock.now()
+            raise UsageError("a lease can be entered only once; create a new lease")
+        sent_at = clock.now()
         if self._id:
             await self.keep_alive()
         else:
@@ -130,7 +132,7 @@ class AsyncLease:
             self._store,
             self._id,
             self._ttl_ms / 1000,
-            asked_at,
+            sent_at,
             self._note_expiry,
             outlasts_outages=True,
         )
@@ -149,15 +151,20 @@ class AsyncLease:
         renewal.stop()
         if self._is_revoked:
             return
-        with contextlib.suppress(ServiceError):  # the lease then runs out
+        with contextlib.suppress(ServiceError):  # the lease will expire by itself
             self._has_expired = not await self.revoke()
         if self._has_expired and kind is None:
-            raise LeaseExpired("the lease ended before its block did, and its keys were deleted")
+            raise LeaseExpired(f"lease {self._id} expired during the block; its keys were deleted")
 
     def _note_expiry(self) -> None:
         self._has_expired = True
 
     def _granted_id(self) -> int:
         if not self._id:
-            raise UsageError("this lease has not been granted: call its grant() first")
+            raise UsageError("the lease has not been granted; call grant() first")
         return self._id
+
+
+def describe(lease: AsyncLease) -> str:
+    """Return the fields for the `repr` of either kind of lease."""
+    return f"id={lease.id or None} ttl={lease._ttl_ms / 1000:g}"

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import builtins
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from typing import Any, TypeVar
 
 import msgspec
 
 from quorate._util.redaction import Redacted
-from quorate.errors import InvalidType
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
-from quorate.service.api.values import Duration, as_bytes, seconds
+from quorate.service.api.values import Duration, as_bytes, as_list, as_str, seconds
 from quorate.service.client.core import ClientCore
+
+T = TypeVar("T")
 
 
 class NewToken(Redacted, msgspec.Struct, frozen=True):
@@ -23,8 +25,8 @@ class NewToken(Redacted, msgspec.Struct, frozen=True):
     Created by `AsyncUsers.create_token`.
 
     Attributes:
-        id: Its public name, by which it is revoked.
-        secret: The token itself, for a connection string. The cluster cannot show it again.
+        id: The token's public identifier, which `revoke_token` takes.
+        secret: The token itself, for a connection string. The cluster stores only its hash.
     """
 
     id: str
@@ -36,19 +38,19 @@ class AsyncUsers:
 
     Created by `AsyncClient.users`.
 
-    All calls but `whoami` need the role `admin`, and raise `PermissionDenied` without it. Changes
-    raise `Unsupported` if authentication is off, as in a folder. Each call has the client's
-    timeout, and fails like any other read or write.
+    Every method except `whoami` requires the role `admin`, and raises `PermissionDenied` otherwise.
+    Changes raise `Unsupported` if authentication is disabled, as it is for a folder. Each call uses
+    the client's timeout, and can fail like any other read or write.
     """
 
     def __init__(self, store: ClientCore) -> None:
         self._store = store
 
     async def whoami(self) -> Identity:
-        """Find out which user this client is.
+        """Return the user as whom this client is authenticated.
 
         Returns:
-            The user and its rights.
+            The user and its permissions.
         """
         return msgspec.convert(await self._store.read(messages.WhoAmI()), Identity)
 
@@ -62,7 +64,7 @@ class AsyncUsers:
         write: Iterable[str | bytes] = (),
         lock: Iterable[str] = (),
     ) -> None:
-        """Create a role, or replace all its rights. The empty prefix stands for everything.
+        """Create a role, or replace all its permissions. The empty prefix matches everything.
 
         Args:
             name: The name of the role.
@@ -76,29 +78,29 @@ class AsyncUsers:
                 reserved for locks.
         """
         role = Role(
-            name,
-            read=tuple(map(as_bytes, _several("read", read))),
-            write=tuple(map(as_bytes, _several("write", write))),
-            lock=_texts("lock", lock),
+            as_str(name, "name"),
+            read=_each(read, "read", as_bytes),
+            write=_each(write, "write", as_bytes),
+            lock=_each(lock, "lock", as_str),
         )
         await self._store.write(messages.SetRole(role))
 
     async def remove_role(self, name: str) -> bool:
-        """Remove a role, and take it away from its users.
+        """Remove a role, and revoke it from its users.
 
         Args:
             name: The name of the role.
 
         Returns:
-            Whether it existed.
+            Whether the role existed.
         """
-        return (await self._store.write(messages.RemoveRole(name))).succeeded
+        return (await self._store.write(messages.RemoveRole(as_str(name, "name")))).succeeded
 
     async def roles(self) -> builtins.list[Role]:
         """List the roles.
 
         Returns:
-            The roles in the order of their names, without the built-in role `admin`.
+            The roles, sorted by name, without the built-in role `admin`.
         """
         return (await self._directory()).roles
 
@@ -114,24 +116,25 @@ class AsyncUsers:
         Raises:
             InvalidArgument: If the name is malformed, or a role does not exist.
         """
-        await self._store.write(messages.SetUser(User(name, _texts("roles", roles))))
+        user = User(as_str(name, "name"), _each(roles, "roles", as_str))
+        await self._store.write(messages.SetUser(user))
 
     async def remove(self, name: str) -> bool:
-        """Remove a user and its tokens, and end its connections. Its leases run out.
+        """Remove a user and its tokens, and close its connections. Its leases will expire.
 
         Args:
             name: The name of the user.
 
         Returns:
-            Whether it existed.
+            Whether the user existed.
         """
-        return (await self._store.write(messages.RemoveUser(_text(name)))).succeeded
+        return (await self._store.write(messages.RemoveUser(as_str(name, "name")))).succeeded
 
     async def list(self) -> builtins.list[User]:
         """List the users.
 
         Returns:
-            The users in the order of their names.
+            The users, sorted by name.
         """
         return (await self._directory()).users
 
@@ -142,7 +145,7 @@ class AsyncUsers:
 
         Args:
             user: The name of the user.
-            ttl: Seconds after which it expires, counted on this machine's clock. None for never.
+            ttl: Seconds until the token expires, by this machine's clock. None means never.
 
         Returns:
             The token and its id.
@@ -152,26 +155,26 @@ class AsyncUsers:
         """
         secret = new_token()
         token_hash = hash_token(secret)
-        expires = None if ttl is None else time.time() + seconds(ttl)
-        await self._store.write(messages.AddToken(token_hash, _text(user), expires))
+        expires = None if ttl is None else time.time() + seconds(ttl, "ttl")
+        await self._store.write(messages.AddToken(token_hash, as_str(user, "user"), expires))
         return NewToken(token_id(token_hash), secret)
 
     async def revoke_token(self, id: str) -> bool:
-        """Revoke a token, and end the connections and watches that use it.
+        """Revoke a token, and close the connections and watches that use it.
 
         Args:
             id: The id of the token.
 
         Returns:
-            Whether it existed.
+            Whether the token existed.
         """
-        return (await self._store.write(messages.RevokeToken(_text(id)))).succeeded
+        return (await self._store.write(messages.RevokeToken(as_str(id, "id")))).succeeded
 
     async def tokens(self) -> builtins.list[Token]:
         """List the tokens, including expired ones.
 
         Returns:
-            The tokens by user, each user's oldest first.
+            The tokens, sorted by user and then by age, oldest first.
         """
         return (await self._directory()).tokens
 
@@ -179,17 +182,5 @@ class AsyncUsers:
         return msgspec.convert(await self._store.read(messages.ListUsers()), Directory)
 
 
-def _several(argument: str, values: Iterable[str | bytes]) -> Iterable[str | bytes]:
-    if isinstance(values, str | bytes):  # each of its letters would become a prefix
-        raise InvalidType(f"{argument} takes a list, as in {argument}=[{values!r}]")
-    return values
-
-
-def _texts(argument: str, values: Iterable[str]) -> tuple[str, ...]:
-    return tuple(map(_text, _several(argument, values)))
-
-
-def _text(name: object) -> str:
-    if not isinstance(name, str):  # a replica could not decode the frame
-        raise InvalidType(f"a name is text, not {type(name).__name__}")
-    return name
+def _each(values: Iterable[Any], name: str, convert: Callable[[Any, str], T]) -> tuple[T, ...]:
+    return tuple(convert(value, f"each item of {name}") for value in as_list(values, name))

@@ -1,4 +1,4 @@
-"""The jobs of a blocking client, which run on its event loop while the program goes on."""
+"""The jobs of a blocking client, which run on its event loop in the background."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class _Running(NamedTuple):
 
 
 class BackgroundJobs:
-    """Starts and stops the jobs of one client. They stay with their process when that forks."""
+    """Starts and stops the jobs of one client. A forked child does not inherit them."""
 
     def __init__(self, loop: LoopThread, client: AsyncClient) -> None:
         self._loop = loop
@@ -31,7 +31,7 @@ class BackgroundJobs:
         self._started = PerProcess[_Running]()
 
     def start(self, grace: Duration) -> _Running:
-        """Start the jobs, unless this process runs them already."""
+        """Start the jobs, unless they are already running in this process."""
         lifecycle = GracefulShutdown(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
@@ -46,7 +46,7 @@ class BackgroundJobs:
     def run(self, grace: Duration) -> None:
         """Run the jobs until a signal or `stop`."""
         if self._running() is not None:
-            raise UsageError("this client's jobs are already running: use `start` or `run`")
+            raise UsageError("this client's jobs are already running; call either start() or run()")
         lifecycle, call = self.start(grace)
         lifecycle.warn_if_idle()
         with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
@@ -56,7 +56,7 @@ class BackgroundJobs:
                 self.stop()
 
     def stop(self) -> None:
-        """Stop the jobs in order, and wait for that. An interruption ends the grace period."""
+        """Shut the jobs down, and wait for that. An interruption ends the grace period."""
         running = self._running()
         if running is not None and not self._loop.is_current and not sys.is_finalizing():
             lifecycle, call = running

@@ -1,8 +1,7 @@
-"""The replicated store as one client sees it: keys, transactions, leases and watches.
+"""The interface to the store on which both clients and all recipes are built.
 
-The clients and all recipes are built on it, and do not know whether a folder, a Paxos cluster, a
-PBFT cluster or etcd is behind it. It finds out where the service is, and gives each event loop
-that uses it a Backend of its own. So it outlives event loops and forks.
+It offers keys, transactions, leases and watches, and hides which kind of store provides them. Each
+event loop that uses a core gets its own transport, so a core can outlive event loops and forks.
 """
 
 from __future__ import annotations
@@ -17,6 +16,8 @@ import msgspec
 
 from quorate._util.fork import PerProcess
 from quorate._util.tasks import require_asyncio
+from quorate.errors import InvalidValue
+from quorate.service.addresses import redact
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
@@ -31,31 +32,33 @@ from quorate.service.targets.kinds import find_target
 
 
 class ClientCore:
-    """Checks requests and hands them to the backend of the running event loop.
+    """Validates requests and passes them to the transport of the running event loop.
 
-    A call raises RequestFailed if it had no effect, and a write raises OutcomeUnknown if it may
-    have had one, or may yet have. A recipe cannot count on finding that out, except for `enqueue`.
-    A timeout of None stands for the attribute `timeout`.
+    A call raises RequestFailed if it had no effect. A write raises OutcomeUnknown if it may have
+    been applied, or may still be. Only for `enqueue` can that be resolved on every kind of store,
+    so recipes must otherwise be correct either way. A timeout of None means the default timeout.
 
-    The backend's tasks and timers do not refer to the store. So a store that is no longer used is
-    garbage-collected, and then stops its backend.
+    The transport's tasks and timers hold no reference to the core. An unused core can therefore be
+    garbage-collected, and then stops its transport.
 
     Attributes:
-        timeout: The default time limit of a call, in seconds.
-        closed: Whether calls are refused.
+        timeout: The default timeout of a call, in seconds.
+        closed: Whether calls are rejected.
         target: The store, which answers everything that depends on its kind.
     """
 
-    _backend: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
+    _transport: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
 
     def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
         self._locate(endpoints)
-        self.timeout = seconds(timeout)
+        self.timeout = seconds(timeout, "timeout")
+        if self.timeout < 0:
+            raise InvalidValue(f"timeout must be at least 0 seconds, got {timeout}")
         self.closed = False
         # A module may create a client on import, before the program has set $QUORATE.
         self._follows_environment = endpoints is None
         self._open_blocks = 0
-        self._backends = PerProcess[ClientTransport | None]()  # keeps those of ancestors alive
+        self._transports = PerProcess[ClientTransport | None]()  # keeps inherited ones alive
 
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the store, and check that a client can use it. Raises UsageError."""
@@ -74,20 +77,25 @@ class ClientCore:
         """The folder or the addresses, which tell stores apart within this process."""
         return self.target.name
 
+    def describe(self, *, closed: bool = False) -> str:
+        """Return the fields for the `repr` of a client. They never include a credential."""
+        state = " closed" if closed or self.closed else ""
+        return f"{redact(self.name)} timeout={self.timeout:g}{state}"
+
     @property
     def store_id(self) -> int:
-        """The id of the store that answered the latest read."""
-        return 0 if self._backend is None else self._backend.store_id
+        """The id of the store that served the latest read."""
+        return 0 if self._transport is None else self._transport.store_id
 
     @property
     def is_connected(self) -> bool:
-        """Whether requests are on their way to a leader, and not waiting for one to be found."""
-        return self._backend is not None and self._backend.is_connected
+        """Whether requests can be sent now, without searching for a leader first."""
+        return self._transport is not None and self._transport.is_connected
 
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
-        return TIMED_OUT if self._backend is None else self._backend.timeout_message
+        return TIMED_OUT if self._transport is None else self._transport.timeout_message
 
     # Opening and closing.
 
@@ -103,83 +111,90 @@ class ClientCore:
             await self.close()
 
     def __del__(self) -> None:
-        backend = self._backend
-        if backend is not None and not sys.is_finalizing() and backend.process.is_current:
-            with contextlib.suppress(RuntimeError):  # the event loop has ended
+        transport = self._transport
+        if transport is not None and not sys.is_finalizing() and transport.process.is_current:
+            with contextlib.suppress(RuntimeError):  # the event loop is closed
                 why = "the client was garbage-collected"
-                backend.loop.call_soon_threadsafe(backend.stop, why)
+                transport.loop.call_soon_threadsafe(transport.stop, why)
 
     async def close(self) -> None:
         """End the session and the connection, and fail pending and later calls."""
         self.closed = True
         self._open_blocks = 0
-        backend = self._backend
-        if backend is None or not backend.process.is_current:
+        transport = self._transport
+        if transport is None or not transport.process.is_current:
             return
-        if backend.loop is asyncio.get_running_loop():
-            self._backend = None
-            self._backends.set(None)
-            await backend.close()
+        if transport.loop is asyncio.get_running_loop():
+            self._transport = None
+            self._transports.set(None)
+            await transport.close()
 
     def when_closed(self) -> asyncio.Future[None]:
         """A future for `asyncio.wait` that is done when the client has been closed."""
         return self._bind().when_closed()
 
     def _bind(self) -> ClientTransport:
-        """The backend for the running event loop. Raises Unavailable if there can be none."""
+        """The transport for the running event loop. Raises Unavailable if there can be none."""
         if self.closed:
-            raise Unavailable("the client is closed: make a new one", retryable=False)
+            raise Unavailable("the client is closed; create a new client", retryable=False)
         try:
             loop = asyncio.get_running_loop()
         except RuntimeError:
             require_asyncio()
             raise
-        backend = self._backend
-        if backend is not None:
-            if backend.loop is loop and not backend.process.is_known_ancestor:
-                return backend
-            self._retire(backend, loop)
+        transport = self._transport
+        if transport is not None:
+            if transport.loop is loop and not transport.process.is_known_ancestor:
+                return transport
+            self._retire(transport, loop)
         if self._follows_environment:
             self._locate(None)
             self._follows_environment = False
         self._open_blocks = 0  # those on an earlier event loop will never end
-        self._backend = self.target.transport()
-        self._backends.set(self._backend)
-        return self._backend
+        self._transport = self.target.transport()
+        self._transports.set(self._transport)
+        return self._transport
 
-    def _seconds(self, timeout: Duration | None) -> float:
-        return self.timeout if timeout is None else seconds(timeout)
+    def timeout_s(self, timeout: Duration | None) -> float:
+        """Return the timeout of one call in seconds. None stands for the default."""
+        return self.timeout if timeout is None else seconds(timeout, "timeout")
 
-    def _retire(self, backend: ClientTransport, loop: asyncio.AbstractEventLoop) -> None:
-        """Give up the backend of another event loop or process."""
-        if not backend.process.is_current:
-            if backend.loop is loop:
-                why = "a forked process needs an event loop of its own"
+    def _retire(self, transport: ClientTransport, loop: asyncio.AbstractEventLoop) -> None:
+        """Abandon the transport of another event loop or process."""
+        if not transport.process.is_current:
+            # The transport's sockets are shared with the parent. Stopping it here would close or
+            # corrupt the parent's connection, so it is only kept alive, in `_transports`.
+            if transport.loop is loop:
+                why = "cannot use the parent's event loop in a forked process; start a new loop"
                 raise Unavailable(why, retryable=False)
-        elif backend.loop.is_running():
-            why = "this client serves another event loop: make one for each loop"
+        elif transport.loop.is_running():
+            why = "the client is in use by another event loop; create one client per loop"
             raise Unavailable(why, retryable=False)
-        elif not backend.loop.is_closed():
-            backend.stop("the client went on to another event loop")
+        elif not transport.loop.is_closed():
+            transport.stop("the client was moved to another event loop")
 
     # Requests. `write` and `read` return futures, which saves each call a coroutine.
 
     def write(
         self, command: messages.Command, timeout: Duration | None = None
     ) -> asyncio.Future[WriteResult]:
-        """The result of a command. Raises RequestFailed and OutcomeUnknown."""
-        backend = self._bind()
+        """Send a command, and return its result. Raises RequestFailed and OutcomeUnknown."""
+        transport = self._bind()
         messages.validate(command)
-        return backend.write(command, self.timeout if timeout is None else seconds(timeout))
+        return transport.write(
+            command, self.timeout if timeout is None else seconds(timeout, "timeout")
+        )
 
     def read(self, request: messages.Read, timeout: Duration | None = None) -> asyncio.Future[Any]:
-        """The answer to a read, as it is on the wire. Raises RequestFailed."""
-        backend = self._bind()
+        """Send a read, and return the response in its wire format. Raises RequestFailed."""
+        transport = self._bind()
         if isinstance(request, messages.Get):
             messages.validate_bound(len(request.key))
         elif isinstance(request, messages.Range):
             messages.validate(request)
-        return backend.read(request, self.timeout if timeout is None else seconds(timeout))
+        return transport.read(
+            request, self.timeout if timeout is None else seconds(timeout, "timeout")
+        )
 
     async def get(self, key: bytes, timeout: Duration | None = None) -> Item | None:
         """Read a key."""
@@ -228,15 +243,15 @@ class ClientCore:
     # Leases and queues.
 
     def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
-        """Create a key at the end of the queue with this prefix, and a lease that ends with it.
+        """Create a key at the end of the queue with this prefix, and a lease that is tied to it.
 
         The result has the `lease`, the key's `position`, and the `revision` that created it.
         After OutcomeUnknown, `outcome_of` returns the result, or None if there is no such key.
         """
         put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
-        backend = self._bind()
+        transport = self._bind()
         messages.validate(put)
-        return backend.enqueue(put, self.timeout)
+        return transport.enqueue(put, self.timeout)
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """The key that `enqueue` has created."""
@@ -247,34 +262,34 @@ class ClientCore:
     ) -> RangeResult:
         """The `count` oldest keys of a queue, oldest first. With `back_from`, the newest ones that
         were created up to that revision, newest first."""
-        return await self._bind().read_queue(prefix, count, back_from, self._seconds(timeout))
+        return await self._bind().read_queue(prefix, count, back_from, self.timeout_s(timeout))
 
     async def keep_alive(self, lease_id: int) -> bool:
-        """Renew a lease. Returns False if it has ended."""
+        """Renew a lease. Returns False if it has expired or was revoked."""
         return (await self.write(messages.KeepAlive(lease_id))).succeeded
 
     async def revoke(self, lease_id: int, timeout: float) -> None:
-        """End a lease and delete its keys. This works even after the client was closed."""
+        """Revoke a lease and delete its keys. This works even after the client was closed."""
         command = messages.Revoke(lease_id)
         if not self.closed:
             await self.write(command, timeout)
             return
-        # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
+        # The caller waits at most `self.timeout`, and may then exit, so finish well before that.
         async with ClientCore(self.location(), self.timeout / 2) as temporary:
             await temporary.write(command)
 
     # Watches.
 
     def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
-        """Begin a watch."""
-        backend = self._bind()
+        """Start a watch."""
+        transport = self._bind()
         messages.validate_bound(max(len(spec.start), len(spec.end)))
-        return backend.begin_watch(spec)
+        return transport.begin_watch(spec)
 
     def end_watch(self, watch: WatchBuffer) -> None:
-        """End a watch."""
-        if self._backend is not None:
-            self._backend.end_watch(watch)
+        """Cancel a watch."""
+        if self._transport is not None:
+            self._transport.end_watch(watch)
 
     @contextlib.contextmanager
     def watching(self, start: bytes, end: bytes) -> Iterator[WatchBuffer]:
@@ -295,7 +310,7 @@ class ClientCore:
         """Cancel the `with` block and raise Unavailable if it takes more than `timeout` seconds."""
         require_asyncio()
         try:
-            async with asyncio.timeout(self._seconds(timeout)):
+            async with asyncio.timeout(self.timeout_s(timeout)):
                 yield
         except TimeoutError:
             raise Unavailable(self.timeout_message) from None
@@ -304,4 +319,4 @@ class ClientCore:
 
     async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
         """The longer prefixes, beginning with this one, whose keys the client's user may read."""
-        return await self._bind().readable_below(prefix, self._seconds(timeout))
+        return await self._bind().readable_below(prefix, self.timeout_s(timeout))

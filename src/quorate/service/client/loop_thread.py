@@ -1,7 +1,8 @@
 """The thread whose event loop runs the asyncio client for a blocking client.
 
-It is a thread of the operating system even under gevent. A greenlet would stop renewing leases
-while another one computes, and its event loop would make all others look asynchronous.
+This is an operating system thread even under gevent. A greenlet could not renew leases while
+another greenlet computes, and its running event loop would make libraries such as Django treat the
+whole process as asynchronous.
 """
 
 from __future__ import annotations
@@ -56,8 +57,8 @@ class LoopFuture(Generic[T]):
         self.call_soon(lambda: self._task.cancel())
 
     def call_soon(self, callback: Callable[[], object]) -> None:
-        """Call a function on the same event loop. A signal handler may do this."""
-        with contextlib.suppress(RuntimeError):  # the event loop has ended
+        """Schedule a callback on the same event loop. This is safe in a signal handler."""
+        with contextlib.suppress(RuntimeError):  # the event loop is closed
             self._loop.call_soon_threadsafe(callback)
 
     def _begin(self, work: Coroutine[Any, Any, T]) -> None:
@@ -76,7 +77,7 @@ class _StartedThread(NamedTuple):
 
 
 class LoopThread:
-    """Runs coroutines for any thread. Each process starts a thread of its own on first use.
+    """Runs coroutines on behalf of any thread. Each process starts its own thread on first use.
 
     The thread does not refer to this object, and ends when this object is garbage-collected.
     """
@@ -93,16 +94,23 @@ class LoopThread:
 
     @property
     def mutex(self) -> threading.RLock:
-        """A mutex for the threads of this process; after a fork, nobody releases the parent's.
+        """A mutex for the threads of this process.
 
-        It is reentrant, because a signal handler may use the client, too. Do not wait for anything
-        while holding it: it does not exclude the greenlets of one thread from each other.
+        A forked child gets a new one: if another thread held the parent's mutex at the moment of
+        the fork, nobody in the child would ever release it. The mutex is reentrant, because a
+        signal handler may use the client, too. Never block while holding it: greenlets share one
+        thread, so it does not exclude them from each other.
         """
         return self._mutex.get_or_create(native_mutex)
 
     @property
+    def is_closed(self) -> bool:
+        """Whether `close` has been called."""
+        return self._closed
+
+    @property
     def is_current(self) -> bool:
-        """Whether the caller runs in this very thread."""
+        """Whether the caller runs in the loop thread itself."""
         thread = self._live_thread()
         return thread is not None and asyncio._get_running_loop() is thread.loop
 
@@ -121,14 +129,14 @@ class LoopThread:
         try:
             if sys.is_finalizing():
                 raise Unavailable(
-                    "the program is ending, and its threads have stopped", retryable=False
+                    "cannot use the client during interpreter shutdown", retryable=False
                 )
             with self.mutex:
                 loop = self.start()
                 if asyncio._get_running_loop() is loop:
                     raise UsageError(
-                        "this code runs on the client's event loop, and cannot wait for it: "
-                        "make the job a plain `def`, or use another client"
+                        "a blocking call on the client's own event loop would deadlock; "
+                        "define the job with `def` instead of `async def`, or use another client"
                     )
                 return LoopFuture(loop, work)
         except BaseException:
@@ -148,12 +156,12 @@ class LoopThread:
                     self.call(block.__aexit__(None, None, None))
 
     def start(self) -> asyncio.AbstractEventLoop:
-        """Start the thread, unless this process has one. Raises Unavailable after `close`."""
+        """Return this process's event loop, starting it if needed. Raises Unavailable if closed."""
         if greenlets.is_patched():
             greenlets.note_main_hub()
         with self.mutex:
             if self._closed:
-                raise Unavailable("the client is closed: make a new one", retryable=False)
+                raise Unavailable("the client is closed; create a new client", retryable=False)
             return self._thread.get_or_create(self._start_thread).loop
 
     def _start_thread(self) -> _StartedThread:
@@ -192,7 +200,7 @@ def _new_loop() -> asyncio.AbstractEventLoop:
 
 
 def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Callable[[], object]:
-    """Run an event loop in a new thread. Returns a function that waits for the end of that."""
+    """Run an event loop in a new thread. Returns a function that joins the thread."""
     ended = Event()
     run = functools.partial(_run, loop, ended, client)
     if greenlets.is_patched():
@@ -206,8 +214,8 @@ def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Calla
 def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) -> None:
     """Run a client's event loop.
 
-    The last argument keeps the client alive until the loop stops; otherwise there would be warnings
-    when the program ends.
+    The last argument keeps the client alive until the loop stops. Otherwise, its connection could
+    be garbage-collected while open, which causes warnings at exit.
     """
     try:
         loop.run_forever()

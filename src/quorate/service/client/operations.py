@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
-from operator import index
 from typing import Any, NoReturn, Protocol
 
 from msgspec.structs import replace
@@ -13,7 +12,15 @@ from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
 from quorate.service.api.errors import InvalidArgument
 from quorate.service.api.messages import Operation, Relation, Target
-from quorate.service.api.values import Duration, as_bytes, prefix_end, seconds
+from quorate.service.api.values import (
+    Duration,
+    as_bytes,
+    as_int64,
+    as_list,
+    optional_int,
+    prefix_end,
+    seconds,
+)
 
 LIMIT_MAX = 1 << 60
 """Limits are capped at this, so that they fit the integers of the wire protocol."""
@@ -24,7 +31,7 @@ class HasLeaseId(Protocol):
 
     @property
     def id(self) -> int:
-        """The store's number for the lease."""
+        """The id of the lease."""
 
 
 class Condition:
@@ -37,7 +44,7 @@ class Condition:
         self.compare = compare
 
     def __bool__(self) -> NoReturn:
-        raise InvalidType("only the store can evaluate a condition: pass each one to txn()")
+        raise InvalidType("a Condition has no truth value; pass each one to txn() as an argument")
 
 
 class Field:
@@ -49,7 +56,8 @@ class Field:
         self._target = target
 
     def _compared(self, relation: Relation, other: Any) -> Condition:
-        operand = as_bytes(other) if self._target is Target.VALUE else index(other)
+        convert = as_bytes if self._target is Target.VALUE else as_int64
+        operand = convert(other, f"the operand of {self._target.name.lower()}")
         return Condition(messages.Comparison(self._key, self._target, relation, operand, self._end))
 
     def __eq__(self, other: object) -> Condition:  # type: ignore[override]
@@ -80,27 +88,27 @@ class _Keys:
 
     @property
     def value(self) -> Field:
-        """The value, to compare with text or bytes. If there is no key, no comparison holds."""
+        """The value, to compare with str or bytes. Every comparison fails for a missing key."""
         return Field(self._start, self._end, Target.VALUE)
 
     @property
     def version(self) -> Field:
-        """The version, to compare with a number. It is 0 if there is no key."""
+        """The version, to compare with an int. It is 0 for a missing key."""
         return Field(self._start, self._end, Target.VERSION)
 
     @property
     def create_revision(self) -> Field:
-        """The revision of creation, to compare with a number. It is 0 if there is no key."""
+        """The revision of creation, to compare with an int. It is 0 for a missing key."""
         return Field(self._start, self._end, Target.CREATE_REVISION)
 
     @property
     def mod_revision(self) -> Field:
-        """The revision of the last change, to compare with a number. It is 0 if there is no key."""
+        """The revision of the last change, to compare with an int. It is 0 for a missing key."""
         return Field(self._start, self._end, Target.MOD_REVISION)
 
     @property
     def lease(self) -> Field:
-        """The id of the lease, to compare with a number. It is 0 if there is no key or no lease."""
+        """The id of the lease, to compare with an int. It is 0 for a missing key or no lease."""
         return Field(self._start, self._end, Target.LEASE)
 
 
@@ -126,7 +134,7 @@ class Key(_Keys):
         """Read the key.
 
         Args:
-            revision: Read it as it was then. None reads the present.
+            revision: Read the key as of this revision. None reads the latest value.
 
         Returns:
             An operation whose result is a `RangeResult` with one item or none.
@@ -145,9 +153,9 @@ class Key(_Keys):
 
         Args:
             value: The value.
-            ttl: Seconds after which the key is deleted.
-            lease: A lease, or its id, with which the key ends.
-            previous: Whether the result has the item that is replaced.
+            ttl: Seconds after which the key expires.
+            lease: A lease, or its id, to attach the key to. It cannot be combined with `ttl`.
+            previous: Include the replaced item in the result.
 
         Returns:
             An operation whose result is a `WriteResult`.
@@ -161,7 +169,7 @@ class Key(_Keys):
         """Delete the key, if it exists.
 
         Args:
-            previous: Whether the result has the item that is deleted.
+            previous: Include the deleted item in the result.
 
         Returns:
             An operation whose result is a `WriteResult`.
@@ -172,21 +180,22 @@ class Key(_Keys):
 def key_range(
     start: str | bytes, end: str | bytes, prefix: str | bytes | None
 ) -> tuple[bytes, bytes]:
-    """The first key of a range, and the key after its last. Raises TypeError."""
+    """Return the inclusive start and the exclusive end of a range. Raises InvalidType."""
     if prefix is None:
-        return as_bytes(start), as_bytes(end)
+        return as_bytes(start, "start"), as_bytes(end, "end")
     if start or end:
-        raise InvalidType("a range has either a prefix, or a start and an end")
-    return as_bytes(prefix), prefix_end(as_bytes(prefix))
+        raise InvalidType("prefix cannot be combined with start or end")
+    raw_prefix = as_bytes(prefix, "prefix")
+    return raw_prefix, prefix_end(raw_prefix)
 
 
 class KeyRange(_Keys):
-    """A range of keys in a transaction. A condition on it holds if it holds for each key.
+    """A range of keys in a transaction. A condition on a range must hold for every key in it.
 
     Args:
-        start: The first key. Empty means from the beginning.
-        end: The key after the last. Empty means to the end.
-        prefix: Instead of `start` and `end`: all keys that begin with this.
+        start: The first key of the range, inclusive. Empty means no lower bound.
+        end: The end of the range, exclusive. Empty means no upper bound.
+        prefix: Select all keys with this prefix, instead of giving `start` and `end`.
 
     Example:
         >>> from quorate import Key, KeyRange
@@ -209,9 +218,9 @@ class KeyRange(_Keys):
         """Read the items.
 
         Args:
-            limit: The most items to return. 0 or None means all.
-            reverse: Begin with the last key.
-            revision: Read them as they were then. None reads the present.
+            limit: The maximum number of items to return. 0 or None means no limit.
+            reverse: Return the items in descending order of their keys.
+            revision: Read the keys as of this revision. None reads the latest values.
 
         Returns:
             An operation whose result is a `RangeResult`.
@@ -225,7 +234,7 @@ class KeyRange(_Keys):
         """Count the keys.
 
         Args:
-            revision: Count them as they were then. None counts the present ones.
+            revision: Count the keys as of this revision. None counts the current keys.
 
         Returns:
             An operation whose result is a `RangeResult` with a `count` and no items.
@@ -236,8 +245,8 @@ class KeyRange(_Keys):
         """Delete the keys.
 
         Args:
-            limit: Delete only the first ones, this many. 0 or None means all.
-            previous: Whether the result has the items that are deleted.
+            limit: The maximum number of keys to delete, lowest first. 0 or None means no limit.
+            previous: Include the deleted items in the result.
 
         Returns:
             An operation whose result is a `WriteResult` with the number `deleted`.
@@ -251,7 +260,7 @@ class KeyRange(_Keys):
 def nested_txn(
     *conditions: Condition, then: Iterable[Operation] = (), otherwise: Iterable[Operation] = ()
 ) -> messages.Txn:
-    """Return a transaction that is an operation of another one.
+    """Return a nested transaction, to be used as an operation of `txn`.
 
     Its conditions see the store as it was before the outermost transaction began.
 
@@ -264,7 +273,7 @@ def nested_txn(
         An operation whose result is a `WriteResult` with `results` of its own.
 
     Raises:
-        InvalidType: If a condition or an operation is something else.
+        InvalidType: If a condition or an operation has the wrong type.
 
     Example:
         >>> from quorate import Key, nested_txn
@@ -275,18 +284,22 @@ def nested_txn(
     """
     for condition in conditions:
         if not isinstance(condition, Condition):
-            raise InvalidType(f'a condition is like Key("a").version == 0, not {condition!r:.99}')
+            raise InvalidType(
+                'conditions must be comparisons such as Key("a").version == 0, '
+                f"got {type(condition).__name__}"
+            )
     compares = [condition.compare for condition in conditions]
-    return messages.Txn(compares, _checked_operations(then), _checked_operations(otherwise))
+    return messages.Txn(compares, _operations(then, "then"), _operations(otherwise, "otherwise"))
 
 
-def _checked_operations(operations: Iterable[Operation]) -> list[Operation]:
-    if isinstance(operations, Operation):
-        raise InvalidType("`then` and `otherwise` are lists of operations: put it in brackets")
-    listed = list(operations)
+def _operations(operations: Iterable[Operation], name: str) -> list[Operation]:
+    listed = as_list(operations, name)
     for operation in listed:
         if not isinstance(operation, Operation):
-            raise InvalidType(f'an operation is like Key("a").put("1"), not {operation!r:.99}')
+            raise InvalidType(
+                f'{name} must contain operations such as Key("a").put("1"), '
+                f"got {type(operation).__name__}"
+            )
     return listed
 
 
@@ -298,14 +311,14 @@ def put_command(
     *,
     previous: bool = False,
 ) -> messages.Put:
-    """The command for the arguments of a put."""
+    """Build the command for a put. Raises InvalidValue and InvalidType."""
     lease_id = 0
     if lease is not None:
-        lease_id = lease if isinstance(lease, int) else lease.id
-        if not lease_id:  # the key would stay forever
-            raise InvalidArgument("this lease has not been granted: call its grant() first")
+        lease_id = as_int64(getattr(lease, "id", lease), "lease")
+        if not lease_id:  # to the store, lease 0 means "no lease", so the key would never expire
+            raise InvalidArgument("the lease has not been granted; call grant() first")
     ttl_ms = 0 if ttl is None else milliseconds_to_live(ttl)
-    return messages.Put(key, as_bytes(value), lease_id, ttl_ms, bool(previous))
+    return messages.Put(key, as_bytes(value, "value"), lease_id, ttl_ms, bool(previous))
 
 
 def range_query(
@@ -317,27 +330,30 @@ def range_query(
     revision: int | None = None,
     count_only: bool = False,
 ) -> messages.Range:
-    """The read for the arguments of a call."""
-    revision = None if revision is None else index(revision)
+    """Build the request for a range read."""
+    revision = optional_int(revision, "revision")
     return messages.Range(start, end, _checked_limit(limit), revision, bool(reverse), count_only)
 
 
 def in_store(
     command: messages.Put | messages.Delete | messages.Txn, store_id: int | None
 ) -> messages.Command:
-    """A command that other stores refuse, if `store_id` is given."""
-    return command if store_id is None else replace(command, store_id=index(store_id))
+    """Return the command, restricted to the store with this id if one is given."""
+    if store_id is None:
+        return command
+    return replace(command, store_id=as_int64(store_id, "store_id"))
 
 
 def milliseconds_to_live(ttl: Duration) -> int:
-    """A time to live, rounded up so that it never ends early. Raises InvalidArgument."""
-    if seconds(ttl) <= 0:
-        raise InvalidArgument(f"a time to live must be positive, not {ttl}")
-    return math.ceil(seconds(ttl) * 1000)
+    """Convert a `ttl`, rounding up so that nothing expires early. Raises InvalidArgument."""
+    ttl_s = seconds(ttl, "ttl")
+    if ttl_s <= 0:
+        raise InvalidArgument(f"ttl must be greater than 0 seconds, got {ttl}")
+    return math.ceil(ttl_s * 1000)
 
 
 def _checked_limit(limit: int | None) -> int:
-    number = index(limit or 0)
+    number = optional_int(limit, "limit") or 0
     if number < 0:
-        raise InvalidValue(f"a limit is at least 0, which means none, not {number}")
+        raise InvalidValue(f"limit must be at least 0, got {number}")
     return min(number, LIMIT_MAX)

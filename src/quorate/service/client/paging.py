@@ -13,11 +13,11 @@ from quorate.service.api.values import Duration
 from quorate.service.client.core import ClientCore
 
 ATTEMPTS = 3
-"""How often a read of the present begins, if its snapshot is gone before its last page."""
+"""The attempts at reading the latest revision, which may be compacted before its last page."""
 
 
 async def read_range(store: ClientCore, query: messages.Range, timeout: Duration | None) -> Items:
-    """All items of a range, up to the query's limit. `timeout` applies to each page."""
+    """Read all items of a range, up to the query's limit. `timeout` applies to each page."""
     if query.revision is None:
         for _ in range(ATTEMPTS - 1):
             with contextlib.suppress(Compacted, WrongStore):
@@ -32,6 +32,8 @@ async def _read_pages(store: ClientCore, query: messages.Range, timeout: Duratio
         rest = query.after(items[-1].key)
         remaining = query.limit - len(items) if query.limit else 0
         page = await store.page(replace(rest, limit=remaining, revision=items.revision), timeout)
+        # If the store was restored from a backup between two pages, the same revision number may
+        # now stand for other data, and the pages together would be a state that never existed.
         if page.store_id != items.store_id:
             raise error_for(Code.WRONG_STORE)
         items += page.items

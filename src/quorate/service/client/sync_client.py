@@ -1,4 +1,4 @@
-"""The blocking client: it runs the asyncio client on an event loop in a thread of its own."""
+"""The blocking client: a wrapper that runs the asyncio client in a background thread."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from quorate.service.api.errors import OutcomeUnknown, RequestFailed, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
-from quorate.service.api.values import Duration, as_bytes, optional_seconds
+from quorate.service.api.values import Duration, as_bytes, optional_seconds, require_callable
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
 from quorate.service.client.background_jobs import BackgroundJobs
 from quorate.service.client.jobs.shutdown import GRACE_S
@@ -38,27 +38,30 @@ T = TypeVar("T")
 
 
 def async_client_of(client: Client | AsyncClient) -> AsyncClient:
-    """The asyncio client that has the store and the jobs of either kind of client."""
+    """Return the asyncio client that does the work for either kind of client."""
     return client if isinstance(client, AsyncClient) else client._async
 
 
 def loop_of(client: Client) -> LoopThread:
-    """The thread that runs a blocking client's coroutines."""
+    """Return the thread that runs a blocking client's coroutines."""
     return client._loop
 
 
 class Client:
     """A client of the coordination service for blocking code.
 
-    Keys and values are bytes; text is encoded as UTF-8. Each change to the store has a number,
-    called its revision. A duration is a number of seconds or a `datetime.timedelta`.
+    Keys and values are bytes; a `str` is encoded as UTF-8. Each change to the store gets the next
+    revision number. A duration is a number of seconds or a `datetime.timedelta`.
 
-    A call that fails raises a `RequestFailed` if it had no effect and never will, and
-    `OutcomeUnknown` if it is a write that may have happened.
+    The client retries each request until its timeout, and a retried write is applied at most once.
+    A call that still fails raises a `RequestFailed` if it had no effect and never will, or
+    `OutcomeUnknown` if it is a write that may have been applied. A bad argument raises
+    `InvalidValue` or `InvalidType`.
 
-    The client connects when it is first used, and again whenever the leader changes. Threads may
-    share it. It can be pickled; in another process, forked or not, it connects anew. Leaving a
-    `with` block closes it. Under gevent, a call suspends only the greenlet that makes it.
+    The client connects on first use, and reconnects when the leader changes. It is thread-safe. It
+    can be pickled or inherited through a fork, and then opens its own connection in the other
+    process. Leaving a `with` block closes the client. Under gevent, a call blocks only the calling
+    greenlet.
 
     Args:
         endpoints: Where the service is. One of:
@@ -70,7 +73,7 @@ class Client:
               machine is started on demand, and serves all clients that use the folder;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
-        timeout: Seconds after which a call fails, unless it is given a timeout of its own.
+        timeout: The default timeout of each call, in seconds.
 
     Raises:
         UsageError: If `endpoints` is malformed, or its `cluster.toml` cannot be read.
@@ -92,6 +95,10 @@ class Client:
         self._loop = LoopThread(client)
         self._background = BackgroundJobs(self._loop, client)
 
+    def __repr__(self) -> str:
+        description = store_of(self._async).describe(closed=self._loop.is_closed)
+        return f"<{type(self).__name__} {description}>"
+
     def __getstate__(self) -> AsyncClient:
         return self._async
 
@@ -105,7 +112,7 @@ class Client:
         self.close()
 
     def close(self) -> None:
-        """Stop the jobs in order, then close the connection. Pending and later calls fail."""
+        """Shut the jobs down gracefully, and close the connection. Pending and later calls fail."""
         try:
             self._background.stop()
         finally:
@@ -114,16 +121,16 @@ class Client:
     def atomic(self, function: Callable[Concatenate[Transaction, P], T]) -> Callable[P, T]:
         """Decorate a function so that it reads and writes keys in one transaction.
 
-        Its writes take effect together when it returns, and not at all if it raises. If another
-        client has changed a key that it read, it is called again, so it should have no other
-        effects. Atomic functions that it calls become part of its transaction.
+        The function's writes are committed together when it returns, and discarded if it raises. If
+        another client has changed a key that the function read, the function is retried, so it
+        should have no side effects. Atomic functions that it calls join its transaction.
 
         Args:
-            function: A plain `def` whose first parameter is a `Transaction`.
+            function: A regular function whose first parameter is a `Transaction`.
 
         Returns:
             A function that takes the remaining parameters. Like `put`, it raises
-            `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
+            `Unavailable` if nothing was written, and `OutcomeUnknown` if it may have committed.
 
         Raises:
             InvalidType: If `function` is an `async def`.
@@ -137,8 +144,9 @@ class Client:
             >>> [(item.key, item.value) for item in client.range()]
             [(b'alice', b'-5'), (b'bob', b'5')]
         """
+        require_callable(function, "function")
         if inspect.iscoroutinefunction(function):
-            raise InvalidType("an atomic function of Client is a plain `def`: or use AsyncClient")
+            raise InvalidType("function must not be `async def`; for that, use AsyncClient.atomic")
 
         @functools.wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
@@ -148,17 +156,17 @@ class Client:
         return call
 
     def run(self, *, grace: Duration = GRACE_S) -> None:
-        """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or `close`.
+        """Run this client's jobs until SIGTERM, Ctrl-C or `close`.
 
-        Then no job starts any more, running ones get a grace period, and each lock passes on as
-        soon as its function has ended. A second signal ends the grace period.
+        On shutdown, no new run starts, running jobs get a grace period, and each lock is released
+        when its function returns. A second signal ends the grace period.
 
         Signals are handled only in the main thread, and only if the program has no handler of its
         own. If such a handler raises, the jobs stop in the same way.
 
         Args:
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
+            grace: Seconds that running jobs get to finish. After that, coroutines are cancelled. A
+                thread cannot be cancelled, and keeps its lock until it or its process exits.
 
         Raises:
             Unavailable: If the client is closed.
@@ -169,16 +177,15 @@ class Client:
     def start(self, *, grace: Duration = GRACE_S) -> None:
         """Run this client's jobs in the background, until `close` or the normal end of the program.
 
-        They then stop in order, as with `run`. No signal handler is installed. If this process
-        runs the jobs already, nothing happens.
+        The jobs then shut down gracefully, as with `run`. No signal handler is installed. If the
+        jobs are already running in this process, the call does nothing.
 
-        The jobs stay with this process when it forks, and a child runs them only if it calls
-        `start` itself. So call it in each worker of a server, such as in gunicorn's
-        `post_worker_init`.
+        A forked child does not inherit the running jobs, and must call `start` itself. In a
+        pre-forking server, call it in each worker, for example in gunicorn's `post_worker_init`.
 
         Args:
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
+            grace: Seconds that running jobs get to finish. After that, coroutines are cancelled. A
+                thread cannot be cancelled, and keeps its lock until it or its process exits.
 
         Raises:
             Unavailable: If the client is closed.
@@ -198,13 +205,13 @@ class Client:
     ) -> AsyncIterator[None]:
         """Call `start` at the beginning of an `async with` block, and `close` at its end.
 
-        This is the lifespan of a FastAPI or Starlette app whose endpoints are plain functions:
-        `FastAPI(lifespan=client.lifespan)`. The app's event loop goes on while the jobs stop.
+        Use this as the lifespan of a FastAPI or Starlette app whose endpoints are blocking:
+        `FastAPI(lifespan=client.lifespan)`. The shutdown does not block the app's event loop.
 
         Args:
             app: Ignored. Web frameworks pass their application.
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
+            grace: Seconds that running jobs get to finish. After that, coroutines are cancelled. A
+                thread cannot be cancelled, and keeps its lock until it or its process exits.
         """
         require_asyncio()
         self.start(grace=grace)
@@ -230,21 +237,21 @@ class Client:
         Args:
             key: The key, of 1 to 4,096 bytes.
             value: The value, of at most 512 KiB.
-            ttl: Seconds after which the key is deleted, unless it is set again before.
-            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            ttl: Seconds after which the key expires, unless it is written again first.
+            lease: A lease, or its id, to attach the key to. It cannot be combined with `ttl`.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The revision of the change.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
             StoreFull: If there is no room for the value.
-            InvalidArgument: If the key is empty or reserved, or key or value is too long.
-            LeaseExpired: If `lease` has ended.
-            WrongStore: If the store is not `store_id`.
+            InvalidArgument: If the key is empty or reserved, or the key or value is too long.
+            LeaseExpired: If `lease` has expired or was revoked.
+            WrongStore: If the store's id is not `store_id`.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -258,20 +265,20 @@ class Client:
     def get(
         self, key: str | bytes, *, revision: int | None = None, timeout: Duration | None = None
     ) -> Item | None:
-        """Read a key. The read is linearizable: it sees every write that has completed before.
+        """Read a key. The read is linearizable: it sees every write that completed before it.
 
         Args:
             key: The key.
-            revision: Read the key as it was then. None reads the present.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
+            revision: Read the key as of this revision. None reads the latest value.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The item, or None if the key does not exist.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
             Compacted: If `revision` is older than the store's history.
-            InvalidArgument: If the key is too long, or `revision` lies in the future.
+            InvalidArgument: If the key is too long, or `revision` is in the future.
 
         Example:
             >>> first = client.put("colour", "green")
@@ -292,17 +299,17 @@ class Client:
 
         Args:
             key: The key.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The revision of the change, or 0 if the key did not exist.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
             InvalidArgument: If the key is empty or too long.
-            WrongStore: If the store is not `store_id`.
+            WrongStore: If the store's id is not `store_id`.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -323,22 +330,22 @@ class Client:
         store_id: int | None = None,
         timeout: Duration | None = None,
     ) -> Item | None:
-        """Set a key like `put`, and return the item that it had.
+        """Set a key like `put`, and return the previous item.
 
         Args:
             key: The key.
             value: The new value.
-            ttl: Seconds after which the key is deleted, unless it is set again before.
-            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            ttl: Seconds after which the key expires, unless it is written again first.
+            lease: A lease, or its id, to attach the key to. It cannot be combined with `ttl`.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The previous item, or None if the key did not exist.
 
         Raises:
-            ServiceError: As `put` does.
-            ResultTruncated: If the key was set, but the previous item was lost with an answer.
+            ServiceError: In the same cases as `put`.
+            ResultTruncated: If the key was set, but the response with the previous item was lost.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -352,19 +359,19 @@ class Client:
     def pop(
         self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
     ) -> Item | None:
-        """Delete a key, and return its item. Of several clients that try, only one gets it.
+        """Delete a key, and return its item. If several clients race, only one gets the item.
 
         Args:
             key: The key.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The item, or None if the key did not exist.
 
         Raises:
-            ServiceError: As `delete` does.
-            ResultTruncated: If the key was deleted, but its item was lost with an answer.
+            ServiceError: In the same cases as `delete`.
+            ResultTruncated: If the key was deleted, but the response with its item was lost.
 
         Example:
             >>> revision = client.put("jobs/1", "resize")
@@ -383,22 +390,22 @@ class Client:
         *,
         timeout: Duration | None = None,
     ) -> int:
-        """Set a key only if it has the expected value.
+        """Set a key only if it has the expected value. The key keeps its time to live or lease.
 
         Args:
             key: The key.
             expected: The value that the key must have, or None if it must not exist.
             value: The new value.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The revision of the change, or 0 if the comparison failed.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
             StoreFull: If there is no room for the value.
-            InvalidArgument: If the key is empty or reserved, or key or value is too long.
+            InvalidArgument: If the key is empty or reserved, or the key or value is too long.
 
         Example:
             >>> bool(client.compare_and_set("owner", None, "alice"))
@@ -421,24 +428,24 @@ class Client:
     ) -> Items:
         """Read the keys with a prefix, or from `start` up to, but not including, `end`.
 
-        The result is one snapshot of the store, even if it is so long that it comes in pages.
+        The result is a consistent snapshot, even if it has to be fetched in several pages.
 
         Args:
-            start: The first key. Empty means from the beginning.
-            end: The key after the last. Empty means to the end.
-            prefix: Instead of `start` and `end`: all keys that begin with this.
-            limit: The most items to return. 0 or None means all.
-            reverse: Begin with the last key.
-            revision: Read the keys as they were then. None reads the present.
+            start: The first key of the range, inclusive. Empty means no lower bound.
+            end: The end of the range, exclusive. Empty means no upper bound.
+            prefix: Select all keys with this prefix, instead of giving `start` and `end`.
+            limit: The maximum number of items to return. 0 or None means no limit.
+            reverse: Return the items in descending order of their keys.
+            revision: Read the keys as of this revision. None reads the latest values.
             timeout: Seconds to wait for each page. None uses the client's timeout.
 
         Returns:
-            A list of items, sorted by key, which also has their `revision` and `store_id`.
+            A list of items, sorted by key, with the attributes `revision` and `store_id`.
 
         Raises:
-            Unavailable: If no leader answered in time.
-            Compacted: If `revision` is older than the store's history, or the store changes so
-                fast that its history repeatedly loses the snapshot before the last page.
+            Unavailable: If no leader responded in time.
+            Compacted: If `revision` is older than the store's history, or if the snapshot's
+                revision is compacted before the last page is read, three times in a row.
             InvalidValue: If `limit` is negative.
 
         Example:
@@ -472,17 +479,17 @@ class Client:
         """Count the keys in a range, without reading them.
 
         Args:
-            start: The first key. Empty means from the beginning.
-            end: The key after the last. Empty means to the end.
-            prefix: Instead of `start` and `end`: all keys that begin with this.
-            revision: Count the keys as they were then. None counts the present ones.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
+            start: The first key of the range, inclusive. Empty means no lower bound.
+            end: The end of the range, exclusive. Empty means no upper bound.
+            prefix: Select all keys with this prefix, instead of giving `start` and `end`.
+            revision: Count the keys as of this revision. None counts the current keys.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The number of keys.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
             Compacted: If `revision` is older than the store's history.
 
         Example:
@@ -509,22 +516,22 @@ class Client:
         One call deletes at most 10,000 keys. For more, repeat it with a `limit` until it returns 0.
 
         Args:
-            start: The first key. Empty means from the beginning.
-            end: The key after the last. Empty means to the end.
-            prefix: Instead of `start` and `end`: all keys that begin with this. To delete
-                every key of the store, pass an empty prefix.
-            limit: Delete only the first keys, this many. 0 or None means all.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            start: The first key of the range, inclusive. Empty means no lower bound.
+            end: The end of the range, exclusive. Empty means no upper bound.
+            prefix: Select all keys with this prefix, instead of giving `start` and `end`. To
+                delete every key in the store, pass an empty prefix.
+            limit: The maximum number of keys to delete, lowest first. 0 or None means no limit.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The number of keys that were deleted.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
-            InvalidArgument: If it would delete more than 10,000 keys. None was deleted.
-            WrongStore: If the store is not `store_id`.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
+            InvalidArgument: If the range has more than 10,000 keys. Nothing was deleted.
+            WrongStore: If the store's id is not `store_id`.
             InvalidType: If no range is given.
 
         Example:
@@ -547,28 +554,28 @@ class Client:
         store_id: int | None = None,
         timeout: Duration | None = None,
     ) -> WriteResult:
-        """Check conditions and apply one of two lists of operations, all in one step.
+        """Check conditions and apply one of two lists of operations, atomically.
 
-        Each operation sees the effects of the earlier ones, and all changes have one revision. A
-        transaction has at most 1 MiB, touches at most 10,000 keys, and returns about 1 MiB.
+        Each operation sees the effects of the earlier ones, and all changes share one revision. A
+        transaction is limited to 1 MiB, to 10,000 affected keys, and to about 1 MiB of results.
 
         Args:
             *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
             then: The operations if all conditions hold. They come from the methods of `Key` and
                 `KeyRange`, or from `nested_txn`.
             otherwise: The operations if a condition does not hold.
-            store_id: Write only to this store, and not to one that has replaced it.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            store_id: Apply the write only if the store has this id, which changes on a restore.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
-            A result that has `succeeded` if the conditions held, with the `results` of the
-            operations that were applied.
+            A result whose `succeeded` tells whether the conditions held, and whose `results` has
+            one entry for each operation that was applied.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
-            RequestFailed: If one of the operations cannot be applied. Then none is.
-            ResultTruncated: If it was applied, but items are missing from its result.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
+            RequestFailed: If one of the operations cannot be applied. Nothing was written.
+            ResultTruncated: If the transaction was applied, but its result is incomplete.
 
         Example:
             >>> from quorate import Key
@@ -587,17 +594,17 @@ class Client:
         )
 
     def lease(self, ttl: Duration, *, id: int | None = None) -> Lease:
-        """Return a lease, with which up to 10,000 keys can end together.
+        """Return a lease, which lets up to 10,000 keys expire together.
 
         Args:
-            ttl: Seconds after which it ends unless it is renewed.
-            id: The id of an existing lease with this `ttl`, such as one of another process.
+            ttl: Seconds after which the lease expires, unless it is renewed.
+            id: The id of an existing lease with this `ttl`, for example from another process.
 
         Returns:
             The lease. Unless `id` is given, it is granted by entering a block or calling `grant`.
 
         Raises:
-            InvalidArgument: If `ttl` is not positive.
+            InvalidValue: If `ttl` is not positive.
 
         Example:
             >>> with client.lease(ttl=10) as lease:
@@ -616,13 +623,13 @@ class Client:
         """Read the id, revision, size and limits of the store.
 
         Args:
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
-            The figures, all of one moment.
+            A consistent snapshot of these figures.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -633,16 +640,16 @@ class Client:
         return self._loop.call(self._async.info(timeout=timeout))
 
     def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
-        """Forget the history before a revision. The store also does so when its history is full.
+        """Discard the history before a revision. This also happens when the history is full.
 
         Args:
-            revision: The oldest revision that can be read afterwards, or watched from.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            revision: The oldest revision that can still be read or watched from afterwards.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
-            InvalidArgument: If `revision` lies in the future.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
+            InvalidArgument: If `revision` is in the future.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -660,20 +667,20 @@ class Client:
         history_bytes: int | None = None,
         timeout: Duration | None = None,
     ) -> None:
-        """Change the limits of the store, on all replicas. A limit that is None stays as it is.
+        """Change the limits of the store, on all replicas. None leaves a limit unchanged.
 
         Args:
             quota_bytes: The memory for keys, values and leases. A new store has 4 GiB.
-            history_changes: The most changes that the history keeps, up to 250,000. A new store
-                keeps 100,000.
+            history_changes: The maximum number of changes in the history, up to 250,000. A new
+                store keeps 100,000.
             history_bytes: The memory for the history. A new store has 64 MiB.
-            timeout: Seconds to wait for the result. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
             InvalidArgument: If a limit is negative or too high.
-            Unsupported: On etcd, which has limits of its own.
+            Unsupported: On etcd, where the limits are server settings.
 
         Example:
             >>> client.set_limits(quota_bytes=2**30)
@@ -697,23 +704,24 @@ class Client:
         *,
         timeout: Duration | None = None,
     ) -> T:
-        """Replace a value by what a function makes of it, without losing concurrent updates.
+        """Apply a function to the value of a key, without losing concurrent updates.
 
-        If another client changes the key meanwhile, the function is called again. Text and bytes
-        are stored as they are, other values as JSON.
+        If the key changes between the read and the write, the function is retried with the new
+        value. The key keeps its time to live or lease. `str` and `bytes` values are stored
+        unchanged, and other values as JSON.
 
         Args:
             key: The key.
-            function: Takes the old value and returns the new one. It should have no other effects.
-            default: The old value if the key does not exist. Its type is the type of the value.
-            timeout: Seconds to wait for each request. None uses the client's timeout.
+            function: Takes the old value and returns the new one. It should have no side effects.
+            default: The old value if the key does not exist. A stored value is decoded to its type.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
 
         Returns:
             The new value.
 
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
-            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            OutcomeUnknown: If the write was sent, but no response arrived in time.
             InvalidType: If the function's result does not have the type of `default`.
             msgspec.ValidationError: If the stored value does not have that type.
 
@@ -730,19 +738,20 @@ class Client:
     def resolve(
         self, error: OutcomeUnknown, *, timeout: Duration | None = None
     ) -> WriteResult | None:
-        """Wait until it is known what became of a write that raised `OutcomeUnknown`.
+        """Find out whether a write that raised `OutcomeUnknown` was applied.
 
         Args:
-            error: The exception that a call of this client has raised.
+            error: The exception, which must come from a call of this client.
             timeout: Seconds to wait. None uses the client's timeout.
 
         Returns:
-            The result of the write, or None if it was not applied and never will be. A result that
-            has not `succeeded` changed nothing, as when `compare_and_set` finds another value.
+            The result of the write, or None if it was not applied and never will be. If `succeeded`
+            is false, a condition failed, as when `compare_and_set` finds another value.
 
         Raises:
-            OutcomeUnknown: After `timeout`, if the client is closed, or if the service no longer
-                knows.
+            OutcomeUnknown: If the call times out, the client is closed, or the service no longer
+                has the result.
+            InvalidType: If `error` is not an `OutcomeUnknown`.
 
         Example:
             >>> import quorate
@@ -756,7 +765,9 @@ class Client:
         # Custom body: a closed client must not raise RequestFailed here.
         try:
             return self._loop.call(self._async.resolve(error, timeout=timeout))
-        except RequestFailed as closed:  # passing this on would say that the write did not happen
+        except RequestFailed as closed:
+            # The loop thread raises Unavailable once the client is closed. To the caller, that
+            # would mean "the write was not applied", and a retry could then apply it twice.
             raise OutcomeUnknown(str(closed), functools.partial(outcome_of, error)) from None
 
     def watch(
@@ -770,35 +781,35 @@ class Client:
         previous: bool = False,
         resync: bool = False,
     ) -> ChangeStream:
-        """Follow the changes to all keys with a prefix, or in a range, one revision at a time.
+        """Watch the keys with a prefix, or in a range, for changes, one revision at a time.
 
         The first `Change` is a snapshot of the current items, unless `since` is given. Each later
         one has all events of one revision, so a transaction arrives whole, however large it is. No
         change is skipped or repeated when connections break or replicas fail.
 
-        To resume after a restart, keep the stream's `revision` and `store_id`.
+        To resume after a restart, save the stream's `revision` and `store_id`.
 
         Args:
-            prefix: All keys that begin with this. Without any range, all keys are watched.
-            start: Instead of `prefix`: the first key. Empty means from the beginning.
-            end: The key after the last. Empty means to the end. For a single key, pass that key
-                followed by a zero byte.
-            since: Begin with the changes after this revision, in place of a snapshot.
-            store_id: The store to which `since` refers. A store that was created anew or restored
-                from a backup numbers its revisions anew; without this, its changes up to `since`
-                would be skipped.
+            prefix: Watch the keys with this prefix. Without a prefix or range, watch all keys.
+            start: The first key of the range, inclusive. Empty means no lower bound.
+            end: The end of the range, exclusive. Empty means no upper bound. To watch a single
+                key, pass that key followed by a zero byte.
+            since: Start with the changes after this revision, instead of with a snapshot.
+            store_id: The id of the store to which `since` refers. A store that was recreated or
+                restored from a backup reuses revision numbers, so without the id, the watch would
+                silently skip that store's changes up to `since`.
             previous: Whether each event includes the item that it replaced.
-            resync: If changes are gone, go on with a new snapshot instead of raising `Compacted`.
-                The program must then check `Change.is_snapshot`, and forget what it knew.
+            resync: If changes have been compacted, deliver a new snapshot instead of raising
+                `Compacted`. The program must discard its state whenever `Change.is_snapshot`.
 
         Returns:
             An iterator of `Change`, which is also a context manager.
 
         Raises:
-            Compacted: From the iterator, if the next changes are gone: the watch has fallen behind
-                the store's history, or the store was replaced.
-            Unavailable: From the iterator, if no leader answers at first within the client's
-                timeout. Later it waits for as long as an outage lasts.
+            Compacted: From the iterator, if the watch has fallen behind the store's history, or
+                the store was replaced.
+            Unavailable: From the iterator, if the watch cannot be started within the client's
+                timeout. Once started, a watch waits out an outage of any length.
             InvalidValue: If `since` is negative.
             InvalidType: If `prefix` is given together with `start` or `end`.
 
@@ -831,18 +842,18 @@ class Client:
         """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
         Args:
-            prefix: The start of the keys. The rest of each key is the name of a field.
+            prefix: The common prefix of the keys. The rest of each key is the name of a field.
             kind: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
                 `dict[str, ...]`.
             timeout: Seconds to wait for the first value. None uses the client's timeout.
 
         Returns:
-            A mirror whose `value` is always the latest known one that fits `kind`.
+            A mirror whose `value` is the latest known value that is valid for `kind`.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
             InvalidType: If `kind` has no fields, or a required field has no key.
-            msgspec.ValidationError: If a value does not fit its field.
+            msgspec.ValidationError: If a value is not valid for the type of its field.
 
         Example:
             >>> from dataclasses import dataclass
@@ -857,21 +868,20 @@ class Client:
         """
         # Custom body: after a fork, the mirror needs `call` to restart its watch.
         call = self._loop.call
-        return call(
-            open_mirror(
-                store_of(self._async), as_bytes(prefix), kind, optional_seconds(timeout), call
-            )
-        )
+        raw_prefix = as_bytes(prefix, "prefix")
+        timeout_s = optional_seconds(timeout)
+        return call(open_mirror(store_of(self._async), raw_prefix, kind, timeout_s, call))
 
     def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in a `with` block.
 
-        Clients get the lock in the order in which they ask for it. Its lease is renewed in the
-        background; a program that blocks its event loop for more than half of `ttl` may lose it.
+        Waiters acquire the lock in the order in which they requested it. The client renews the
+        lock's lease in the background. A holder may lose the lock if its process is paused, or the
+        client's event loop is blocked, for more than half of `ttl`.
 
         Args:
             name: Clients that use the same name exclude each other.
-            ttl: Seconds after which the lock passes on if this process stops renewing it.
+            ttl: Seconds after which the lock expires if this process stops renewing it.
             wait: Seconds to wait for the lock. 0 tries once; None waits forever.
 
         Returns:
@@ -880,9 +890,9 @@ class Client:
         Raises:
             TimeoutError: On entering, if another client still holds the lock after `wait`.
             Unavailable: On entering, if no leader can be reached.
-            LockLost: From the block, which is cancelled if the lease runs out.
-            UsageError: If the name is too long, or `ttl` is more than a day. On entering, if this
-                task holds the lock already and would wait forever.
+            LockLost: From the block, if the lease expires while it runs; see `Lock`.
+            InvalidValue: If the name is too long, or `ttl` is not between 1 ms and one day.
+            UsageError: On entering, if the caller already holds the lock and would deadlock.
 
         Example:
             >>> with client.lock("invoices", ttl=10) as lock:
@@ -897,12 +907,12 @@ class Client:
     ) -> Lock:
         """Return a cluster-wide lock that several clients can hold at once.
 
-        It cannot be used with a fence, because a fence admits only the latest holder.
+        A semaphore cannot be used with a fence, because a fence accepts only the latest holder.
 
         Args:
             name: Clients that use the same name share the permits.
-            permits: The most holders at a time. All clients must give the same number.
-            ttl: Seconds after which a permit passes on if this process stops renewing it.
+            permits: The maximum number of concurrent holders. All clients must pass the same value.
+            ttl: Seconds after which a permit expires if this process stops renewing it.
             wait: Seconds to wait for a permit. 0 tries once; None waits forever.
 
         Returns:
@@ -911,7 +921,7 @@ class Client:
         Raises:
             TimeoutError: On entering, if all permits are still taken after `wait`.
             Unavailable: On entering, if no leader can be reached.
-            LockLost: From the block, which is cancelled if the lease runs out.
+            LockLost: From the block, if the lease expires while it runs; see `Lock`.
             InvalidValue: If `permits` is less than 1.
 
         Example:
@@ -926,13 +936,13 @@ class Client:
         """List the holders of all locks and semaphores, and their waiters.
 
         Args:
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The entries, sorted by lock and then in the order of its queue.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
 
         Example:
             >>> with client.lock("invoices"):
@@ -942,23 +952,23 @@ class Client:
         return self._loop.call(self._async.locks(timeout=timeout))
 
     def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
-        """Take a lock away from its holder, or a semaphore from all its holders.
+        """Forcibly release a lock, or all permits of a semaphore.
 
-        The next waiter gets the lock at once, with a higher token. The former holder learns of the
-        loss within a second, unless it is paused or cut off. Until it has stopped, both are at
-        work: only a `fence` makes this safe.
+        The next waiter acquires the lock immediately, with a higher fencing token. The former
+        holder notices within a second, unless it is paused or partitioned. Until then, both act as
+        the holder, which is safe only if the protected resource has a `fence`.
 
         Args:
             name: The name of the lock, as `locks` lists it.
-            timeout: Seconds to wait for each answer. None uses the client's timeout.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
 
         Returns:
             False if nobody held the lock.
 
         Raises:
-            Unavailable: If no leader answered in time.
-            OutcomeUnknown: If the lock may have been broken. Look at `locks` before you try again,
-                because a second call would take it from the next holder.
+            Unavailable: If no leader responded in time.
+            OutcomeUnknown: If the lock may have been broken. Check `locks` before you retry,
+                because a second call would take the lock from the next holder.
 
         Example:
             >>> client.break_lock("invoices")
@@ -971,18 +981,20 @@ class Client:
     ) -> contextlib.AbstractContextManager[None]:
         """Be a member of a group for the duration of a `with` block.
 
-        If the membership runs out in an outage, the client joins again as soon as it can.
+        If the membership expires during an outage, the client rejoins as soon as it can.
 
         Args:
             group: The name of the group.
             info: What `members` returns for this member. It must be encodable as JSON.
-            ttl: Seconds for which the process remains a member after it has died or been cut off.
+            ttl: Seconds for which the process remains a member after a crash or a partition.
 
         Returns:
             The context manager for the block.
 
         Raises:
             Unavailable: On entering, if no leader can be reached.
+            InvalidValue: If `ttl` is not positive, or the name of the group is too long.
+            InvalidType: If `info` cannot be encoded as JSON.
 
         Example:
             >>> with client.join_group("web", {"url": "http://host1:8000"}):
@@ -997,13 +1009,13 @@ class Client:
 
         Args:
             group: The name that the members have passed to `join_group`.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
+            timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
             The `info` of each member, oldest member first.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
 
         Example:
             >>> with client.join_group("web", "first"), client.join_group("web", "second"):
@@ -1017,21 +1029,23 @@ class Client:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that it runs in only one of many processes.
 
-        Each process calls `run` or `start`. The function takes a `SingletonRun`, or no
-        argument. A plain `def` runs in a thread. If its process ends, pauses or is cut off, another
-        one starts it within `ttl` seconds, and it is told to stop in the first: a coroutine is
-        cancelled, and a thread sees `should_stop`. Both may run for a while; `fence` makes that
-        harmless.
+        Each process calls `run` or `start`. The function takes a `SingletonRun`, or no argument.
+        A regular function runs in its own thread.
 
-        If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
-        does not run again until its process ends or is cut off for longer than `ttl`, or until
+        If the process that runs the function exits, is paused or is partitioned, another process
+        takes over within `ttl` seconds. The old instance is asked to stop: a coroutine is
+        cancelled, and a thread sees `should_stop`. The two instances may overlap for a while, so
+        protect what they write with a `fence`.
+
+        If the function raises, it is restarted after a backoff delay, possibly in another process.
+        If it returns, it is not restarted until its process exits or loses the lock, or until
         `jobs.trigger` is called.
 
         Args:
             name: The name of the job and of its lock, unique in the cluster.
             ttl: Seconds after which another process takes over if this one stops responding.
             on_failure: A function or coroutine function, called as `on_failure(run, error)` each
-                time that the function has raised.
+                time the job raises.
 
         Returns:
             A decorator that registers the function and returns it unchanged.
@@ -1039,7 +1053,7 @@ class Client:
         Raises:
             InvalidType: If the name is missing, or the function needs more than one argument.
             InvalidValue: If this client already has a function with that name.
-            UsageError: If `run` has already begun.
+            UsageError: If the client's jobs are already running.
 
         Example:
             >>> @client.singleton("mailer")
@@ -1062,11 +1076,11 @@ class Client:
         max_delay: Duration | None = None,
         on_failure: FailureHook | None = None,
     ) -> Callable[[JobFunction], JobFunction]:
-        """Decorate a function so that one of many processes runs it at the times of a schedule.
+        """Decorate a function so that one of many processes runs it on a cron schedule.
 
         Each process calls `run` or `start`. The function takes a `JobRun`, or no argument.
-        A plain `def` runs in a thread. If it raises or its process ends, it is started again;
-        `JobRun.id` is the same for each attempt, so it can serve as an idempotency key.
+        A regular function runs in its own thread. If the function raises or its process exits, the
+        run is retried. `JobRun.id` is the same for every attempt, so use it as an idempotency key.
 
         Args:
             expression: The five fields of cron: minute, hour, day, month and day of the week. `L`
@@ -1075,14 +1089,13 @@ class Client:
             tz: The time zone of the expression, such as "Europe/Berlin".
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
-            attempts: The most attempts at one run. An orderly stop does not use one up.
-            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
-            catch_up: How many of the latest scheduled times are made up for if they were missed,
-                because no process was there or an earlier run took too long. With 0, a time is
+            attempts: The maximum number of attempts per run. A graceful shutdown does not count.
+            backoff: Seconds before the first retry. The delay then doubles, up to a minute.
+            catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
+                are missed if no worker is alive or an earlier run takes too long. With 0, a run is
                 skipped unless it can start within `max_delay`, which then defaults to `ttl`.
-            time_limit: Seconds after which an attempt is told to stop, and fails.
-            max_delay: Seconds after its scheduled time at which a run that has not started is
-                skipped.
+            time_limit: Seconds after which an attempt is asked to stop, and counts as failed.
+            max_delay: Skip a run that has not started this many seconds after its scheduled time.
             on_failure: A function or coroutine function, called as `on_failure(run, error)` when
                 the last attempt at a run has failed.
 
@@ -1092,8 +1105,8 @@ class Client:
         Raises:
             InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
-            UsageError: If `run` has already begun.
+            InvalidValue: If the schedule or an option is invalid, or the name is already in use.
+            UsageError: If the client's jobs are already running.
 
         Example:
             >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
@@ -1128,22 +1141,21 @@ class Client:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that one of many processes runs it at regular intervals.
 
-        The times are the multiples of the interval since 1970 in UTC, so a job for every five
-        minutes runs at 12:00, 12:05 and so on, whenever its processes start. In all else, this is
-        like `cron`.
+        Runs are aligned to multiples of the interval since the Unix epoch, so a job with an
+        interval of five minutes runs at 12:00, 12:05 and so on, regardless of when its processes
+        started. In every other respect, this works like `cron`.
 
         Args:
             interval: Seconds from one scheduled time to the next.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
-            attempts: The most attempts at one run. An orderly stop does not use one up.
-            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
-            catch_up: How many of the latest scheduled times are made up for if they were missed,
-                because no process was there or an earlier run took too long. With 0, a time is
+            attempts: The maximum number of attempts per run. A graceful shutdown does not count.
+            backoff: Seconds before the first retry. The delay then doubles, up to a minute.
+            catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
+                are missed if no worker is alive or an earlier run takes too long. With 0, a run is
                 skipped unless it can start within `max_delay`, which then defaults to `ttl`.
-            time_limit: Seconds after which an attempt is told to stop, and fails.
-            max_delay: Seconds after its scheduled time at which a run that has not started is
-                skipped.
+            time_limit: Seconds after which an attempt is asked to stop, and counts as failed.
+            max_delay: Skip a run that has not started this many seconds after its scheduled time.
             on_failure: A function or coroutine function, called as `on_failure(run, error)` when
                 the last attempt at a run has failed.
 
@@ -1153,8 +1165,8 @@ class Client:
         Raises:
             InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
-            UsageError: If `run` has already begun.
+            InvalidValue: If the schedule or an option is invalid, or the name is already in use.
+            UsageError: If the client's jobs are already running.
 
         Example:
             >>> from datetime import timedelta
@@ -1175,12 +1187,12 @@ class Client:
         )
 
     def wrap_jobs(self, factory: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
-        """Enter a context manager around each call of a plain `def` job or hook, in its thread.
+        """Enter a context manager around each job or hook that runs in a thread, in that thread.
 
-        Each call has a new thread, so this is the place to close connections that belong to one.
+        Each call gets a new thread, so use this to close thread-local database connections.
 
         Args:
-            factory: Returns the context manager. One that is added earlier is entered earlier.
+            factory: Returns the context manager. Several are entered in the order they were added.
 
         Example:
             >>> import decimal

@@ -11,9 +11,9 @@ from collections.abc import Callable
 from typing import ParamSpec, Self, TypeVar
 from weakref import WeakKeyDictionary
 
-from quorate.errors import UsageError
+from quorate.errors import InvalidType
 from quorate.service.api.errors import LockLost, RequestFailed
-from quorate.service.api.values import Duration
+from quorate.service.api.values import Duration, require_callable
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.recipes.lock_base import BaseLock, wait_seconds
 from quorate.service.client.recipes.lock_ownership import Hold, Owner, own_leases
@@ -23,7 +23,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 _acquired = WeakKeyDictionary[LoopThread, dict[Contender, Owner]]()
-"""The holds that a call of `acquire` has begun and no call of `release` has ended, by client."""
+"""For each client, the locks that were taken with `acquire` and have not been released yet."""
 
 
 class Lock(BaseLock):
@@ -32,13 +32,13 @@ class Lock(BaseLock):
     Created by `Client.lock` and `Client.semaphore`.
 
     Entering the block waits for the lock, and leaving it releases the lock. A background thread
-    renews its lease. If the lock is lost, the block cannot be interrupted, and raises `LockLost`
-    only at its end. So call `check` before anything that matters, and pass the lock to `fence` to
-    have late writes refused.
+    renews the lease. A thread cannot be interrupted, so if the lock is lost, the block keeps
+    running and raises `LockLost` only on exit. Call `check` before each critical step, and pass the
+    lock to `fence` so that the database rejects late writes.
 
-    Threads may share one object. Each queues on its own, sees its own `token` and `held`, and can
-    release only its own hold. The object that `as` gives you stands for that one hold, in any
-    thread. The lock is not reentrant: a thread that would wait for itself gets an error at once.
+    Threads may share one lock object. Each thread queues separately, sees its own `token` and
+    `held`, and can release only its own hold. The object bound by `as` refers to that one hold in
+    every thread. The lock is not reentrant: a thread that would deadlock gets `UsageError`.
 
     Example:
         >>> with client.lock("invoices") as lock:
@@ -53,10 +53,10 @@ class Lock(BaseLock):
         self._loop = loop
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
-        """Wait for the lock without a `with` block.
+        """Acquire the lock without a `with` block.
 
-        If it is still held when the program ends normally, it is released then, unless the thread
-        that acquired it is still running.
+        A lock that is still held at a normal exit of the program is released then, unless the
+        thread that acquired it is still running.
 
         Args:
             blocking: With False, take the lock only if it is free.
@@ -64,12 +64,12 @@ class Lock(BaseLock):
                 which the lock was created.
 
         Returns:
-            True if the lock was acquired, False if it was not free in time.
+            True if the lock was acquired, False if the wait timed out.
 
         Raises:
             Unavailable: If no leader can be reached.
-            UsageError: If the thread would wait forever for a lock that it holds itself.
-            InvalidValue: If there is a `timeout` although `blocking` is False.
+            UsageError: If this thread already holds the lock and would deadlock.
+            InvalidValue: If `timeout` is given although `blocking` is False.
 
         Example:
             >>> lock = client.lock("invoices")
@@ -86,7 +86,7 @@ class Lock(BaseLock):
         return True
 
     def release(self) -> None:
-        """Pass the lock on to the next waiter.
+        """Release the lock, so that the next waiter acquires it.
 
         Unlike the end of a `with` block, this does not raise `LockLost` if the lock was lost
         earlier: call `check` for that.
@@ -97,23 +97,25 @@ class Lock(BaseLock):
         self._release(self._holds.take_for_release(self._caller()).contender)
 
     def locked(self) -> bool:
-        """Ask the service whether the lock is taken, by any process. See `held` for this one.
+        """Ask the service whether the lock is held by anyone. For this thread, see `held`.
 
         Returns:
             True if `acquire` would have to wait. For a semaphore, all permits are then taken.
 
         Raises:
-            Unavailable: If no leader answered in time.
+            Unavailable: If no leader responded in time.
         """
         return self._loop.call(is_locked(self._spec))
 
     def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
         """Decorate a function so that each call runs in a `with` block."""
-        # The body of these would run only after the lock has been released.
+        require_callable(function, "function")
+        # Calling a coroutine or generator function only creates an object. Its body would run
+        # later, after the lock has been released.
         if inspect.iscoroutinefunction(function):
-            raise UsageError("to decorate an `async def`, use a lock of AsyncClient")
+            raise InvalidType("Lock cannot decorate an `async def`; use AsyncClient.lock")
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise UsageError("a lock cannot decorate a generator: use a `with` block inside it")
+            raise InvalidType("Lock cannot decorate a generator; use a `with` block inside it")
 
         @functools.wraps(function)
         def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
@@ -130,7 +132,7 @@ class Lock(BaseLock):
         was_held = contender.held
         self._release(contender)
         if not was_held and kind is None:
-            raise LockLost(f"lock {self.name!r} was lost while it was used")
+            raise LockLost(f"lock {self.name!r} was lost during the `with` block")
 
     def _caller(self) -> Owner:
         return threading.current_thread()
@@ -141,7 +143,9 @@ class Lock(BaseLock):
         self._holds.note_attempt(owner)
         try:
             self._loop.call(contender.acquire(wait_s, own_leases(self.name, blocks_thread=True)))
-        except BaseException:  # such as Ctrl-C: otherwise the lock would stay taken forever
+        except BaseException:
+            # Ctrl-C may interrupt this thread just after the loop thread has acquired the lock.
+            # Nobody would release that hold, and the loop thread would renew it forever.
             self._release(contender)
             raise
         if not in_block:
@@ -152,14 +156,16 @@ class Lock(BaseLock):
         _acquired.get(self._loop, {}).pop(contender, None)
         with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
             self._loop.call(contender.release())
-        contender.token = 0  # even then
+        contender.token = 0  # even if the release has failed
 
 
 @atexit.register
 def _release_at_exit() -> None:
-    """Pass on the locks that the program has kept to its end, instead of letting them run out.
+    """Release the locks that are still held at exit, so that waiters need not wait for the TTL.
 
-    A daemon thread may still be using its lock. So may any thread within an open `with` block.
+    Locks of other live threads are left to expire, as are those of open `with` blocks. A daemon
+    thread keeps running during `atexit`: if its lock were released, the next holder would start
+    while that thread is still in its critical section.
     """
     others = set(threading.enumerate()) - {threading.current_thread()}
     releases = []

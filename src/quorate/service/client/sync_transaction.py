@@ -1,4 +1,9 @@
-"""The atomic functions of the blocking client."""
+"""The transactions of the blocking client, and the bridge by which they share the asyncio code.
+
+`atomic` and `update` are written once, as coroutines that await only a `Sender`. The blocking
+client passes a sender that blocks instead of suspending, so these coroutines run to completion in
+the calling thread. The user's function therefore runs in that thread, too, and may use the client.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +23,8 @@ class Transaction:
 
     Created by `Client.atomic`, which passes it as the function's first argument.
 
-    Writes are collected, and take effect together when the function returns. Text and bytes are
-    stored as they are, other values as JSON.
+    Writes are buffered, and committed together when the function returns. `str` and `bytes` values
+    are stored unchanged, and other values as JSON.
 
     Example:
         >>> @client.atomic
@@ -40,8 +45,8 @@ class Transaction:
 
         Args:
             key: The key.
-            default: The result if the key does not exist. Its type is the type of the result; with
-                None, an existing value is returned as bytes.
+            default: The result if the key does not exist. A stored value is decoded to the type of
+                `default`, or returned as bytes if `default` is None.
 
         Returns:
             The decoded value, or a copy of `default`.
@@ -61,7 +66,7 @@ class Transaction:
 
         Args:
             key: The key.
-            value: Text, bytes, or anything that can be encoded as JSON.
+            value: A `str`, `bytes`, or any value that is JSON serializable.
 
         Raises:
             InvalidType: If the value cannot be encoded.
@@ -100,10 +105,10 @@ def sender(loop: LoopThread) -> Sender:
 
 
 def run_here(work: Coroutine[Any, Any, T]) -> T:
-    """Run a coroutine that blocks where others would be suspended, and so needs no event loop."""
+    """Run a coroutine that never suspends to completion, without an event loop."""
     try:
         work.send(None)
     except StopIteration as end:
         return end.value  # type: ignore[no-any-return]
     work.close()
-    raise UsageError("threads cannot share a transaction: call its atomic functions in turn")
+    raise UsageError("threads cannot use a transaction concurrently; call its functions one by one")

@@ -20,9 +20,9 @@ class ChangeStream(Iterator[Change]):
 
     Created by `Client.watch`.
 
-    The watch begins when the first change is asked for. It ends with `close`, at the end of a
-    `with` block, or when the stream is garbage-collected. One thread at a time may read it. No
-    change is lost if a wait is interrupted, for example by Ctrl-C or a timeout of gevent.
+    The watch starts when the first change is requested. It stops on `close`, at the end of a `with`
+    block, or when the stream is garbage-collected. Only one thread at a time may read the stream.
+    No change is lost if a wait is interrupted, for example by Ctrl-C or a gevent timeout.
 
     Example:
         >>> with client.watch("config/") as changes:
@@ -44,7 +44,7 @@ class ChangeStream(Iterator[Change]):
     def revision(self) -> int | None:
         """The revision up to which all changes have been read; None until that is known.
 
-        A `poll` that finds nothing advances it, too. So it is the best `since` for a later watch.
+        It also advances when `poll` returns None. Pass it as `since` to resume the watch later.
         """
         return self._revision
 
@@ -54,27 +54,27 @@ class ChangeStream(Iterator[Change]):
         return self._store_id
 
     def poll(self, timeout: Duration | None) -> Change | None:
-        """Wait for the next change, but not forever.
+        """Wait for the next change, with a timeout.
 
         Args:
             timeout: Seconds to wait. None waits until there is a change or the stream is closed.
 
         Returns:
-            The change, or None if none came in time or the stream was closed meanwhile.
+            The change, or None if the wait timed out or another thread closed the stream.
 
         Raises:
             UsageError: If the stream is closed.
             RequestFailed: As described for `Client.watch`.
         """
         if self._is_closed:
-            raise UsageError("this watch is closed: begin a new one")
+            raise UsageError("the watch is closed; call watch() again")
         self._revision, self._store_id = self._loop.call(self._fetch(optional_seconds(timeout)))
         change = self._unread
         self._unread = None
         return change
 
     def close(self) -> None:
-        """End the watch. Any thread may call this, and so end the loop of the one that reads."""
+        """Stop the watch. Any thread may call this, which ends the reading thread's loop."""
         self._is_closed = True
         with contextlib.suppress(Unavailable):  # the client was closed
             self._loop.call(self._stream.aclose())

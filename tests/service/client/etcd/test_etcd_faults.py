@@ -23,7 +23,7 @@ from waiting import eventually
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:
-    backend: Any = store_of(client)._backend
+    backend: Any = store_of(client)._transport
     endpoint = backend._keys.channel._connections[-1].endpoint
     return next(member for member in etcd.members if member.endpoint == endpoint)
 

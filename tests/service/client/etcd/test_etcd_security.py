@@ -116,7 +116,7 @@ async def test_keys_and_watches_need_no_right_below_quorate(secured: Etcd) -> No
 async def test_a_token_that_etcd_has_forgotten_is_replaced(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:secret")) as client:
         await client.put("plain/t", "1")
-        backend: Any = store_of(client)._backend
+        backend: Any = store_of(client)._transport
         login = backend._keys.channel._login
         for call in (lambda: client.put("plain/t", "2"), lambda: anext(client.watch("plain/t"))):
             old = login.token

@@ -28,7 +28,7 @@ def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
 
 
 def link_of(client: AsyncClient) -> quorum_connection.QuorumConnection:
-    current = store_of(client)._backend.connections.link
+    current = store_of(client)._transport.connections.link
     assert isinstance(current, quorum_connection.QuorumConnection)
     return current
 

@@ -142,7 +142,7 @@ def _time_zone(name: str) -> tzinfo:
         return UTC
     try:
         return ZoneInfo(name)
-    except ZoneInfoNotFoundError:
+    except (ZoneInfoNotFoundError, ValueError, OSError):
         raise InvalidValue(
             f"unknown time zone {name!r}: use a name such as 'Europe/Berlin'; if this system has "
             "no time zones, run `pip install tzdata`"

@@ -22,7 +22,7 @@ class GracefulShutdown:
     """Runs jobs until asked to stop, and then gives them a grace period. It is not reusable."""
 
     def __init__(self, scheduler: Scheduler, grace: Duration) -> None:
-        self._grace_s = seconds(grace)
+        self._grace_s = seconds(grace, "grace")
         if self._grace_s < 0:
             raise InvalidValue(f"grace must be at least 0 seconds, got {grace}")
         self._scheduler = scheduler

@@ -20,7 +20,7 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
         return 0.0
     if timeout is None:
         return None
-    return math.inf if timeout == -1 else max(seconds(timeout), 0.0)
+    return math.inf if timeout == -1 else max(seconds(timeout, "timeout"), 0.0)
 
 
 class LockView(abc.ABC):
@@ -65,6 +65,11 @@ class BaseLock(LockView):
         super().__init__(spec)
         self._holds = Holds(spec)
         self._viewed: Hold | None = None  # set only in the object that `as` binds
+
+    def __repr__(self) -> str:
+        permits = f" permits={self._spec.permits}" if self._spec.permits > 1 else ""
+        state = f"held token={self.token}" if self.held else "not held"
+        return f"<{type(self).__name__} {self.name!r}{permits} {state}>"
 
     @property
     def expires_in(self) -> float:

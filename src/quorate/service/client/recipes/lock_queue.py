@@ -19,7 +19,6 @@ import socket
 import time
 from collections import Counter
 from collections.abc import Sequence
-from operator import index
 from urllib.parse import unquote
 
 import msgspec
@@ -29,7 +28,7 @@ from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.values import FOREVER_S, Duration, seconds
+from quorate.service.api.values import FOREVER_S, Duration, as_int64, seconds
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
@@ -82,8 +81,8 @@ class LockSpec:
         wait: Duration | None = None,
         permits: int = 1,
     ) -> None:
-        self.ttl_s = seconds(ttl)
-        self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
+        self.ttl_s = seconds(ttl, "ttl")
+        self.wait_s = math.inf if wait is None else max(seconds(wait, "wait"), 0)
         if self.ttl_s < TTL_MIN_S:
             raise InvalidValue(f"ttl must be at least {TTL_MIN_S} seconds, got {self.ttl_s:g}")
         if self.ttl_s > TTL_MAX_S:  # otherwise a singleton would never run
@@ -91,7 +90,7 @@ class LockSpec:
                 f"ttl must be at most {TTL_MAX_S} seconds, got {self.ttl_s:g}; the lease is "
                 "renewed automatically, so a lock can be held for longer than its ttl"
             )
-        if index(permits) < 1:
+        if as_int64(permits, "permits") < 1:
             raise InvalidValue(f"permits must be at least 1, got {permits}")
         self.store = store
         self.name = name

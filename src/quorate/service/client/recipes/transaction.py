@@ -22,7 +22,6 @@ from quorate.service.api.values import (
     decode_or,
     encode,
     require_callable,
-    seconds,
 )
 from quorate.service.client.core import ClientCore
 
@@ -271,7 +270,7 @@ class Updater:
         """
         lock = self._queues.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(seconds(timeout or self._store.timeout)):
+            async with asyncio.timeout(self._store.timeout_s(timeout)):
                 await place.enter_async_context(lock)
 
 
