@@ -236,9 +236,9 @@ def test_root_follows_no_link_of_another_user(
         (tmp_path / name).symlink_to(target)
         os.lchown(tmp_path / name, os.geteuid() or 1234, -1)
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    with pytest.raises(UsageError, match="link of another user"):
+    with pytest.raises(UsageError, match="symlink"):
         load_config(tmp_path / "n1.toml")
-    with pytest.raises(PermissionError, match="link of another user"):
+    with pytest.raises(PermissionError, match="symlink"):
         save_config(GOOD, tmp_path / "folder/n1.toml")
     save_config(GOOD, tmp_path / "n1.toml")
     assert precious.read_text() == "precious"

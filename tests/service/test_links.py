@@ -25,7 +25,7 @@ from quorate.service.server.replica import initial_state, load_tls
 from quorate.service.store.state_machine import StateMachine
 from service.fakes import config_of
 
-REFUSED = "link of another user"
+REFUSED = "symlink"
 
 
 @pytest.fixture(autouse=True)

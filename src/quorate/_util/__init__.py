@@ -1,1 +1,5 @@
-"""Small helpers that import nothing else of Quorate but its errors."""
+"""Small, independent helpers for files, networking, threads, forks and terminals.
+
+They import nothing from Quorate except each other and `quorate.errors`, so every layer can use
+them.
+"""

@@ -10,10 +10,10 @@ EXPONENT_MAX = 1000
 
 
 class Backoff:
-    """Pauses that grow by `factor` from `first_s` to `max_s`.
+    """Retry delays that grow by `factor` from `first_s` to `max_s`.
 
-    Each is multiplied by a random number in the range `jitter`, so that processes do not retry in
-    step. It comes from the module `random`, which a simulated host seeds.
+    Each delay is multiplied by a random number in the range `jitter`, so that processes do not
+    retry in lockstep. The number comes from the `random` module, which a simulated host seeds.
     """
 
     def __init__(
@@ -31,12 +31,12 @@ class Backoff:
         self._retries = 0
 
     def pause_s(self, retries: int) -> float:
-        """The pause after so many earlier ones, for a caller that keeps the count itself."""
-        pause_s = min(self._first_s * self._factor ** min(retries, EXPONENT_MAX), self._max_s)
-        return pause_s * random.uniform(*self._jitter) if self._jitter else pause_s
+        """Return the delay after this many retries, for a caller that counts them itself."""
+        delay_s = min(self._first_s * self._factor ** min(retries, EXPONENT_MAX), self._max_s)
+        return delay_s * random.uniform(*self._jitter) if self._jitter else delay_s
 
     def next_pause_s(self) -> float:
-        """Count a failed attempt, and return the pause that follows it."""
+        """Count a failed attempt, and return the delay before the next one."""
         self._retries += 1
         return self.pause_s(self._retries - 1)
 
@@ -45,5 +45,5 @@ class Backoff:
         await asyncio.sleep(self.next_pause_s())
 
     def reset(self) -> None:
-        """Start again with the shortest pause."""
+        """Start again with the shortest delay."""
         self._retries = 0

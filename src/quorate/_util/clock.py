@@ -12,8 +12,10 @@ _CLOCK = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTONIC", None))
 def now() -> float:
     """Return the time in seconds on the boot clock.
 
-    Leases expire while their holder's machine is suspended. The clock of an event loop stops then,
-    so it cannot tell whether a lease is still valid.
+    An event loop's clock stops while the machine is suspended, but leases keep expiring on the
+    server. Suppose that a laptop renews a lock for 10 s and then sleeps for a minute, during which
+    another client acquires the lock. By the loop's clock, the laptop would wake up with almost 10 s
+    left, and both would act as the holder.
     """
     return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
 
@@ -21,7 +23,7 @@ def now() -> float:
 def boot_id() -> str | None:
     """Identify the boot clock: processes with the same id can compare their readings of `now`.
 
-    Returns None if the system does not tell, as only Linux does.
+    Returns None on systems other than Linux, which do not provide such an id.
     """
     try:
         boot = Path("/proc/sys/kernel/random/boot_id").read_text()

@@ -1,7 +1,8 @@
 """Opens and writes files safely, even as root in a directory that another user controls.
 
-That user can leave a symbolic link where root is about to read or write, and so borrow root's
-rights. So root follows only its own links here.
+If root runs a repair command in a data directory, the directory's owner could replace a file with a
+symbolic link to /etc/shadow, and root would read or overwrite that file on the owner's behalf. So
+when these functions run as root, they follow only symbolic links that root owns.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ def explain_os_errors(problem: str, advice: str = "") -> Iterator[None]:
 def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
     """Create or replace a file atomically and durably. A link at `path` is replaced, not followed.
 
-    The file belongs to the owner of the former file, or else of the directory. Raises OSError.
+    The file gets the owner of the file it replaces, or else of the directory. Raises OSError.
     """
     temporary = temporary_beside(path).name
     with _opened(path.parent) as directory:
@@ -58,7 +59,7 @@ def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
 
 
 def temporary_beside(path: Path) -> Path:
-    """A hidden, unique name under which to prepare what is then renamed to `path`."""
+    """Return a hidden, unique path for a temporary file that will be renamed to `path`."""
     return path.with_name(f".{path.name}.{secrets.token_hex(4)}.unfinished")
 
 
@@ -69,7 +70,7 @@ def read_file(path: Path) -> bytes:
 
 
 def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
-    """Like `os.open`, but root follows no link of another user. It is also an `opener` for `open`.
+    """Like `os.open`, but root follows no other user's symlink. Usable as `opener` for `open`.
 
     Raises OSError.
     """
@@ -78,12 +79,12 @@ def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
     try:
         return _open_stepwise(Path(path), flags, mode)
     except OSError as error:
-        error.filename = os.fspath(path)  # and not only one part of it
+        error.filename = os.fspath(path)  # report the whole path, not one component
         raise
 
 
 def check_links(path: Path) -> None:
-    """As root, raise PermissionError if `path` leads through a link of another user."""
+    """As root, raise PermissionError if `path` goes through another user's symlink."""
     if is_root():
         with contextlib.suppress(FileNotFoundError), _opened(path):
             pass
@@ -96,7 +97,7 @@ def make_directory(path: Path) -> None:
 
 
 def is_root() -> bool:
-    """Whether this process has the rights of root."""
+    """Whether this process runs as root."""
     return os.name == "posix" and os.geteuid() == 0
 
 
@@ -110,7 +111,7 @@ def _opened(path: Path) -> Iterator[int]:
 
 
 def _open_stepwise(path: Path, flags: int, mode: int) -> int:
-    """Open one part of the path after another, so that none can be swapped after its check."""
+    """Open the path one component at a time, so that none can be swapped after its check."""
     parts = list(path.absolute().parts)
     current = os.open("/", os.O_RDONLY)
     links = 0
@@ -133,7 +134,7 @@ def _open_stepwise(path: Path, flags: int, mode: int) -> int:
 
 
 def _link_target(name: str, directory: int) -> str | None:
-    """Where a link of root leads, or None if this is no link. Raises PermissionError otherwise."""
+    """Return the target of root's symlink, or None for a non-link. Raises PermissionError."""
     try:
         found = os.stat(name, dir_fd=directory, follow_symlinks=False)
     except FileNotFoundError:
@@ -145,5 +146,5 @@ def _link_target(name: str, directory: int) -> str | None:
         again = os.stat(name, dir_fd=directory, follow_symlinks=False)
         if (again.st_ino, again.st_ctime_ns) == (found.st_ino, found.st_ctime_ns):  # not swapped
             return target
-    why = f"{name} is a link of another user, which root does not follow"
+    why = f"{name} is a symlink owned by another user, which root does not follow"
     raise PermissionError(errno.EACCES, why)

@@ -1,7 +1,8 @@
 """Threads and waits in a program that gevent has monkey-patched.
 
-There, `threading` starts greenlets, and its locks are meant for the greenlets of one thread. A
-program may patch at any time, so ask `is_patched` each time. The other functions need gevent.
+In such a program, `threading` starts greenlets, and its locks work only among the greenlets of one
+thread. A program may patch at any time, so call `is_patched` each time. All other functions require
+gevent.
 """
 
 from __future__ import annotations
@@ -11,6 +12,8 @@ import os
 import sys
 from collections.abc import Callable
 from typing import Any
+
+from quorate._util.fork import ProcessToken, this_process
 
 _main_hub: Any = None
 
@@ -29,7 +32,7 @@ def original(module: str, name: str) -> Any:
 
 
 def note_main_hub() -> None:
-    """Remember this thread's hub if it is the main one. gevent shows it to no other thread."""
+    """Remember this thread's hub if it is the main one, which other threads cannot look up."""
     global _main_hub
     import gevent
 
@@ -45,37 +48,39 @@ def start_native_thread(function: Callable[[], object]) -> None:
 def spawn(function: Callable[[], object]) -> None:
     """Call a function in a greenlet of the main thread, if its hub is known, from any thread.
 
-    Only there can it use the program's sockets, such as pooled connections, and start processes.
+    Only in the main thread can the function use the program's sockets, such as pooled database
+    connections, and start subprocesses.
     """
     note_main_hub()
     if _main_hub is None:
         start_native_thread(function)
     else:
-        _main_hub.loop.run_callback_threadsafe(_thread_like().spawn, function, os.getpid())
+        _main_hub.loop.run_callback_threadsafe(_thread_like().spawn, function, this_process())
 
 
 @functools.cache
 def _thread_like() -> Any:
-    """A class of greenlets that, like threads, do not go on in a forked child.
+    """Return a class of greenlets that, like threads, do not continue in a forked child.
 
-    The copy is never resumed. If it were killed, it would clean up what the parent still uses.
+    The child's copy is never resumed. Killing it instead would run its `finally` blocks, which
+    would clean up resources that the parent is still using.
     """
     import gevent
 
     class ThreadLike(gevent.Greenlet):  # type: ignore[misc]
-        def __init__(self, function: Callable[[], object], pid: int) -> None:
+        def __init__(self, function: Callable[[], object], process: ProcessToken) -> None:
             super().__init__(function)
-            self.pid = pid
+            self.process = process
 
         def switch(self, *args: Any) -> Any:
-            return super().switch(*args) if self.pid == os.getpid() else None
+            return super().switch(*args) if self.process.is_current else None
 
         def throw(self, *args: Any) -> Any:
-            return super().throw(*args) if self.pid == os.getpid() else None
+            return super().throw(*args) if self.process.is_current else None
 
     def keep_the_forking_one() -> None:
         if isinstance(current := gevent.getcurrent(), ThreadLike):
-            current.pid = os.getpid()
+            current.process = this_process()
 
     if hasattr(os, "register_at_fork"):  # Windows has no forks
         os.register_at_fork(after_in_child=keep_the_forking_one)
@@ -109,7 +114,7 @@ class Waiter:
 def pass_to_main(error: SystemExit | KeyboardInterrupt) -> None:
     """Raise an error in the main greenlet, too, as gevent does if nobody catches it.
 
-    A signal handler raises in whichever greenlet happens to run, but means the whole program.
+    A signal handler raises in whichever greenlet is running, but intends to stop the whole program.
     """
     import gevent
 

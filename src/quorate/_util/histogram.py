@@ -26,6 +26,6 @@ class Histogram:
         return sum(self.counts)
 
     def observe(self, duration_s: float, times: int = 1) -> None:
-        """Count a duration that occurred so many times."""
+        """Record `times` occurrences of a duration."""
         self.counts[bisect_left(BOUNDS_S, duration_s)] += times
         self.sum_s += duration_s * times

@@ -18,7 +18,7 @@ CONTENT_TYPES = {
     ".svg": "image/svg+xml",
 }
 HEADERS = {
-    # With trusted types required and none defined, the browser refuses all uses of innerHTML.
+    # With trusted types required and none defined, the browser rejects all uses of innerHTML.
     "Content-Security-Policy": (
         "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
         "require-trusted-types-for 'script'"
@@ -31,7 +31,7 @@ HEADERS = {
 
 
 def find_file(folder: Path, name: str) -> Path | None:
-    """The file of a page that has this name, if any. The empty name stands for index.html."""
+    """Return the page's static file with this name, if any. The empty name means index.html."""
     files = {file.name: file for file in folder.iterdir() if file.suffix in CONTENT_TYPES}
     return files.get(name or "index.html")
 
@@ -39,8 +39,8 @@ def find_file(folder: Path, name: str) -> Path | None:
 def is_same_origin(host: str, origin: str | None) -> bool:
     """Whether a request with these Host and Origin headers may come from the page itself.
 
-    It is false for scripts of other sites, also if their name resolves to 127.0.0.1. Any port is
-    accepted, so that the page can be reached through a tunnel.
+    This rejects scripts from other sites, even if their host name resolves to 127.0.0.1 (DNS
+    rebinding). Any port is accepted, so that the page can be reached through a tunnel.
     """
     is_loopback = host.partition(":")[0] in (HOST, "localhost")
     return is_loopback and origin in (None, f"http://{host}")
@@ -54,9 +54,9 @@ def open_in_browser(url: str) -> None:
 
 @contextlib.contextmanager
 def private_redirect(url: str) -> Iterator[str]:
-    """The address of a temporary file that leads to `url`, and that only this user can read.
+    """Yield the URL of a temporary file that redirects to `url`, and that only this user can read.
 
-    A browser gets its address as an argument, which every user can see in the process list.
+    A browser gets its URL as a command-line argument, which every user can see in the process list.
     """
     with tempfile.NamedTemporaryFile("w", prefix="quorate-", suffix=".html") as file:
         file.write(f'<meta http-equiv="refresh" content="0; url={html.escape(url)}">')

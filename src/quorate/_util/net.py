@@ -15,7 +15,7 @@ from quorate._util.threads import THREADS
 Address = tuple[str, int]
 
 LOOKUP_AGE_MAX_S = 60.0
-"""An unused answer of a name server is discarded at this age, because hosts move."""
+"""An unused DNS response is discarded at this age, because addresses change."""
 LATE_S = 0.01
 """A timer that fires this much too late shows that the event loop was blocked."""
 EXTENSIONS_MAX = 10
@@ -31,14 +31,14 @@ class _Lookup(NamedTuple):
 
 
 _lookups = WeakKeyDictionary[asyncio.AbstractEventLoop, dict[Address, _Lookup]]()
-"""For each event loop, the lookups that are running, or whose answer nobody has used yet."""
+"""For each event loop, the DNS lookups that are running, or whose result has not been used yet."""
 
 
 @contextlib.asynccontextmanager
 async def lenient_timeout(timeout_s: float) -> AsyncIterator[None]:
     """Like `asyncio.timeout`, but extended if the event loop was blocked at the deadline.
 
-    The awaited answer may have arrived in time, while the loop could not read it.
+    The response may have arrived in time, while the blocked loop could not read it.
     """
     loop = asyncio.get_running_loop()
     timer: asyncio.TimerHandle
@@ -64,14 +64,14 @@ async def lenient_timeout(timeout_s: float) -> AsyncIterator[None]:
 async def connect_tcp(
     protocol: asyncio.BaseProtocol, address: Address, timeout_s: float
 ) -> asyncio.Transport:
-    """Connect to the first IP address of a host that accepts.
+    """Connect to the first IP address of a host that accepts the connection.
 
-    Each IP address gets its share of the time, or else a silent one would use it all.
+    Each IP address gets an equal share of the timeout, so an unresponsive one cannot use it all.
 
     Raises:
-        OSError: If none accepts. This includes TimeoutError.
-        UnicodeError: If no host can have that name.
-        RuntimeError: If no thread can be started to look it up.
+        OSError: If no address accepts the connection. This includes TimeoutError.
+        UnicodeError: If the host name is malformed.
+        RuntimeError: If no thread can be started for the DNS lookup.
     """
     loop = asyncio.get_running_loop()
     last_error = OSError()
@@ -89,8 +89,10 @@ async def connect_tcp(
 
 
 def set_keepalive(transport: asyncio.BaseTransport) -> None:
-    """Let the system close an idle TCP connection if the other host is gone. That of a process
-    that is only paused stays open, because its system answers."""
+    """Enable TCP keepalive, so that an idle connection is closed if the other host is gone.
+
+    The connection to a paused process stays open, because its kernel responds to the probes.
+    """
     connection = transport.get_extra_info("socket")
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     if hasattr(socket, "TCP_KEEPIDLE"):  # not on macOS
@@ -103,7 +105,7 @@ async def _addresses(address: Address) -> list[str]:
     """Return the IP addresses of a host.
 
     A lookup takes seconds while a name server is down. So it keeps running if the caller times out,
-    and the next attempt to connect uses its answer.
+    and the next connection attempt uses its result.
     """
     host, _ = address
     if ":" in host or host.replace(".", "").isdigit():

@@ -11,7 +11,7 @@ OnProgress = Callable[[str, int, int], None]
 """Called with the name of the current step, how much of it is done, and how much there is."""
 
 LINE_INTERVAL_S = 10.0
-"""The least time between two lines of progress in a log, and before the first."""
+"""The minimum time between two lines of progress in a log, and before the first."""
 
 
 def no_progress(step: str, done: int, total: int) -> None:

@@ -36,6 +36,6 @@ def require_asyncio() -> None:
     """Raise UsageError unless an event loop of asyncio is running in this thread."""
     if asyncio._get_running_loop() is None:
         raise UsageError(
-            "this needs an event loop of asyncio: under trio, use quorate.Client, and call it "
+            "no asyncio event loop is running; under trio, use quorate.Client and call it "
             "with `await trio.to_thread.run_sync(…)`"
         ) from None

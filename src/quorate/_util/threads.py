@@ -1,4 +1,4 @@
-"""Threads that do not queue behind the work of the program, and a way to wait for them.
+"""Threads that do not queue behind the program's own work, and an event to wait for them.
 
 Both also work in a program that gevent has patched.
 """
@@ -19,7 +19,7 @@ T = TypeVar("T")
 
 
 def native_mutex() -> threading.RLock:
-    """A reentrant lock that gevent leaves as it is. Its holder must not wait for anything."""
+    """Return a reentrant lock that gevent does not patch. Its holder must never block."""
     return _thread.RLock()  # type: ignore[attr-defined, no-any-return, unused-ignore]
 
 
@@ -43,7 +43,7 @@ class Event:
         return self._is_set
 
     def set(self) -> None:
-        """End all present and future waits."""
+        """Set the event, and wake all waiters."""
         self._is_set = True
         for waiter in self._waiters.copy():
             waiter.wake()
@@ -93,4 +93,4 @@ class Threads(ThreadPoolExecutor):
 
 
 THREADS = Threads()
-"""Use this instead of `asyncio.to_thread`, whose threads the program may keep busy for long."""
+"""Use this instead of `asyncio.to_thread`, whose thread pool the program may exhaust."""

@@ -1,8 +1,8 @@
 """TLS as a layer between an asyncio transport and a protocol. The `ssl` module does the work.
 
-The TLS of asyncio and uvloop hides a connection until its handshake is complete, so it cannot be
-counted or evicted. It also drops the alert that tells the other side what is wrong, and allocates
-256 KiB for each connection. This layer does none of that, and can be stacked on itself.
+The TLS of asyncio and uvloop hides a connection until its handshake is complete, so a server
+cannot count or evict connections that stall there. It also drops the alert that tells the peer what
+is wrong, and allocates 256 KiB per connection. This layer avoids all three, and can be nested.
 """
 
 from __future__ import annotations
@@ -17,18 +17,18 @@ from typing import Any, cast
 REPLICA_NAME = "replica.quorate.invalid"
 """A name in the certificate of each replica that Quorate's own CA has signed."""
 BYZANTINE_REPLICA_NAME = "byzantine.replica.quorate.invalid"
-"""The name instead of it in a Byzantine cluster, so that no client sends a token there."""
+"""Replaces REPLICA_NAME in a Byzantine cluster, so that no client sends a bearer token there."""
 HANDSHAKE_RECORD = 0x16
 """The first byte that a TLS client sends."""
 RECORD_BYTES = 16 << 10
 CHUNK_BYTES = 64 << 10
-"""The most that is passed to OpenSSL at once. Its buffers never shrink."""
+"""The maximum size of one write to OpenSSL, whose buffers never shrink."""
 
 _PEM_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
 
 
 class PlaintextError(ssl.SSLError):
-    """The other side does not use TLS."""
+    """The peer does not use TLS."""
 
 
 def new_context(*, server_side: bool) -> ssl.SSLContext:
@@ -52,7 +52,7 @@ def fingerprint(der: bytes) -> str:
 
 
 def channel_binding(transport: asyncio.BaseTransport) -> bytes:
-    """Return what both ends of one TLS connection share, and no other has; b"" without TLS.
+    """Return a value that is unique to one TLS connection and known to both ends; b"" without TLS.
 
     It is a Finished message, whose MAC covers the whole handshake with both random key shares.
     """
@@ -61,15 +61,15 @@ def channel_binding(transport: asyncio.BaseTransport) -> bytes:
 
 
 def describe(error: ssl.SSLError) -> str:
-    """Return why TLS has failed, in words about the other side."""
+    """Return why a TLS connection failed, for an error message or a log line."""
     reason = getattr(error, "reason", None) or ""
     if isinstance(error, PlaintextError) or reason == "WRONG_VERSION_NUMBER":
-        return "it does not use TLS"
+        return "the peer does not use TLS"
     if isinstance(error, ssl.SSLCertVerificationError):
-        return f"its certificate is not valid ({error.verify_message.rstrip('.')})"
+        return f"the peer's certificate is not valid ({error.verify_message.rstrip('.')})"
     _, is_alert, alert = reason.partition("_ALERT_")
     words = (alert or reason).lower().replace("_", " ") or str(error.args[-1])
-    return f"it has refused the connection ({words})" if is_alert else words
+    return f"the peer rejected the connection ({words})" if is_alert else words
 
 
 class TlsLayer(asyncio.Protocol, asyncio.Transport):
@@ -82,9 +82,9 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         protocol: The protocol above.
         context: The certificates, and whom to trust.
         hostname: The name that the server's certificate must have. None on the server.
-        on_secured: Called after the handshake. It may refuse the peer by raising SSLError.
+        on_secured: Called after the handshake. It may reject the peer by raising SSLError.
         on_error: Called when TLS fails, before the connection is closed.
-        plaintext_reply: A server's answer to a client that does not use TLS.
+        plaintext_reply: A server's response to a client that does not use TLS.
     """
 
     def __init__(
@@ -192,7 +192,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
             self._flush()
 
     def close(self) -> None:
-        # No close_notify is needed: frames have lengths, so a cut cannot pass for an end.
+        # No close_notify is needed: frames are length-prefixed, so truncation is always detected.
         self._below.close()
 
     def abort(self) -> None:
