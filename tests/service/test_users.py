@@ -203,7 +203,7 @@ async def disturb(world: World) -> None:
 
 @pytest.mark.slow
 def test_the_guide_works_on_real_replicas(tmp_path: Path) -> None:
-    guide = (ROOT / "docs/guides/users-and-rights.md").read_text()
+    guide = (ROOT / "docs/guides/users-and-permissions.md").read_text()
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
 
     def shell(script: str) -> subprocess.CompletedProcess[str]:

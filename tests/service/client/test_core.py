@@ -179,7 +179,7 @@ def test_leaving_a_client_does_not_close_it_for_others_that_have_entered_it() ->
         async with client:
             async with client:
                 pass
-            with pytest.raises(Unavailable, match=TIMED_OUT):
+            with pytest.raises(Unavailable, match=TIMED_OUT) as raised:
                 await client.get("a", timeout=0)
             assert raised.value.retryable
         with pytest.raises(Unavailable) as raised:

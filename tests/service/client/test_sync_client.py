@@ -198,12 +198,12 @@ def test_an_invalid_cluster_argument_is_refused() -> None:
 
 def test_clients_and_their_errors_can_be_sent_to_other_processes() -> None:
     sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], timeout=0.1)))
-    with pytest.raises(Unavailable, match=TIMED_OUT):
+    with pytest.raises(Unavailable, match=TIMED_OUT) as raised:
         sent.get("colour")
     assert raised.value.retryable
     client = AsyncClient(["127.0.0.1:1"], timeout=0.1)
     for _ in range(2):
-        with pytest.raises(Unavailable, match=TIMED_OUT):
+        with pytest.raises(Unavailable, match=TIMED_OUT) as raised:
             asyncio.run(client.get("colour"))
         assert raised.value.retryable
         client = pickle.loads(pickle.dumps(client))
