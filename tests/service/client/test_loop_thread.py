@@ -16,7 +16,7 @@ def call(runs, *work):
     try:
         runs(*work)
     except quorate.Unavailable as error:
-        said.add(str(error))
+        said.add(str(error) if error.retryable else "not retryable")
 
 said = set()
 client = quorate.Client("127.0.0.1:1", timeout=0.1)
@@ -43,7 +43,7 @@ def test_a_forked_child_has_its_own_event_loop() -> None:
     writes. One would receive the results of the other."""
     command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    told = f"a forked process needs an event loop of its own; {TIMED_OUT}; 2\n"
+    told = f"not retryable; {TIMED_OUT}; 2\n"
     assert (ran.stdout, ran.stderr) == (told, "")
 
 

@@ -82,11 +82,11 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
     client = AsyncClient(ENDPOINTS)
     with pytest.raises(TypeError, match=r"on_failure.*'mailer'"):
         client.singleton("mailer", on_failure=work)(work)  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="an atomic function must be `async def`"):
+    with pytest.raises(TypeError, match="`async def`"):
         client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="needs a name"):
+    with pytest.raises(TypeError, match=r"@client\.singleton\("):
         client.singleton(work)  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="a job needs a schedule"):
+    with pytest.raises(TypeError, match=r"@client\.cron\("):
         client.cron(work)  # type: ignore[arg-type]
 
     async def nightly(run: JobRun, where: str) -> None: ...
