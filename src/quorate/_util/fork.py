@@ -89,14 +89,3 @@ class PerProcess(Generic[T]):
     def set(self, value: T) -> None:
         """Set or replace the value of this process."""
         self._values[this_process()] = value
-
-
-cached_pid = functools.cache(os.getpid)
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=cached_pid.cache_clear)
-
-
-def current_pid() -> int:
-    """Return the id of this process. To be replaced by `this_process`."""
-    cached_pid.cache_clear()
-    return cached_pid()
