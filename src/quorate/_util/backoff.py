@@ -30,19 +30,19 @@ class Backoff:
         self._jitter = jitter
         self._retries = 0
 
-    def pause_s(self, retries: int) -> float:
+    def delay_s(self, retries: int) -> float:
         """Return the delay after this many retries, for a caller that counts them itself."""
         delay_s = min(self._first_s * self._factor ** min(retries, EXPONENT_MAX), self._max_s)
         return delay_s * random.uniform(*self._jitter) if self._jitter else delay_s
 
-    def next_pause_s(self) -> float:
+    def next_delay_s(self) -> float:
         """Count a failed attempt, and return the delay before the next one."""
         self._retries += 1
-        return self.pause_s(self._retries - 1)
+        return self.delay_s(self._retries - 1)
 
     async def wait(self) -> None:
         """Count a failed attempt, and sleep until the next one."""
-        await asyncio.sleep(self.next_pause_s())
+        await asyncio.sleep(self.next_delay_s())
 
     def reset(self) -> None:
         """Start again with the shortest delay."""

@@ -152,7 +152,7 @@ class ConnectionPool:
             # If a connection ends soon, the peer may not accept this node.
             lasted = connection.authenticated and loop.time() > proven_at
             failures = 0 if lasted else failures + 1
-            await asyncio.sleep(backoff.pause_s(failures))
+            await asyncio.sleep(backoff.delay_s(failures))
 
     def hang_up(self, peer: NodeId) -> None:
         """Close the connection to `peer`, and stop dialling it."""

@@ -55,7 +55,7 @@ class _Restarts:
             return False
         if at > self._next_at + BACKOFF_MAX_S:  # it had run for a while
             self._backoff.reset()
-        self._next_at = at + self._backoff.next_pause_s()
+        self._next_at = at + self._backoff.next_delay_s()
         return True
 
 

@@ -72,7 +72,7 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
     def retry_delay_s(self, failures: int) -> float:
         """The backoff in seconds after `failures` consecutive failures."""
         longest_s = max(BACKOFF_MAX_S, self.backoff_s)
-        return Backoff(self.backoff_s, longest_s, jitter=None).pause_s(failures - 1)
+        return Backoff(self.backoff_s, longest_s, jitter=None).delay_s(failures - 1)
 
     def validate(self) -> None:
         """Raise ValueError if the schedule or an option of a scheduled job is invalid."""

@@ -194,7 +194,7 @@ class Relay:
             due = NEVER
         else:
             log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
-            delay_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).pause_s(message.failures)
+            delay_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).delay_s(message.failures)
             due = now_ms() + int(delay_s * 1000)
         return Failure(message, text[:ERROR_LENGTH_MAX], due)
 

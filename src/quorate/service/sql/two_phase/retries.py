@@ -41,7 +41,7 @@ class _Attempts:
         if isinstance(error, InDoubt):
             self._doubt = error
         if self._left and self._is_worth_retrying(error):
-            return self._backoff.next_pause_s()
+            return self._backoff.next_delay_s()
         if self._doubt in (None, error) or isinstance(error, HeuristicMixed):
             raise error
         raise self._doubt from error  # this attempt failed, but an earlier one may commit
