@@ -56,7 +56,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.client.core": {*API, "service.client.rpc", "service.targets"},
     # A target loads its administrative procedures on demand. None of those imports a target.
     "service.targets": {
-        *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.cluster",
+        *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.findings",
         "service.admin.doctor.collect", "service.admin.pbft_backup", "service.client.etcd",
         "service.client.rpc", "service.etcd", "service.server.folder_daemon",
     },

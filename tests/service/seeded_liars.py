@@ -23,6 +23,7 @@ from unittest import mock
 from quorate.kernel import NodeId, Output
 from quorate.protocols.pbft.messages import ReadAccepted
 from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
+from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
@@ -265,7 +266,7 @@ async def _examine(setting: Setting, plan: Plan, _: str) -> None:
     await asyncio.sleep(plan.busy_s)
     findings, _reports = await find_target(setting.admin).examine()
     for finding in findings:
-        if " is faulty" in finding.problem and not finding.problem.startswith(plan.seat):
+        if finding.code is FindingCode.FAULTY_REPLICA and not finding.problem.startswith(plan.seat):
             raise Violated("doctor", finding.problem)
 
 

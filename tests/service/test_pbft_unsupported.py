@@ -72,7 +72,7 @@ def test_edited_settings_reach_all_files_once_they_are_signed(tmp_path: Path) ->
     with (tmp_path / "cluster.toml").open("a") as file:
         file.write("[clocks]\nmax_skew = 2.0\n")
     files = OperatorFiles(tmp_path)
-    assert not is_genuine(files.roster, operator)
+    assert not is_genuine(files.members, operator)
     files.sign()
     config = load_config(tmp_path / "n3.toml")
     assert config.clocks.max_skew == 2.0

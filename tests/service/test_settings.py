@@ -38,7 +38,7 @@ def test_the_reference_has_each_setting_with_its_default() -> None:
 @pytest.mark.parametrize(
     ("variable", "value", "message"),
     [
-        ("TIMING_HEARTBEAT_INTERVAL", "0.1", "at least 5 times heartbeat_interval: 0.5 seconds"),
+        ("TIMING_HEARTBEAT_INTERVAL", "0.1", "election_timeout.*heartbeat_interval.*0.5"),
         ("TIMING_HEARTBEAT_INTERVAL", "0", "HEARTBEAT_INTERVAL: .* >= 0.005"),
         ("TIMING_ELECTION_TIMEOUT", "1000", "ELECTION_TIMEOUT: .* <= 60"),
         ("LIMITS_CONNECTIONS", "0", "CONNECTIONS: .* >= 8"),

@@ -170,7 +170,7 @@ def test_a_traitor_is_refused_without_consent(
         ),
         (
             ["--adversary", "n5=silent", ALLOW_BYZANTINE],
-            "there is no replica 'n5'. There is: n1, n2, n3",
+            "n1, n2, n3",
         ),
     ]
     for options, why in wrong:

@@ -200,7 +200,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
     assert run(["status", "--endpoints", "host1"]) == 0
     assert asked == ["host1", "host2:7001", "host3:7001"]
-    assert capsys.readouterr().out.count("no answer") == 1
+    assert capsys.readouterr().out.count("no response") == 1
 
 
 def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(

@@ -209,7 +209,7 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
         token = former.token
     assert quorate(["backup", backup, "--endpoints", str(folder)]) == BAD_ARGUMENTS
     assert quorate(["restore", backup, str(folder)]) == BAD_ARGUMENTS
-    assert " ".join(capsys.readouterr().err.split()).count("exists already") == 2
+    assert " ".join(capsys.readouterr().err.split()).count("exists") == 2
     port = free_port(2)
     hosts = [f"127.0.0.1:{port}", f"127.0.0.1:{port + 1}"]
     assert quorate(["restore", backup, str(cluster), *hosts]) == 0

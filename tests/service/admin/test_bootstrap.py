@@ -54,12 +54,12 @@ def test_a_full_disk_leaves_no_half_created_cluster(
 
 
 def test_signatures_are_not_silently_left_out(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match="add --protocol pbft"):
+    with pytest.raises(UsageError, match="--protocol pbft"):
         prepare(tmp_path, 3, 0, None, signed=True)
     assert not [*tmp_path.iterdir()]
     (n1, *_) = prepare(tmp_path, 3, 0, None, signed=False)
     n1.with_suffix(".log").touch()  # it has run
-    with pytest.raises(UsageError, match="a cluster with --signed False"):
+    with pytest.raises(UsageError, match="--signed False"):
         prepare(tmp_path, 3, 0, None, signed=True)
 
 
@@ -74,9 +74,9 @@ def test_the_directory_of_a_cluster_of_another_size_or_port_is_refused(tmp_path:
     LocalCluster(str(tmp_path), 5, port + 1)
     LocalCluster(str(tmp_path), 3, port)  # the first one never ran: its ports may have been in use
     (tmp_path / "n1").mkdir()
-    with pytest.raises(UsageError, match="holds a cluster with --nodes 3"):
+    with pytest.raises(UsageError, match="--nodes 3"):
         LocalCluster(tmp_path, 5, port)
-    with pytest.raises(UsageError, match=f"holds a cluster with --port {port}"):
+    with pytest.raises(UsageError, match=f"--port {port}"):
         LocalCluster(tmp_path, 3, port + 1)
     (tmp_path / "n2.toml").rename(tmp_path / "n2 (copy).toml")
     assert len(LocalCluster(tmp_path, 3, port).configs) == 2, "two replicas of three are enough"

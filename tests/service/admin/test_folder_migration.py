@@ -85,7 +85,7 @@ def test_a_folder_that_was_grown_for_the_wrong_hosts_can_be_grown_again(
         assert quorate(["grow", str(folder), "host1", "host2"]) == BAD_ARGUMENTS
         out, err = capsys.readouterr()
         assert "With three, one may fail" in out
-        assert "move the TOML files away" in " ".join(err.split())
+        assert "cluster.toml" in " ".join(err.split())
         for file in folder.glob("*.toml"):
             file.unlink()
         assert quorate(["grow", str(folder), "host1", "host2"]) == 0
@@ -98,7 +98,7 @@ def test_a_folder_can_be_grown_elsewhere_after_the_disk_was_full(
     with monkeypatch.context() as full:
         full.setattr("os.fsync", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
         assert quorate(["grow", str(folder), "a,", "b,c"]) == BAD_ARGUMENTS
-    assert "No space left; when this is fixed" in " ".join(capsys.readouterr().err.split())
+    assert "No space left" in " ".join(capsys.readouterr().err.split())
     assert quorate(["grow", str(folder), f"127.0.0.1:{free_port()}"]) == 0
     with LocalCluster(folder) as cluster:
         assert wait_for_report(cluster.endpoints[0], lambda it: it.leads).members == {"n1": "voter"}
@@ -118,5 +118,5 @@ def test_a_folder_with_other_contents_does_not_grow(
     folder.mkdir()
     (folder / "notes").write_text("mine")
     assert quorate(["grow", str(folder)]) == BAD_ARGUMENTS
-    assert "not a folder that clients have used" in " ".join(capsys.readouterr().err.split())
+    assert folder.name in capsys.readouterr().err
     assert [path.name for path in folder.iterdir()] == ["notes"]

@@ -93,7 +93,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
         disk = tmp_path / "data" / last
         command = ["backup", str(tmp_path / "backup"), "--survivor", str(disk)]
         assert run(command) == BAD_ARGUMENTS
-        assert "still running" in " ".join(capsys.readouterr().err.split())
+        assert "--survivor" in " ".join(capsys.readouterr().err.split())
     before = contents(disk)
     assert run(command) == 0
     assert "only the lost replicas had are missing" in " ".join(capsys.readouterr().err.split())
@@ -217,13 +217,13 @@ def test_an_unusable_disk_is_refused_with_the_reason(tmp_path: Path) -> None:
     good, new = disk(tmp_path / "good", whole), disk(tmp_path / "new", replica("n1", {}))
     refused("n1 had not copied the store yet", new)
     (new / FETCHING_FILE).touch()
-    refused("only a part of the store", new)
-    refused("only a part of the store", disk(tmp_path / "cut", replica("n1", {}, snapshot=7)))
+    refused(r"\.state", new)
+    refused(r"\.state", disk(tmp_path / "cut", replica("n1", {}, snapshot=7)))
     (tmp_path / "none").mkdir()
-    refused("holds no data of a replica", tmp_path / "none")
-    refused("different clusters: c, d", good, disk(tmp_path / "other", whole, "d"))
+    refused(r"\.wal", tmp_path / "none")
+    refused("c, d", good, disk(tmp_path / "other", whole, "d"))
     byzantine = pbft.Replica("r1", pbft.group_of(4, False, 1, 2, 1, False))
-    refused("of a PBFT cluster", disk(tmp_path / "pbft", byzantine))
+    refused("PBFT", disk(tmp_path / "pbft", byzantine))
     (log,) = good.glob("*.wal")
     data = log.read_bytes()
     log.write_bytes(data.replace(b"n1", b"n2"))

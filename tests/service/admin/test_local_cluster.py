@@ -61,7 +61,7 @@ def test_asking_a_stopped_cluster_for_its_leader_does_not_wait(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("quorate.service.admin.supervisor.LEADER_TIMEOUT_S", float("inf"))
-    with pytest.raises(UsageError, match="is not running: start it"):
+    with pytest.raises(UsageError, match=tmp_path.name):
         LocalCluster(tmp_path, 1, 0).leader()
 
 
@@ -69,7 +69,7 @@ def test_an_address_of_another_machine_is_not_reported_as_a_port_in_use(tmp_path
     cluster = LocalCluster(tmp_path, 1, 0)
     there = Replica("192.0.2.1:7101", "192.0.2.1:7001")
     cluster.configs[0].replicas["n1"] = there
-    with pytest.raises(UsageError, match=r"n1 cannot listen on 192\.0\.2\.1:7101 here: "):
+    with pytest.raises(UsageError, match=r"n1 .*192\.0\.2\.1:7101"):
         cluster.start(wait=False)
     cluster.stop()
 
@@ -80,7 +80,7 @@ def test_a_port_in_use_is_named(tmp_path: Path) -> None:
     with socket.socket() as squatter:
         squatter.bind(("127.0.0.1", port))
         squatter.listen()
-        with pytest.raises(UsageError, match=f"port {port} is in use"):
+        with pytest.raises(UsageError, match=f"port {port} .*--port"):
             LocalCluster(tmp_path / "data", 3, port).__enter__()
 
 
@@ -89,7 +89,7 @@ def test_only_one_process_at_a_time_runs_a_cluster(tmp_path: Path) -> None:
     """Two that start at the same time would each find the ports free, and share the replicas."""
     port = free_port(1)
     one, other = (LocalCluster(tmp_path, 1, port) for _ in range(2))
-    with one, pytest.raises(UsageError, match="running already"):
+    with one, pytest.raises(UsageError, match="quorate up"):
         other.start(wait=False)
     with other:
         pass
@@ -134,6 +134,6 @@ def test_a_data_directory_of_another_cluster_is_refused(tmp_path: Path) -> None:
     other = LocalCluster(tmp_path / "b", 3, free_port())
     for node in ("n1", "n2"):
         (tmp_path / "a" / node).rename(tmp_path / "b" / node)
-    with pytest.raises(UsageError, match=r"replica n1 ended: .*cluster"):
+    with pytest.raises(UsageError, match=r"n1 .*cluster.*n1\.log"):
         other.start()
     other.stop()

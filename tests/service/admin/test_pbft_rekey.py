@@ -222,7 +222,7 @@ def test_a_replica_with_another_state_is_not_reported_as_recovered() -> None:
         cluster = SimulatedCluster(world, {"n4": misreports}, root_token=new_token())
         await asyncio.sleep(1)
         steps = pbft_rekey.Rekeying("n4", cluster.members, cluster.connection().credentials)
-        with pytest.raises(Unavailable, match="has not reached the others' checkpoint"):
+        with pytest.raises(Unavailable, match="quorate doctor"):
             await steps.pass_recovery_point(0.5)
         assert cluster.backend("n4").status().snapshot > 16
 
@@ -364,5 +364,5 @@ def test_init_users_doctor_and_recover_on_real_processes(
         assert load_config(directory / "n2.toml").secret != load_config(loot / "n2.toml").secret
         asyncio.run(check_that_loot_is_useless(loot, directory, where))
         unpinned = replace(where, credentials=replace(where.credentials, operator=""))
-        with pytest.raises(TlsError, match="another kind of cluster"), Client(unpinned) as client:
+        with pytest.raises(TlsError, match="quorate init"), Client(unpinned) as client:
             client.get("key", timeout=HANG_S)

@@ -34,8 +34,8 @@ def supervisor_of(directory: Path, script: str, nodes: int = 1) -> Supervisor:
     [
         ("import sys; sys.exit('quorate: the disk is gone')", "the disk is gone"),
         ("1 / 0", "ZeroDivisionError"),
-        ("import os; os.kill(os.getpid(), 9)", "killed by SIGKILL"),
-        ("import os, sys; os.unlink(sys.argv[3][:-4] + 'log'); sys.exit(1)", "ended:"),
+        ("import os; os.kill(os.getpid(), 9)", "SIGKILL"),
+        ("import os, sys; os.unlink(sys.argv[3][:-4] + 'log'); sys.exit(1)", "n1.log"),
     ],
 )
 def test_the_reason_why_a_replica_ended_is_not_an_earlier_one(
@@ -61,7 +61,7 @@ def test_a_replica_that_ended_is_restarted_unless_its_file_was_removed(tmp_path:
     for process in supervisor.processes.values():
         process.wait()
     shutil.rmtree(tmp_path)
-    with pytest.raises(UsageError, match="no replica is left"):
+    with pytest.raises(UsageError, match=tmp_path.name):
         supervisor.restart_exited()
     supervisor.stop()
 

@@ -7,6 +7,7 @@ from typing import Any
 from unittest import mock
 
 from quorate.service.admin.doctor.cluster import diagnose
+from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import status
@@ -84,6 +85,8 @@ async def test_operators_who_reach_one_replica_can_change_members_and_see_the_le
     assert [it.endpoint for it in answers] == [here, leader, f"{other}:7001"]
     assert [it.report and it.report.role for it in answers] == ["follower", "leader", None]
     found = diagnose(await find_target([f"{here}:7001"]).replicas())
-    assert [it.problem.split(":")[0] for it in found] == [f"{other} is missing"]
+    assert [(it.code, it.problem.split()[0]) for it in found] == [
+        (FindingCode.MISSING_REPLICA, other)
+    ]
     await reconfigure(f"{here}:7001", Reconfigure(MemberAction.LEAD, here))
     assert (await status(f"{here}:7001")).leads

@@ -11,7 +11,7 @@ import typer
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, require_store
-from quorate.service.admin.doctor.cluster import Finding
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
@@ -57,7 +57,9 @@ def doctor_command(
         reports = {report.node: report for report in answers}
         leader = next((node for node, report in reports.items() if report.leads), "none")
         who = (
-            f"{len(reports)} replicas answer, {leader} leads" if len(reports) > 1 else "it answers"
+            f"{len(reports)} replicas respond, {leader} leads"
+            if len(reports) > 1
+            else "the store responds"
         )
         terminal.say(f"✓ {who}, and nothing is wrong.")
     return 1 if findings else 0
@@ -66,7 +68,10 @@ def doctor_command(
 def _check_database(url: str, json: bool) -> int:
     with exit_on_database_error([url]):
         problems = two_phase.check_database(url)
-    findings = [Finding(problem.reason, problem.remedy) for problem in problems]
+    findings = [
+        Finding(FindingCode.UNSUITABLE_DATABASE, problem.reason, problem.remedy)
+        for problem in problems
+    ]
     if json:
         terminal.print_json(findings)
     elif findings:

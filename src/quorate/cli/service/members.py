@@ -38,7 +38,7 @@ def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = Fa
         {
             "node": node,
             "member": kind,
-            "role": reports[node].role if node in reports else "no answer",
+            "role": reports[node].role if node in reports else "no response",
             "client": leader.endpoints.get(node, ""),
         }
         for node, kind in leader.members.items()

@@ -37,14 +37,14 @@ def recover_command(
 
     files = pbft_rekey.OperatorFiles(directory)
     files.config_of(node)  # raises UsageError if there is none
-    asyncio.run(pbft_rekey.check_is_latest(files.roster, files.credentials))
+    asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))
     files.replace_keys(node)
-    steps = pbft_rekey.Rekeying(node, files.roster, files.credentials)
+    steps = pbft_rekey.Rekeying(node, files.members, files.credentials)
     try:
         checkpoint, unaware = asyncio.run(_recover(steps, node, directory, timeout))
     except RequestFailed as error:
         return fail(f"{error}. The recovery is not complete: run it again", UNAVAILABLE)
-    epoch = files.roster.epoch
+    epoch = files.members.epoch
     if json:
         terminal.print_json({"epoch": epoch, "checkpoint": checkpoint, "unaware": unaware})
     else:
@@ -81,12 +81,14 @@ def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json =
     from quorate.service.admin import pbft_rekey
 
     files = pbft_rekey.OperatorFiles(directory)
-    asyncio.run(pbft_rekey.check_is_latest(files.roster, files.credentials))
+    asyncio.run(pbft_rekey.check_is_latest(files.members, files.credentials))
     files.sign()
     if json:
-        terminal.print_json({"epoch": files.roster.epoch})
+        terminal.print_json({"epoch": files.members.epoch})
     else:
-        print(f"Signed epoch {files.roster.epoch}: copy each replica's file, and restart them all.")
+        print(
+            f"Signed epoch {files.members.epoch}: copy each replica's file, and restart them all."
+        )
 
 
 def _files_of(directory: Path, node: str) -> str:

@@ -1,1 +1,19 @@
-"""Tools for operators: create, run, grow and salvage clusters."""
+"""The procedures behind the commands for operators.
+
+- Creating a cluster: `cluster_init` writes its files, with `certificates`. `bootstrap` does the
+  same for a cluster on this machine, which `supervisor` and `local_cluster` run.
+  `folder_migration` turns a folder into a cluster.
+- Changing it: `reconfigure` changes the members, and `member_configs` updates their files.
+  `pbft_rekey` gives a PBFT replica new keys.
+- Saving and restoring it: `backup` and `pbft_backup` write a `backup_file`, from which `restore`
+  creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its quorum.
+  `etcd_import` copies keys from etcd.
+- Checking it: `doctor`.
+
+Invariants:
+
+- A backup or a restored folder gets its final name only when it is complete and synced to disk.
+- A restored store is a new cluster with a new store id, so clients cannot mistake it for the
+  original.
+- Reading the disks of a failed cluster never modifies them.
+"""

@@ -1,4 +1,4 @@
-"""The format of a backup: one file, which is either complete or refused.
+"""The format of a backup: a single file, which is rejected unless it is complete.
 
     magic 8 | record: BackupInfo | records: a snapshot of the store | empty record | SHA-256
 
@@ -32,13 +32,13 @@ BLOCK_BYTES = 1 << 20
 
 
 class BackupInfo(msgspec.Struct, frozen=True):
-    """What a backup holds.
+    """The description of a backup.
 
     Attributes:
-        cluster: The name of the cluster that it was made of.
+        cluster: The name of the cluster that was backed up.
         revision: The revision of the store.
-        keys: How many keys it has, including those of locks and groups.
-        created: When it was made, in seconds since 1970.
+        keys: The number of keys, including those of locks and groups.
+        created: When the backup was made, in seconds since 1970.
         format: The version of the file format.
     """
 
@@ -77,8 +77,9 @@ class BackupWriter:
 
 @contextlib.contextmanager
 def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
-    """Yield a writer for the records of a snapshot. The backup appears if the block succeeds, and
-    only its owner can read it.
+    """Yield a writer for the records of a snapshot.
+
+    The file appears at `path` only if the block succeeds, and only its owner can read it.
 
     Raises:
         UsageError: If the file cannot be written.
@@ -91,6 +92,8 @@ def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
             writer = BackupWriter(disk, fd)
             writer.add(msgspec.msgpack.encode(info))
             yield writer
+            # Sync before the rename. Otherwise a power failure could leave a truncated file under
+            # the final name, which the operator would take for a backup until a restore failed.
             writer.finish()
             os.rename(temporary, path)
             disk.sync_directory(path.parent)
@@ -105,7 +108,7 @@ def read_backup(
     """Return the description of a backup, and its store.
 
     Raises:
-        UsageError: If the file cannot be read, is no backup, or is damaged or incomplete.
+        UsageError: If the file cannot be read, is not a backup, or is damaged or incomplete.
     """
     try:
         with open(path, "rb", opener=open_file) as file:
@@ -115,22 +118,22 @@ def read_backup(
             records = _records(file, size, on_progress)
             info = msgspec.msgpack.decode(next(records, b""), type=BackupInfo)
             if info.format != FORMAT:
-                raise msgspec.ValidationError(f"its format is {info.format}, not {FORMAT}")
+                raise msgspec.ValidationError(f"expected format {FORMAT}, got {info.format}")
             header = decode_header(next(records, b""))
             return info, StateMachine.restored(header, map(decode_chunk, records))
     except OSError as error:
         raise UsageError(f"cannot read the backup {path}: {error.strerror}") from error
     except DECODE_ERRORS as error:
         raise UsageError(
-            f"{path} is intact, but another version of Quorate wrote it: restore it with that "
+            f"{path} is intact, but another version of Quorate wrote it; restore it with that "
             f"version ({error})"
         ) from error
 
 
 def _check(path: Path, file: BinaryIO, size: int, on_progress: OnProgress) -> None:
-    """Raise UsageError unless a file is a whole backup. Nothing is decoded before this."""
+    """Raise UsageError unless a file is a complete backup. Nothing is decoded before this check."""
     if not MAGIC.startswith(file.read(len(MAGIC))):
-        raise UsageError(f"{path} is not a backup: name a file that `quorate backup` has made")
+        raise UsageError(f"{path} is not a backup; pass a file created by `quorate backup`")
     file.seek(0)
     checksum = hashlib.sha256()
     covered = size - CHECKSUM_BYTES

@@ -34,9 +34,9 @@ log = logging.getLogger(__name__)
 
 HOST = "127.0.0.1"
 NAME_PREFIX = "local-"
-"""The start of the name of each cluster that is created here."""
+"""The prefix of the name of each cluster that this module creates."""
 FREE_PORTS = range(10_000, 32_000)
-"""Below the ports that the system hands out for outgoing connections."""
+"""Below the ephemeral ports, which the system assigns to outgoing connections."""
 
 
 class _Settings(NamedTuple):
@@ -108,8 +108,8 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         return valid
     if not _has_never_run(files, config):
         raise UsageError(
-            f"{directory} holds a cluster with {conflicts[0]}; start it with that, or name "
-            "another --dir"
+            f"{directory} contains a cluster with {conflicts[0]}; start it with that option, or "
+            "choose another --dir"
         )
     for file in files:
         file.unlink()
@@ -128,14 +128,14 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
 def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     if data_directories(directory) or missing_data(directory):
         raise UsageError(
-            f"programs use {directory} without a cluster: `quorate grow "
-            f"{shlex.quote(str(directory))}` turns it into a cluster, and keeps its data"
+            f"{directory} is in use as a folder; to turn it into a cluster and keep its data, run "
+            f"`quorate grow {shlex.quote(str(directory))}`"
         )
     if settings.signed and settings.protocol != "pbft":
-        raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
+        raise UsageError("--signed requires --protocol pbft")
     cluster = with_keys(_new_members(settings))
     replicas = cluster.members.replicas
-    initial_state(cluster.configs[0])  # raises if the cluster is impossible
+    initial_state(cluster.configs[0])  # raises if the configuration is invalid
     if settings.etcd:
         cluster.configs = list(map(with_etcd, cluster.configs))
     if http and settings.port == 0:
@@ -149,7 +149,7 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
         try:
             cluster.save(directory, secure=settings.secure)
         except OSError:
-            for file in files:  # some of them alone would look like a whole cluster
+            for file in files:  # a partial set of files would be taken for a complete cluster
                 file.unlink(missing_ok=True)
             raise
     return files
@@ -162,11 +162,11 @@ def _has_never_run(files: list[Path], config: Config) -> bool:
 
 
 def _is_valid(file: Path) -> bool:
-    """Return whether a replica can start from a file. If not, only warn: others may suffice."""
+    """Return whether a replica can start from a file. If not, only warn: a quorum may remain."""
     try:
         load_config(file)
     except UsageError as error:
-        log.warning("%s; its replica is not started", error)
+        log.warning("%s; this replica will not be started", error)
         return False
     return True
 

@@ -20,16 +20,16 @@ from quorate.errors import UsageError
 CA_FILE = "ca.pem"
 CA_KEY_FILE = "ca.key"
 CA_LIFETIME = timedelta(days=20 * 365)
-"""Long, because every connection string has the CA's fingerprint."""
+"""Long, because every connection string contains the CA's fingerprint."""
 LIFETIME = timedelta(days=2 * 365)
 CLOCK_SKEW = timedelta(days=1)
-"""How much earlier than now a certificate begins, for hosts whose clocks are behind."""
+"""How far a certificate is backdated, for hosts whose clocks are behind."""
 COMMON_NAME_BYTES_MAX = 64
 LOOPBACK = "localhost", "127.0.0.1", "::1"
 
 
 class Authority:
-    """A CA with its private key. It issues PEM files with a key, a certificate, and its own."""
+    """A CA and its private key. Each issued PEM file has a key, its certificate, and the CA's."""
 
     def __init__(self, certificate: x509.Certificate, key: ec.EllipticCurvePrivateKey) -> None:
         self._certificate = certificate
@@ -55,10 +55,10 @@ class Authority:
             certificate = x509.load_pem_x509_certificate(read_file(directory / CA_FILE))
             public_key = certificate.public_key()
         except (OSError, ValueError, TypeError, x509.InvalidVersion, UnsupportedAlgorithm) as error:
-            why = error.strerror if isinstance(error, OSError) else "they are damaged"
+            why = error.strerror if isinstance(error, OSError) else "the files are damaged"
             raise UsageError(
-                f"cannot read {CA_FILE} and {CA_KEY_FILE} in {directory}: {why}. Certificates are "
-                "issued in the directory that `quorate init` has written"
+                f"cannot read {CA_FILE} and {CA_KEY_FILE} in {directory}: {why}. Issue "
+                "certificates in the directory written by `quorate init`"
             ) from error
         is_own = isinstance(key, ec.EllipticCurvePrivateKey)
         if not is_own or key.public_key() != public_key:
@@ -84,19 +84,23 @@ class Authority:
         lifetime: timedelta = LIFETIME,
         byzantine: bool = False,
     ) -> bytes:
-        """Issue the file of a replica, which both listens and dials. Raises UsageError."""
+        """Issue a replica's PEM file, valid for both server and client use. Raises UsageError."""
         kind = tls.BYZANTINE_REPLICA_NAME if byzantine else tls.REPLICA_NAME
         names = map(_alternative_name, dict.fromkeys((*hosts, *LOOPBACK, kind)))
         usages = [ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH]
-        # No common name, because that would name a user.
+        # Omit the common name: a replica treats that as a user name, so the certificate of a
+        # replica called "root" would log in as root.
         subject = x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, node)])
         extensions = x509.ExtendedKeyUsage(usages), x509.SubjectAlternativeName(names)
         return self._issue(subject, lifetime, extensions)
 
     def issue_client(self, user: str, *, lifetime: timedelta = LIFETIME) -> bytes:
-        """Issue the file of a user, which no replica or server can use. Raises UsageError."""
-        if not 0 < len(user.encode()) <= COMMON_NAME_BYTES_MAX:
-            raise UsageError(f"a name in a certificate has 1 to {COMMON_NAME_BYTES_MAX} bytes")
+        """Issue a user's PEM file, which no replica or server can use. Raises UsageError."""
+        if not 0 < (size := len(user.encode())) <= COMMON_NAME_BYTES_MAX:
+            raise UsageError(
+                f"a user name in a certificate must have 1 to {COMMON_NAME_BYTES_MAX} bytes, "
+                f"got {size}"
+            )
         usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.CLIENT_AUTH])
         return self._issue(_name(user), lifetime, [usage])
 
@@ -115,7 +119,7 @@ class Authority:
 def _builder(
     subject: x509.Name, key: ec.EllipticCurvePrivateKey, lifetime: timedelta, *, is_ca: bool
 ) -> x509.CertificateBuilder:
-    """The parts that all certificates have. Strict verification requires these extensions."""
+    """Start a certificate with the extensions that strict verification requires."""
     now = datetime.now(UTC)
     usage = x509.KeyUsage(
         digital_signature=not is_ca,
@@ -154,7 +158,7 @@ def _alternative_name(host: str) -> x509.GeneralName:
     try:
         return x509.DNSName(host.encode("idna").decode())
     except UnicodeError as error:
-        raise UsageError(f"{host!r} is not a host name") from error
+        raise UsageError(f"invalid host name {host!r}") from error
 
 
 def _pem(certificate: x509.Certificate) -> bytes:

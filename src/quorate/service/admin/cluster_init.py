@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from quorate.service.admin.certificates import Authority
 
 NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
-"""The name of a replica or a cluster, which is also that of files."""
+"""The valid names of a replica or a cluster. They are also used as file names."""
 RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
 
 
@@ -81,7 +81,8 @@ class NewCluster(Redacted, msgspec.Struct):
             save_connection(connection, directory)
         for config in configs:
             save_config(config, directory / f"{config.node}.toml")
-        # This file comes last: once it exists, no new process serves the directory as a folder.
+        # Write cluster.toml last. Once it exists, clients no longer serve the directory as a
+        # folder, so a crash before the replicas' files were written would leave it unusable.
         save_config(self.members, directory / CLUSTER_FILE)
         return connection
 
@@ -100,8 +101,8 @@ def with_keys(members: Members) -> NewCluster:
         for node, replica in members.replicas.items()
     }
     operator_key = new_private_key()
-    roster = signed_by(operator_key, replace(members, replicas=replicas))
-    return NewCluster(roster, [roster.of(*each) for each in secret_of.items()], operator_key)
+    signed = signed_by(operator_key, replace(members, replicas=replicas))
+    return NewCluster(signed, [signed.of(*each) for each in secret_of.items()], operator_key)
 
 
 def init_cluster(
@@ -136,7 +137,7 @@ def init_cluster(
         make_directory(directory)
         if any(path.name != "lost+found" for path in directory.iterdir()):
             raise UsageError(
-                f"{directory} is not empty: name a new directory with --dir. To turn a folder "
+                f"{directory} is not empty; choose a new directory with --dir. To turn a folder "
                 "that programs have used into a cluster, use `quorate grow`"
             )
         return cluster.save(directory, secure=not insecure)
@@ -158,7 +159,8 @@ def save_certificate(config: Config, authority: Authority, directory: Path) -> P
 def with_certificate(config: Config, authority: Authority, directory: Path) -> Config:
     """Write a replica's certificate, and return its configuration for TLS. Raises OSError."""
     file = save_certificate(config, authority, directory)
-    # A host's name may stand for an address that it does not have, as behind NAT, or for loopback.
+    # Bind all interfaces. A host name may resolve to an address that the host does not have, as
+    # behind NAT, or to loopback.
     listen = config.listen
     if not all(map(is_loopback, hosts_of(config))):
         listen = Listen(ALL_INTERFACES, ALL_INTERFACES, listen.http and ALL_INTERFACES)
@@ -176,7 +178,9 @@ def with_http(config: Config, port: int | None = None) -> Config:
 def with_etcd(config: Config) -> Config:
     """Return a configuration that serves etcd's API. Raises Unsupported for PBFT."""
     if config.protocol == "pbft":
-        raise Unsupported("pbft does not serve etcd's API, whose clients trust a single replica")
+        raise Unsupported(
+            "etcd's API is not supported with pbft, because etcd clients trust a single replica"
+        )
     return replace(config, etcd=Etcd())
 
 
@@ -202,17 +206,18 @@ def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
         replicas[checked_name(name or f"n{number}")] = replica
     used = [address(at) for replica in replicas.values() for at in (replica.peer, replica.client)]
     if len(replicas) < len(hosts):
-        raise UsageError("each replica needs a name of its own")
+        raise UsageError(f"replica names must be unique, got {' '.join(hosts)}")
     if len(set(used)) < len(used):
-        raise UsageError("replicas on one host need different ports: host1:7001 host1:7002")
+        raise UsageError("replicas on one host must use different ports: host1:7001 host1:7002")
     return replicas
 
 
 def checked_name(name: str) -> str:
-    """Return a name that files can have, or raise UsageError."""
+    """Return the name if it is valid for a replica or a cluster, or raise UsageError."""
     if not NAME.fullmatch(name) or name in RESERVED_NAMES:
         raise UsageError(
-            f"{name!r} cannot be used as a name: use up to 63 letters, digits, dots and hyphens, "
-            f"and none of {', '.join(RESERVED_NAMES)}"
+            "name must have 1 to 63 letters, digits, underscores, dots or hyphens, must not start "
+            f"with a dot or hyphen, and must not be one of {', '.join(RESERVED_NAMES)}; "
+            f"got {name!r}"
         )
     return name

@@ -1,4 +1,4 @@
-"""Copies keys from a running etcd, as they are at one revision. It writes nothing to that etcd."""
+"""Copies keys from a running etcd, as of one revision. Nothing is written to that etcd."""
 
 from __future__ import annotations
 
@@ -23,16 +23,16 @@ PAGE_KEYS = 200
 
 
 class ImportReport(msgspec.Struct):
-    """The fate of the keys of an import.
+    """What an import did with each key.
 
     Attributes:
-        revision: The revision of etcd at which they were read.
-        copied: How many were written.
-        unchanged: How many were there already, with the same value.
-        leased: How many were left out because they end with a lease of etcd.
-        reserved: How many were left out because they belong to locks, groups and jobs.
-        conflicts: The keys that were left as they are, with another value.
-        too_large: The keys that were left out because they or their values exceed the limits.
+        revision: The etcd revision at which the keys were read.
+        copied: The number of keys that were written.
+        unchanged: The number that already existed with the same value.
+        leased: The number that were skipped because they are attached to an etcd lease.
+        reserved: The number that were skipped because they belong to locks, groups and jobs.
+        conflicts: The keys that exist with another value, and were not changed.
+        too_large: The keys that were skipped because they or their values exceed the limits.
     """
 
     revision: int = 0
@@ -45,13 +45,13 @@ class ImportReport(msgspec.Struct):
 
 
 class EtcdImport:
-    """One import. Repeating one that has failed does no harm.
+    """One import. It is safe to retry an import that has failed.
 
     Args:
         source: The etcd cluster.
         target: A client of the store that gets the keys.
         overwrite: Whether to replace keys that exist with another value.
-        timeout_s: The time limit for reading one page.
+        timeout_s: The timeout for reading one page.
 
     Attributes:
         report: The work so far.
@@ -80,7 +80,7 @@ class EtcdImport:
                 done += len(page.kvs)
         except Compacted:
             raise Compacted(
-                f"etcd has compacted revision {self.report.revision} meanwhile"
+                f"etcd compacted revision {self.report.revision} during the import"
             ) from None
         finally:
             await channel.close()

@@ -34,29 +34,32 @@ async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) ->
 
     Raises:
         UsageError: If the folder or the hosts are not suitable.
-        Unavailable: If the folder's server does not answer.
+        Unavailable: If the folder's server does not respond.
     """
     folder = folder.absolute()
     _check_folder(folder)
     replicas = replicas_on(hosts)
     if next(iter(replicas)) != "n1":
-        raise UsageError("the first replica keeps the folder's data, and so its name, n1")
+        raise UsageError(
+            "the first replica must be named n1, because it keeps the folder's data; "
+            f"got {next(iter(replicas))!r}"
+        )
     secure = not (insecure or is_local(replicas))
-    if secure:  # fail for lack of the extra "server" before anything is changed
+    if secure:  # if the extra "server" is missing, fail before anything is changed
         importlib.import_module("cryptography")
     while not (report := await status(str(folder), TIMEOUT_S)).members:  # it has just started
         await asyncio.sleep(0.05)
     for change in _changes(report.endpoints, replicas):
-        answer = await send_request(str(folder), change, TIMEOUT_S)
-        if isinstance(answer, ErrorResponse):
-            raise UsageError(f"{change.action} {change.node}: {answer.message}")
+        response = await send_request(str(folder), change, TIMEOUT_S)
+        if isinstance(response, ErrorResponse):
+            raise UsageError(f"{change.action} {change.node}: {response.message}")
     members = Members(cluster=folder_config(folder).cluster, insecure=insecure, replicas=replicas)
     cluster = with_keys(members)
     first, *others = (
         replace(with_http(config), bootstrap=report.revision == 0) for config in cluster.configs
     )
     cluster.configs = [replace(first, directory=members.cluster), *others]
-    with explain_os_errors(f"cannot write to {folder}", "when this is fixed, run this again"):
+    with explain_os_errors(f"cannot write to {folder}", "fix this, and run the command again"):
         connection = cluster.save(folder, secure=secure)
     kill_server(folder)
     return connection
@@ -65,7 +68,7 @@ async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) ->
 def _check_folder(folder: Path) -> None:
     if (folder / CLUSTER_FILE).exists():
         raise UsageError(
-            f"{folder} is a cluster already: see {folder / CLUSTER_FILE}. If its hosts are "
+            f"{folder} is already a cluster; see {folder / CLUSTER_FILE}. If its hosts are "
             "wrong and no replica has run yet, move the TOML files away and run this again"
         )
     if folder.is_file():
@@ -74,7 +77,8 @@ def _check_folder(folder: Path) -> None:
     names = {path.name for path in folder.iterdir()} if folder.exists() else set()
     if LOCK_FILE not in names and names - {"lost+found"}:  # a new disk has that
         raise UsageError(
-            f"{folder} is not a folder that clients have used: name such a folder, or a new one"
+            f"{folder} contains files but no store; pass a folder that clients have used, or a "
+            "new one"
         )
 
 

@@ -1,6 +1,7 @@
-"""Recover the store from the last disks of a cluster that has lost its majority for good.
+"""Recovers the store from the remaining disks of a cluster that has permanently lost its quorum.
 
-The directories are only read. The logs are copied, and recovered as a replica recovers them.
+The data directories are only read. Each log is copied, and the copy is recovered as a restarting
+replica would recover it. The result can lack acknowledged writes that only the lost disks had.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ class Salvaged(NamedTuple):
 
     Attributes:
         store: Everything readable that the replicas knew to be decided, or had accepted.
-        missing: The number of slots within the log that none of them has.
+        missing: The number of slots in the log that none of the replicas has.
         damage: A description of each damaged file.
         cluster: The name of the cluster.
     """
@@ -84,10 +85,14 @@ def salvage(directories: Sequence[Path], scratch: Path) -> Salvaged:
         store = max(store, survivor.snapshot, key=lambda each: each.slot)
         clusters.add(survivor.cluster)
         damage += survivor.damage
-        for slot, vote in survivor.replica.votes.items():  # as a new leader does
+        # For each slot, take the vote with the highest ballot, as a new Paxos leader does. Votes
+        # that are not known to be decided count, too: the lost leader may have decided that value
+        # and acknowledged it to a client before this replica learned of the decision.
+        for slot, vote in survivor.replica.votes.items():
             votes[slot] = max(vote, votes.get(slot, vote))
     if len(clusters) > 1:
-        raise UsageError(f"the data is of different clusters: {', '.join(sorted(clusters))}")
+        names = ", ".join(sorted(clusters))
+        raise UsageError(f"all directories must belong to the same cluster, got {names}")
     missing = _apply_votes(store, votes)
     return Salvaged(store, missing, damage, clusters.pop())
 
@@ -111,8 +116,8 @@ def _read_directory(directory: Path, copy: Path) -> _Survivor:
     was_fetching = is_empty and (directory / FETCHING_FILE).exists()
     if snapshot.slot < replica.snapshot.slot or was_fetching:
         raise UsageError(
-            f"{directory} holds only a part of the store: {replica.me} had not yet copied all "
-            "of it from the others, or its .state file is missing"
+            f"{directory} holds only part of the store: {replica.me} had not finished copying it "
+            "from the other replicas, or its .state file is missing"
         )
     damage = [describe(error) for error in (log_error, snapshot_error) if error is not None]
     if is_empty and log_error is not None:
@@ -144,8 +149,8 @@ def _locked(directory: Path) -> Iterator[None]:
                 fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
         except BlockingIOError as error:
             raise UsageError(
-                f"the replica of {directory} is still running. If it has a leader, back up without "
-                "--survivor; if not, stop it first"
+                f"the replica in {directory} is still running. If the cluster has a leader, back "
+                "up without --survivor; otherwise stop the replica first"
             ) from error
         yield
 
@@ -178,15 +183,15 @@ def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseExcepti
     logs = sorted(copy.glob("*.wal"))
     if not logs:
         raise UsageError(
-            f"{directory} holds no data of a replica. Name the directory with its .wal file; the "
-            "`directory` in the replica's TOML file says where that is"
+            f"{directory} contains no replica data. Pass the directory with the replica's .wal "
+            "file, which is the `directory` setting in its TOML file"
         )
     header, fields = _first_record(logs[-1])
     quorum = Majority((header.node,))
     initial = Replica(header.node, Flexible(quorum, quorum), served=True)
     if fields and fields.isdisjoint((*plan_of(Replica).stable, *plan_of(Replica).lazy)):
         raise UsageError(
-            f"{directory} is of a PBFT cluster, where no single replica can be trusted"
+            f"{directory} belongs to a PBFT cluster, in which no single replica can be trusted"
         )
     damage = None
     try:
@@ -202,7 +207,7 @@ def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseExcepti
 
 
 def _replay_damaged(log: Path, initial: Replica) -> Actor:
-    """The replica with everything that can be read from a damaged log."""
+    """Return the replica's state, from every record that can be read from a damaged log."""
     image = Image(initial)
     for body in _intact_records(log):
         image.apply(body)
@@ -210,7 +215,7 @@ def _replay_damaged(log: Path, initial: Replica) -> Actor:
 
 
 def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
-    """The store of the latest snapshot, or what can be read of it, and what is wrong with it."""
+    """Return as much of the latest snapshot as can be read, and the error if it is damaged."""
     try:
         return SnapshotStore(copy).load(), None
     except StorageError as error:
@@ -223,7 +228,7 @@ def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
 
 
 def _intact_records(file: Path) -> list[bytes]:
-    """All intact records of a damaged file, including those after the damage."""
+    """Return all intact records of a damaged file, including those after the damage."""
     data = read_file(file)
     bodies = []
     header, at = wal_segment.read_header(data)
@@ -236,7 +241,7 @@ def _intact_records(file: Path) -> list[bytes]:
 
 
 def _first_record(log: Path) -> tuple[wal_segment.SegmentHeader, set[str]]:
-    """The header of a log, and the fields in its first record."""
+    """Return the header of a log, and the names of the fields in its first record."""
     data = read_file(log)
     header, start = wal_segment.read_header(data)
     for body, _ in wal_segment.records(data, header.salt, start):

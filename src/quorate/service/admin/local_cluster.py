@@ -23,23 +23,23 @@ class LocalCluster:
     """A cluster whose replicas are child processes of this one, like that of `quorate up`.
 
     Use it in a `with` block, or call `start` and `stop`. The replicas exit with this process,
-    however it ends. Their data stays, so a later cluster in the same directory resumes.
+    however it ends. Their data is kept, so a later cluster in the same directory resumes with it.
 
     Args:
         directory: The directory for the configuration, data and logs. It is created if necessary.
         nodes: The number of replicas. With 0, an existing cluster keeps its size, and a new one
             gets the smallest size that tolerates one failure: 3, or 4 with PBFT.
-        port: The first replica's port for clients. The other replicas use the following ports, and
-            all use the ports 100 higher between themselves. 0 chooses free ports. None keeps the
-            ports of an existing cluster, and means 7001 for a new one.
+        port: The first replica's client port. The other replicas use the following ports, and each
+            peer port is 100 higher. 0 chooses free ports. None keeps the ports of an existing
+            cluster, and means 7001 for a new one.
         record: Whether to record the first run of each replica in NODE.trace, for `quorate replay`.
         protocol: "multi_paxos" or "pbft". None keeps the protocol of an existing cluster, and means
             "multi_paxos" for a new one.
         signed: With PBFT, whether messages carry signatures instead of MACs.
         secure: Whether a new cluster has TLS and authentication, like one from `quorate init`.
-        etcd: Whether the replicas serve etcd's API, too, 300 ports above their ports for clients.
-            This needs the extra ``quorate[etcd]``, and stays on in later runs.
-        options: More arguments of `quorate serve`, by the name of the replica.
+        etcd: Whether the replicas also serve etcd's API, 300 above their client ports. This
+            requires the extra ``quorate[etcd]``, and stays enabled in later runs.
+        options: Additional arguments for `quorate serve`, by replica name.
 
     Attributes:
         directory: The absolute path of the cluster's directory.
@@ -98,7 +98,7 @@ class LocalCluster:
 
     @property
     def connection_string(self) -> str:
-        """The value of QUORATE for this cluster. If that is secure, it has root's token."""
+        """The value of QUORATE for this cluster. For a secure cluster, it contains root's token."""
         credentials = self._supervisor.credentials
         return ConnectionString(
             tuple(self.endpoints), self.configs[0].cluster, credentials
@@ -106,7 +106,7 @@ class LocalCluster:
 
     @property
     def addresses(self) -> dict[str, str]:
-        """The address on which each replica listens for clients, by its name."""
+        """The client address of each replica, by name."""
         return self._supervisor.addresses
 
     @property
@@ -143,13 +143,13 @@ class LocalCluster:
         self._supervisor.stop()
 
     def leader(self) -> str:
-        """Wait until a replica leads.
+        """Wait until a leader has been elected.
 
         Returns:
             The name of the leader, such as "n1".
 
         Raises:
-            UsageError: If too few replicas are running, or none leads within 30 seconds.
+            UsageError: If too few replicas are running, or no leader is elected within 30 seconds.
         """
         leader = self._supervisor.wait_for_leader(self._leader_candidates)
         assert leader is not None  # nothing cancels the wait
@@ -159,7 +159,7 @@ class LocalCluster:
         """Create a client of this cluster.
 
         Args:
-            timeout: Seconds for which each call of the client tries.
+            timeout: The default timeout of the client's calls, in seconds.
 
         Returns:
             A new blocking client, which the caller closes.

@@ -48,7 +48,7 @@ def check_data_directory(file: Path, directory: Path) -> None:
     if not is_root() or not directory.exists():
         return
     if file.stat().st_uid not in (0, directory.stat().st_uid):
-        raise PermissionError(errno.EACCES, f"it does not belong to the owner of {file}")
+        raise PermissionError(errno.EACCES, f"the directory is not owned by the owner of {file}")
 
 
 def find_config_file(node: str, directory: Path) -> Path:
@@ -70,7 +70,9 @@ def create_config_file(
     With an `authority`, the member also gets a certificate.
     """
     config = read_config(template)
-    # With an outdated file, a member that loses its data would bootstrap a new cluster.
+    # Add the new member to the existing files, too. Suppose that n1's file lists only n1, n2 and n3
+    # join, and n1 later loses its disk. Knowing of no other member, n1 would bootstrap a second,
+    # empty cluster of the same name, and grant locks that the real one has already granted.
     for file in {template, *template.parent.glob("*.toml")}:
         add_replicas(config.cluster, replicas, file)
     new = replace(config, node=node, directory=node, replicas=replicas, listen=Listen())
@@ -91,7 +93,7 @@ def add_replicas(cluster: str, replicas: dict[str, Replica], file: Path) -> None
     """
     try:
         known = load_members(file) if file.name == CLUSTER_FILE else read_config(file)
-    except UsageError:  # the file is something else
+    except UsageError:  # not a configuration of Quorate
         return
     if known.cluster != cluster or replicas.keys() <= known.replicas.keys():
         return

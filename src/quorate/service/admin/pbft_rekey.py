@@ -1,4 +1,4 @@
-"""Recovers a replica of a Byzantine cluster: it gets new keys, and its state is checked.
+"""Recovers a replica of a PBFT cluster: replaces its keys, and verifies its state.
 
 Source: Castro and Liskov, TOCS 20(4) 2002, section 7. The operator's key takes the place of the
 paper's secure coprocessor, and the operator that of its watchdog timer.
@@ -44,18 +44,18 @@ from quorate.service.location import read_connection_string, resolve
 from quorate.service.targets.kinds import find_target
 
 ANNOUNCE_S = 10.0
-"""How long the other replicas get to learn a new roster."""
+"""How long to wait for the other replicas to adopt a new configuration."""
 REQUEST_S = 10.0
 NULL_REQUESTS = 64
-"""How many requests without effect are ordered between two looks at the checkpoints."""
+"""How many no-op requests are ordered between two checks of the checkpoints."""
 POLL_S = 0.2
 
 
 class OperatorFiles:
-    """The directory that `quorate init` has written, with the key that signs the roster.
+    """The directory written by `quorate init`, with the key that signs the configuration.
 
     Raises:
-        Unsupported: If the cluster is not a Byzantine one.
+        Unsupported: If the cluster does not run PBFT.
         UsageError: If the files cannot be read.
     """
 
@@ -63,25 +63,25 @@ class OperatorFiles:
         self.directory = directory
         if not (directory / CLUSTER_FILE).exists():
             raise UsageError(
-                f"there is no {directory / CLUSTER_FILE}: with --dir, name the directory that "
-                "`quorate init` or `quorate up` has written"
+                f"{directory / CLUSTER_FILE} does not exist; set --dir to the directory written by "
+                "`quorate init` or `quorate up`"
             )
-        self.roster = load_members(directory / CLUSTER_FILE)
-        if self.roster.protocol != "pbft":
+        self.members = load_members(directory / CLUSTER_FILE)
+        if self.members.protocol != "pbft":
             raise Unsupported(
-                "only the replicas of pbft have keys of their own: see `quorate member replace`"
+                "only PBFT replicas have keys to replace; for Paxos, use `quorate member replace`"
             )
         file = directory / OPERATOR_KEY_FILE
         try:
             self._key = read_file(file).decode("ascii").strip()
-            is_right = public_key(self._key) == self.roster.operator
+            is_matching = public_key(self._key) == self.members.operator
         except (OSError, ValueError) as error:
-            why = error.strerror if isinstance(error, OSError) else "it is damaged"
+            why = error.strerror if isinstance(error, OSError) else "the file is damaged"
             raise UsageError(
-                f"cannot read {file}: {why}. Use the directory that `quorate init` has written"
+                f"cannot read {file}: {why}. Use the directory written by `quorate init`"
             ) from error
-        if not is_right:
-            raise UsageError(f"{file} is not the key of the operator in {CLUSTER_FILE}")
+        if not is_matching:
+            raise UsageError(f"{file} does not match the `operator` key in {CLUSTER_FILE}")
 
     @property
     def credentials(self) -> Credentials:
@@ -89,89 +89,92 @@ class OperatorFiles:
         return resolve(self.directory).credentials
 
     def config_of(self, node: str) -> Config:
-        """The configuration of a replica, as it is written. Raises UsageError."""
-        if node not in self.roster.replicas:
-            known = ", ".join(self.roster.replicas)
-            raise UsageError(f"there is no replica {node!r}. There is: {known}")
+        """Return a replica's configuration, as written in its file. Raises UsageError."""
+        if node not in self.members.replicas:
+            known = ", ".join(self.members.replicas)
+            raise UsageError(f"unknown replica {node!r}; the replicas are {known}")
         return read_config(self.directory / f"{node}.toml")
 
     def replace_keys(self, node: str) -> None:
-        """Give a replica a new key and certificate, in the roster of a new epoch."""
+        """Give a replica a new key and certificate, and sign the configuration for a new epoch."""
         config = replace(self.config_of(node), secret=new_private_key())
-        replica = replace(self.roster.replicas[node], key=public_key(config.secret))
+        replica = replace(self.members.replicas[node], key=public_key(config.secret))
         authority = authority_beside(self.directory / f"{node}.toml")
         if authority is not None:
             with explain_os_errors(f"cannot write to {self.directory}"):
                 save_certificate(config, authority, self.directory)
-        self.roster = replace(self.roster, replicas=self.roster.replicas | {node: replica})
+        self.members = replace(self.members, replicas=self.members.replicas | {node: replica})
         self.sign(config)
 
     def sign(self, *changed: Config) -> None:
-        """Sign the roster for a new epoch, and put it into all files. Raises UsageError."""
-        configs = {node: self.config_of(node) for node in self.roster.replicas}
+        """Sign the configuration for a new epoch, and write it to all files. Raises UsageError."""
+        configs = {node: self.config_of(node) for node in self.members.replicas}
         configs |= {config.node: config for config in changed}
         connection = read_connection_string(str(self.directory / CONNECTION_FILE))
-        self.roster = signed_by(self._key, self.roster)
+        self.members = signed_by(self._key, self.members)
         with explain_os_errors(f"cannot write to {self.directory}"):
-            # This file comes first: if a later one fails, its epoch is never signed again.
-            save_config(self.roster, self.directory / CLUSTER_FILE)
+            # Write cluster.toml first, because the next epoch is derived from it. If it came last
+            # and the disk filled up before it, a second run would sign different keys for the same
+            # epoch, and replicas could disagree about which key belongs to a member.
+            save_config(self.members, self.directory / CLUSTER_FILE)
             for node, config in configs.items():
-                public = asdict(self.roster) | {"insecure": config.insecure}
+                public = asdict(self.members) | {"insecure": config.insecure}
                 save_config(replace(config, **public), self.directory / f"{node}.toml")
             if connection is not None:
-                credentials = replace(connection.credentials, epoch=self.roster.epoch)
+                credentials = replace(connection.credentials, epoch=self.members.epoch)
                 save_connection(replace(connection, credentials=credentials), self.directory)
 
 
-async def check_is_latest(roster: Members, credentials: Credentials) -> None:
-    """Raise UsageError if the cluster has a later roster, as when the directory is an old copy."""
+async def check_is_latest(members: Members, credentials: Credentials) -> None:
+    """Raise UsageError if the cluster has a newer configuration: the directory is an old copy."""
     with contextlib.suppress(Unavailable):
-        endpoints = list(roster.clients().values())
+        endpoints = list(members.clients().values())
         latest = await fetch_config(endpoints, replace(credentials, epoch=0), ask_all=True)
-        if latest.epoch > roster.epoch:
+        if latest.epoch > members.epoch:
             raise UsageError(
-                f"the cluster is at epoch {latest.epoch}, but this {CLUSTER_FILE} at "
-                f"{roster.epoch}: use the directory in which keys were last replaced"
+                f"the cluster is at epoch {latest.epoch}, but this {CLUSTER_FILE} is at epoch "
+                f"{members.epoch}; use the directory in which keys were last replaced"
             )
 
 
 class Rekeying:
-    """The steps of a recovery, once `roster` has the new key of `node`."""
+    """The steps of a recovery, once `members` has the new key of `node`."""
 
-    def __init__(self, node: str, roster: Members, credentials: Credentials) -> None:
+    def __init__(self, node: str, members: Members, credentials: Credentials) -> None:
         self._node = node
-        self._roster = roster
-        pinned = replace(credentials, operator=roster.operator, epoch=roster.epoch)
-        self._target = replace(ConnectionString.of(roster), credentials=pinned)
+        self._members = members
+        pinned = replace(credentials, operator=members.operator, epoch=members.epoch)
+        self._target = replace(ConnectionString.of(members), credentials=pinned)
 
     async def announce(self) -> set[str]:
-        """Show the roster to the other replicas. Returns those that have not confirmed it."""
-        async with await self._probe() as probe:
-            others = self._roster.replicas.keys() - {self._node}
-            return await probe.wait_for_links(others, ANNOUNCE_S)
+        """Send the new configuration to the others. Returns those that did not confirm it."""
+        async with await self._inspector() as inspector:
+            others = self._members.replicas.keys() - {self._node}
+            return await inspector.wait_for_links(others, ANNOUNCE_S)
 
     async def wait_until_back(self, timeout_s: float) -> None:
-        """Wait until the replica proves its new key. Raises Unavailable if it does not."""
-        async with await self._probe() as probe:
-            if await probe.wait_for_links({self._node}, timeout_s):
-                raise Unavailable(f"{self._node} has not started with its new key in time")
+        """Wait until the replica authenticates with its new key. Raises Unavailable on timeout."""
+        async with await self._inspector() as inspector:
+            if await inspector.wait_for_links({self._node}, timeout_s):
+                raise Unavailable(f"timed out waiting for {self._node} to start with its new key")
 
     async def pass_recovery_point(self, timeout_s: float) -> int:
-        """Order requests without effect until the replica's log no longer matters.
+        """Order no-op requests until the replica's old votes no longer matter.
 
-        Whatever it has voted for with its old key lies within one window of the others' present
-        checkpoint. A stable checkpoint beyond that discards all of it.
+        An attacker may have used the old key to vote for conflicting requests. Such votes lie
+        within one log window of the other replicas' current checkpoints, so a stable checkpoint
+        beyond that window discards all of them. Until then, the replica still counts as faulty.
 
         Returns:
             That checkpoint, for which the replica has the same digest as f + 1 others.
 
         Raises:
-            Unavailable: If the time is up before.
+            Unavailable: On timeout.
         """
         deadline = time.monotonic() + timeout_s
-        faults_max = self._roster.faults_max
+        faults_max = self._members.faults_max
         point = None
-        async with await self._probe() as probe:
+        async with await self._inspector() as inspector:
             while time.monotonic() < deadline:
                 reports = reports_in(await find_target(self._target).replicas())
                 others = [report for report in reports if report.node != self._node]
@@ -182,32 +185,32 @@ class Rekeying:
                     point = stable + 2 * WINDOW
                 if point is not None and stable > point and (seq := self._checked(reports, point)):
                     return seq
-                await self._order_null_requests(probe, deadline)
+                await self._order_null_requests(inspector, deadline)
         raise Unavailable(
-            f"{self._node} has its new key, but has not reached the others' checkpoint in time: "
-            "see `quorate doctor`"
+            f"{self._node} has its new key, but timed out before reaching the other replicas' "
+            "checkpoint; run `quorate doctor`"
         )
 
     def _checked(self, reports: list[messages.Report], point: int) -> int:
-        """The replica's stable checkpoint if it is beyond `point` and is that of the others."""
+        """Return the replica's stable checkpoint if it is agreed and beyond `point`, or else 0."""
         mine = next((report for report in reports if report.node == self._node), None)
         if mine is None or mine.snapshot <= point:
             return 0
         digests = {it.node: it.checkpoints.get(it.node, {}).get(mine.snapshot) for it in reports}
         digest = digests.pop(self._node)
-        is_agreed = digest is not None and digest in agreed(digests, self._roster.faults_max)
+        is_agreed = digest is not None and digest in agreed(digests, self._members.faults_max)
         return mine.snapshot if is_agreed else 0
 
-    async def _order_null_requests(self, probe: Inspector, deadline: float) -> None:
+    async def _order_null_requests(self, inspector: Inspector, deadline: float) -> None:
         query = messages.Query(0, [messages.Get(b"")])
         for _ in range(NULL_REQUESTS):
             timeout_s = min(REQUEST_S, deadline - time.monotonic())
-            if not await probe.ask(
-                [query], lambda it: len(it) > self._roster.faults_max, timeout_s
+            if not await inspector.ask(
+                [query], lambda it: len(it) > self._members.faults_max, timeout_s
             ):
                 return await asyncio.sleep(POLL_S)
 
-    async def _probe(self) -> Inspector:
-        passport = ClientAuth(self._roster, self._target.endpoints, ClusterPin(self._target))
-        await passport.renew()
-        return Inspector(passport)
+    async def _inspector(self) -> Inspector:
+        auth = ClientAuth(self._members, self._target.endpoints, ClusterPin(self._target))
+        await auth.renew()
+        return Inspector(auth)

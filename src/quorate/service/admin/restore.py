@@ -1,4 +1,4 @@
-"""Makes a new store from a backup."""
+"""Creates a new store from a backup."""
 
 from __future__ import annotations
 
@@ -59,12 +59,15 @@ async def restore_pbft(
 ) -> tuple[BackupInfo, ConnectionString]:
     """Create the files of a PBFT cluster that begins with the store of a backup.
 
-    The first replica gets the data, and all get its digest, so they can fetch it from that one
-    without trusting it. Returns the description of the backup, and root's connection string.
+    Only the first replica gets the data. Every replica gets its digest, so the others can fetch
+    the data without trusting the first.
+
+    Returns:
+        The description of the backup, and root's connection string.
 
     Raises:
-        UsageError: If the backup is unusable, the hosts are too few, or the folder exists or cannot
-            be written.
+        UsageError: If the backup is unusable, there are too few hosts, or the folder exists or
+            cannot be written.
     """
     from quorate.protocols.pbft.messages import quorums  # only PBFT needs these
     from quorate.service.replication.pbft.state_tree import tree_of
@@ -74,10 +77,12 @@ async def restore_pbft(
     quorums(names)  # raises if they are too few
     info, store = read_backup(file, on_progress=on_progress)
     store.detach_from_original(new_origin())
-    store.set_clock(int(1000 * time.time()))  # the agreed clock is the time of day
+    store.set_clock(int(1000 * time.time()))  # PBFT's agreed clock follows wall-clock time
     store.slot = 0
     store.members = b""
-    if store.users.root_hashes:  # the new token would replace it only when it is first used
+    # Revoke the old cluster's root token now. The new token replaces it only on first use, and
+    # until then anyone with the old connection string would be root in the new cluster.
+    if store.users.root_hashes:
         store.users.apply(RevokeToken(token_id(store.users.root_hashes[-1])))
     with store.snapshot() as snapshot:
         digest = tree_of(*snapshot).digest.hex()
@@ -94,7 +99,7 @@ async def restore_pbft(
 def _check_is_new(folder: Path) -> None:
     if folder.exists():
         raise UsageError(
-            f"{folder} exists already: name a new folder, or stop the programs that use this one "
+            f"{folder} already exists; choose a new folder, or stop the programs that use this one "
             "and move it away"
         )
 
@@ -132,15 +137,18 @@ async def write_data_directory(
     disk = secrets.token_hex(8)
     store.detach_from_original(new_origin())
     store.members = value_of(Members(1, (Member(config.node, disk, address=replica.address),)))
-    store.slot = 1  # not 0: members that join must fetch the snapshot, and not only the log
+    # Start at slot 1. At slot 0, a joining member would see nothing to fetch, replay only the new
+    # log, and end up without the restored keys.
+    store.slot = 1
     restored = replace(
         replica,
         snapshot=Snapshot(store.slot, store.members),
         decided=store.slot,
         disk=disk,
         incarnation=disk,
-        # The replica takes its files for a copy, and renews the store's id when it first leads.
-        # So tokens follow the order in which restored folders are put to use.
+        # This makes the replica treat its files as a copy, and renew the store id when it first
+        # leads. Suppose that folders A and B are restored in that order, but B is used first. If
+        # the ids dated from the restores, the fencing tokens would fall when programs moved to A.
         storage="restored",
     )
     directory = Path(config.directory)

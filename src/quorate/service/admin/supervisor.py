@@ -42,14 +42,14 @@ BACKOFF_MAX_S = 30.0
 
 
 class _Restarts:
-    """Spaces the restarts of one replica. The pause doubles each time it exits again soon."""
+    """The restart backoff of one replica. The delay doubles each time it exits soon again."""
 
     def __init__(self) -> None:
         self._next_at = float("-inf")
         self._backoff = Backoff(BACKOFF_MIN_S, BACKOFF_MAX_S, jitter=None)
 
     def allows_restart(self) -> bool:
-        """Return whether the pause is over, and if so, begin the next one."""
+        """Return whether the delay has passed, and if so, start the next one."""
         at = time.monotonic()
         if at < self._next_at:
             return False
@@ -73,7 +73,7 @@ class Supervisor:
     """
 
     _orphans: ClassVar[dict[Path, Supervisor]] = {}
-    """Supervisors that became garbage while their replicas ran, by directory."""
+    """Supervisors that were garbage-collected while their replicas ran, by directory."""
     _lock: DirectoryLock | None = None  # __del__ reads this even if __init__ has failed
 
     def __init__(
@@ -120,13 +120,13 @@ class Supervisor:
         """Raise UsageError if the cluster has no replica of this name."""
         if node not in self.addresses:
             known = ", ".join(sorted(self.addresses))
-            raise UsageError(f"there is no replica {node!r}. There is: {known}")
+            raise UsageError(f"unknown replica {node!r}; the replicas are {known}")
 
     def process_of(self, node: NodeId) -> subprocess.Popen[bytes]:
         """Return the process of a replica. Raises UsageError if there is none."""
         self.check_node(node)
         if node not in self.processes:
-            raise UsageError(f"{node} is not running here: call `start` to start it")
+            raise UsageError(f"{node} is not running; call start() first")
         return self.processes[node]
 
     def spawn(self) -> None:
@@ -140,7 +140,7 @@ class Supervisor:
             raise self._already_running()
         for config in missing:
             if config.node in foreign:
-                log.warning("%s runs already, and is left to whoever started it", config.node)
+                log.warning("%s is already running, and will not be supervised", config.node)
             else:
                 self._spawn(config.node)
 
@@ -151,10 +151,10 @@ class Supervisor:
     ) -> NodeId | None:
         """Return the leader once there is one, or None once `cancel` is set.
 
-        Only the addresses that `candidates` returns are asked, if it is given.
+        If `candidates` is given, only the addresses that it returns are queried.
 
         Raises:
-            UsageError: If too few replicas are running, or none leads in time.
+            UsageError: If too few replicas are running, or no leader is elected in time.
         """
         addresses = candidates or (lambda: list(self.addresses.values()))
         return _run_in_thread(self._poll_for_leader(addresses, cancel or threading.Event()))
@@ -171,7 +171,7 @@ class Supervisor:
         """Return the last message of a replica that has exited, and where its log is."""
         code = self.processes[node].returncode
         if code < 0:
-            return f"replica {node} ended: it was killed by {signal.Signals(-code).name}"
+            return f"replica {node} was killed by {signal.Signals(-code).name}"
         path = self.directory / f"{node}.log"
         try:
             text = read_file(path)[self._log_offsets[node] :].decode(errors="replace")
@@ -179,7 +179,7 @@ class Supervisor:
             text = ""
         _, has_message, message = text.rpartition("quorate: ")
         reason = message if has_message else "".join(text.splitlines()[-1:])
-        return f"replica {node} ended: {' '.join(reason.split())} (see {path})"
+        return f"replica {node} exited: {' '.join(reason.split())} (see {path})"
 
     def restart_exited(self) -> list[NodeId]:
         """Restart the replicas that have exited and whose backoff is over, and return them.
@@ -190,7 +190,7 @@ class Supervisor:
         none_runs = all(process.poll() is not None for process in self.processes.values())
         exited = self.exited()
         if none_runs and self.processes and not exited:
-            raise UsageError(f"no replica is left: {self.directory} was removed, or emptied")
+            raise UsageError(f"no replica is left: {self.directory} was removed or emptied")
         restarted = []
         for node in exited:
             if not self._restarts.setdefault(node, _Restarts()).allows_restart():
@@ -199,7 +199,7 @@ class Supervisor:
             try:
                 self._spawn(node)
             except (OSError, UsageError) as error:  # the others continue without it
-                log.warning("%s cannot be started now: %s", node, error)
+                log.warning("cannot restart %s: %s", node, error)
             else:
                 restarted.append(node)
         return restarted
@@ -238,7 +238,7 @@ class Supervisor:
 
     def _already_running(self) -> UsageError:
         return UsageError(
-            f"this cluster is running already: use it at {', '.join(self.addresses.values())}, or "
+            f"this cluster is already running; use it at {', '.join(self.addresses.values())}, or "
             "stop the `quorate up` that runs it"
         )
 
@@ -281,7 +281,7 @@ class Supervisor:
             if cancel.is_set():
                 return None
             exited = self.exited()
-            if 2 * len(exited) >= len(self.configs):  # the others are no majority
+            if 2 * len(exited) >= len(self.configs):  # the others cannot form a quorum
                 raise UsageError("; ".join(map(self.exit_reason, exited)))
             reports = await collect_reports(addresses(), 1.0, credentials=self.credentials)
             # Another cluster may have had these ports while the replicas were starting.
@@ -290,9 +290,12 @@ class Supervisor:
                 # A former leader that is cut off may not know yet that it was replaced.
                 return max(leaders, key=_ballot_round).node
             if self._lock is None and not reports:
-                raise UsageError(f"the cluster in {self.directory} is not running: start it")
+                raise UsageError(f"the cluster in {self.directory} is not running; start it first")
             await asyncio.sleep(0.02)
-        late = f"no leader after {LEADER_TIMEOUT_S:.0f} s; see the logs in {self.directory}"
+        late = (
+            f"timed out after {LEADER_TIMEOUT_S:.0f} s waiting for a leader; see the logs in "
+            f"{self.directory}"
+        )
         raise UsageError("; ".join((late, *map(self.exit_reason, self.exited()))))
 
     def _detach(self) -> None:
@@ -326,8 +329,8 @@ def _is_running(config: Config, credentials: Credentials) -> bool:
             if any((it.cluster, it.node) == (config.cluster, config.node) for it in reports):
                 return True
             raise UsageError(
-                f"port {port} is in use by another program: stop that, or make a new cluster with "
-                "another --dir and --port"
+                f"port {port} is in use by another program; stop that program, or create a new "
+                "cluster with another --dir and --port"
             ) from error
     return False
 

@@ -20,7 +20,7 @@ from quorate.service.location import Where
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.cluster import Finding
+    from quorate.service.admin.doctor.findings import Finding
 
 
 class StatusTable(msgspec.Struct, frozen=True):

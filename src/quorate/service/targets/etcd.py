@@ -53,7 +53,7 @@ class EtcdCluster(StoreTarget):
             if not isinstance(status, MemberStatus):
                 warnings.append(str(status))
                 members[endpoint] = None
-                rows.append((endpoint, "–", "no answer", "", "", "", ""))
+                rows.append((endpoint, "–", "no response", "", "", "", ""))
                 continue
             warnings += [f"etcd at {endpoint}: {error}" for error in status.errors]
             members[endpoint] = status

@@ -28,7 +28,7 @@ from quorate.service.targets.base import StatusTable, StoreTarget
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.cluster import Finding
+    from quorate.service.admin.doctor.findings import Finding
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 
@@ -132,6 +132,6 @@ def _progress(transfer: SnapshotTransfer) -> str:
 
 def _row(endpoint: str, report: Report | None) -> tuple[str, ...]:
     if report is None:
-        return (endpoint, "–", "no answer", "", "", "", "", "")
+        return (endpoint, "–", "no response", "", "", "", "", "")
     counts = map(str, (report.applied, report.revision, report.keys))
     return (endpoint, report.node, report.role, report.leader, report.ballot, *counts)

@@ -17,7 +17,7 @@ from quorate.service.targets.native import NativeTarget
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.cluster import Finding
+    from quorate.service.admin.doctor.findings import Finding
     from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 
 

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import time
 from typing import Any
 
 import msgspec
 import pytest
 
-from quorate.service.admin.doctor.cluster import Finding, diagnose
+from quorate.service.admin.doctor.cluster import diagnose
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.api.messages import Report, ScrubStatus
 from quorate.service.client.rpc.admin import ReplicaStatus, status
@@ -37,36 +39,44 @@ def test_healthy_replicas_have_no_findings() -> None:
     assert list(diagnose(replicas())) == []
 
 
+def assert_is(finding: Finding, code: FindingCode, *data: str) -> None:
+    """Check the kind of a finding, and that its description has these values in this order."""
+    assert finding.code is code
+    assert re.search(".*".join(map(re.escape, data)), finding.problem), finding.problem
+
+
 @pytest.mark.parametrize(
-    ("wrong", "problem"),
+    ("wrong", "code", "data"),
     [
-        ({"cluster": "bills"}, "different clusters: bills (n3), orders (n1 n2)"),
-        ({"version": "0.9"}, "versions differ: 0.9 (n3), 1.0 (n1 n2)"),
-        ({"warning": "the state of n3 differs"}, "the state of n3 differs"),
-        ({"digest": 7}, "the replicas differ at slot 9: n3 against n1 n2"),
-        ({"revision": 8}, "the replicas differ at slot 9: n3 against n1 n2"),
-        ({"scrub": ScrubStatus(damaged=["1.wal"])}, "the file 1.wal of n3 is damaged"),
-        ({"scrub": ScrubStatus(repaired=["1.wal"])}, "the file 1.wal of n3 was damaged"),
-        ({"disk_free": 5 << 20}, "the disk of n3 has 5.0 MiB left"),
-        ({"clients_max": 128, "clients": 3}, "n3 can serve 128 clients, and has 3"),
-        ({"clients": 60_000}, "n3 can serve 60000 clients, and has 60000"),
-        ({"role": "joining"}, "n3 is running, but has no vote yet"),
-        ({"linked": ["n2"]}, "n1 and n3 do not reach each other"),
-        ({"ahead_s": -7.0}, "is 7.0 s ahead of that of n3"),
+        ({"cluster": "bills"}, FindingCode.DIFFERENT_CLUSTERS, ["bills (n3), orders (n1 n2)"]),
+        ({"version": "0.9"}, FindingCode.DIFFERENT_VERSIONS, ["0.9 (n3), 1.0 (n1 n2)"]),
+        ({"warning": "its own text"}, FindingCode.REPLICA_WARNING, ["its own text"]),
+        ({"digest": 7}, FindingCode.DIVERGED, ["9", "n3", "n1 n2"]),
+        ({"revision": 8}, FindingCode.DIVERGED, ["9", "n3", "n1 n2"]),
+        ({"scrub": ScrubStatus(damaged=["1.wal"])}, FindingCode.DAMAGED_FILE, ["1.wal", "n3"]),
+        ({"scrub": ScrubStatus(repaired=["1.wal"])}, FindingCode.REPAIRED_FILE, ["1.wal", "n3"]),
+        ({"disk_free": 5 << 20}, FindingCode.LOW_DISK_SPACE, ["n3", "5.0 MiB"]),
+        ({"clients_max": 128, "clients": 3}, FindingCode.CONNECTION_LIMIT, ["n3", "128", "3"]),
+        ({"clients": 60_000}, FindingCode.CONNECTION_LIMIT, ["n3", "60000", "60000"]),
+        ({"role": "joining"}, FindingCode.NOT_VOTING, ["n3"]),
+        ({"linked": ["n2"]}, FindingCode.BROKEN_LINKS, ["n1", "n3"]),
+        ({"ahead_s": -7.0}, FindingCode.CLOCK_SKEW, ["7.0 s", "n3"]),
     ],
 )
-def test_each_problem_is_reported_alone(wrong: dict[str, Any], problem: str) -> None:
+def test_each_problem_is_reported_alone(
+    wrong: dict[str, Any], code: FindingCode, data: list[str]
+) -> None:
     answers = replicas(**wrong)
     also = msgspec.structs.replace(answers[2], endpoint="localhost:1")  # n3 has two addresses
     (finding,) = diagnose([*answers, also])
-    assert problem in finding.problem
+    assert_is(finding, code, *data)
 
 
 def test_a_replica_that_is_ahead_of_its_leader_has_another_history() -> None:
     ahead = replicas(applied=12, digest=7)
     assert list(diagnose(ahead, earlier=replicas())) == []  # it was asked after the leader
     (finding,) = diagnose(ahead, earlier=ahead)
-    assert "n3 has applied slot 12, but the log of the leader, n2, ends at 9" in finding.problem
+    assert_is(finding, FindingCode.DIVERGED, "n3", "12", "n2", "9")
 
 
 def test_removed_members_and_unused_addresses_are_named() -> None:
@@ -76,9 +86,9 @@ def test_removed_members_and_unused_addresses_are_named() -> None:
         ReplicaStatus("b:1", msgspec.structs.replace(well, node="n2", role="leader")),
     ]
     (finding,) = diagnose([*now, replicas()[2]])
-    assert "n3 is running, but is no longer a member" in finding.problem
+    assert_is(finding, FindingCode.NOT_A_MEMBER, "n3")
     (finding,) = diagnose([*now, ReplicaStatus("c:1", error=Unavailable("refused"))])
-    assert "there is no member at c:1" in finding.problem
+    assert_is(finding, FindingCode.UNUSED_ADDRESS, "c:1")
 
 
 def test_a_replica_that_answers_at_another_address_is_not_missing(
@@ -103,13 +113,14 @@ def test_clocks_have_to_be_as_close_as_leases_assume(max_skew: float, findings: 
     liar = msgspec.structs.replace(HEALTHY, node="n3", max_skew=60.0)
     answers = [ReplicaStatus("a:1", report), ReplicaStatus("b:1", report)]
     found = diagnose([*answers, ReplicaStatus("c:1", liar, ahead_s=0.5)])
-    assert sum("the clock of n3" in finding.problem for finding in found) == findings
+    skews = [finding for finding in found if finding.code is FindingCode.CLOCK_SKEW]
+    assert ["n3" in finding.problem for finding in skews] == [True] * findings
 
 
 def test_a_majority_without_a_leader_is_reported() -> None:
     reports = [msgspec.structs.replace(HEALTHY, node=node) for node in ENDPOINTS]
     (finding,) = diagnose([ReplicaStatus(report.node, report) for report in reports])
-    assert "no leader, although 3 of 3 voters answer" in finding.problem
+    assert_is(finding, FindingCode.NO_LEADER, "3 of 3")
 
 
 def test_if_most_disks_were_lost_the_network_is_not_blamed() -> None:
@@ -119,7 +130,7 @@ def test_if_most_disks_were_lost_the_network_is_not_blamed() -> None:
     ]
     last = msgspec.structs.replace(HEALTHY, node="n3", role="joining")
     (finding,) = diagnose([ReplicaStatus(report.node, report) for report in (*lost, last)])
-    assert "n1, n2 lost their disks" in finding.problem
+    assert_is(finding, FindingCode.DISKS_LOST, "n1, n2")
     assert "--survivor" in finding.advice
 
 
@@ -129,7 +140,7 @@ def test_a_byzantine_cluster_needs_more_than_a_majority() -> None:
     answers = [
         ReplicaStatus(node, msgspec.structs.replace(there, node=node)) for node in [*members][:4]
     ]
-    assert "4 of 7 voters answer, but 5 are needed" in next(diagnose(answers)).problem
+    assert_is(next(diagnose(answers)), FindingCode.NO_QUORUM, "4 of 7", "5")
 
 
 def test_in_an_idle_byzantine_cluster_only_the_stopped_primary_is_missing() -> None:
@@ -145,7 +156,7 @@ def test_in_an_idle_byzantine_cluster_only_the_stopped_primary_is_missing() -> N
         ReplicaStatus(places[n], msgspec.structs.replace(there, node=n)) for n in ("n2", "n3", "n4")
     ]
     (finding,) = diagnose([ReplicaStatus("n1:1", error="refused"), *up])
-    assert finding.problem == "n1 is missing: refused"
+    assert_is(finding, FindingCode.MISSING_REPLICA, "n1", "refused")
 
 
 def test_copies_that_wait_for_a_member_name_it() -> None:
@@ -153,21 +164,22 @@ def test_copies_that_wait_for_a_member_name_it() -> None:
     first, _ = diagnose(
         [ReplicaStatus("a:1", reports[0]), ReplicaStatus("c:1", reports[1]), ReplicaStatus("b:1")]
     )
-    assert "n1, n3 seem to run on copies" in first.problem
-    assert "wait for n2" in first.problem
+    assert_is(first, FindingCode.COPIES_WAITING, "n1, n3", "n2")
 
 
 def test_a_copy_of_a_newly_grown_cluster_waits_for_the_others() -> None:
     members = {"n1": "voter", "n2": "expected", "n3": "expected"}
     alone = msgspec.structs.replace(HEALTHY, node="n1", role="joining", members=members)
-    assert "wait for n2, n3" in next(diagnose([ReplicaStatus("a:1", alone)])).problem
+    assert_is(
+        next(diagnose([ReplicaStatus("a:1", alone)])), FindingCode.COPIES_WAITING, "n1", "n2, n3"
+    )
 
 
 def test_if_most_replicas_run_on_copies_the_network_is_not_blamed() -> None:
     answers = replicas(role="joining")[::2]
     moved = msgspec.structs.replace(HEALTHY, node="n2", role="joining")
     finding = next(diagnose([*answers, ReplicaStatus("b:1", moved)]))
-    assert "n2, n3 seem to run on copies of their data" in finding.problem
+    assert_is(finding, FindingCode.TOO_MANY_COPIES, "n2, n3")
 
 
 def test_a_restored_disk_waits_for_a_replica_that_knows_more() -> None:
@@ -175,22 +187,22 @@ def test_a_restored_disk_waits_for_a_replica_that_knows_more() -> None:
     first, _ = diagnose(
         [ReplicaStatus("a:1", HEALTHY), ReplicaStatus("b:1", old), ReplicaStatus("c:1")]
     )
-    assert "n2 may not vote yet" in first.problem
-    assert "start n3" in first.advice
+    assert_is(first, FindingCode.STALE_DISK, "n2")
+    assert "n3" in first.advice
 
 
 def test_a_new_cluster_waits_for_all_replicas() -> None:
     new = msgspec.structs.replace(HEALTHY, role="joining", leader="", members={})
     first, _ = diagnose([ReplicaStatus("a:1", new), ReplicaStatus("b:1")])
-    assert "has not begun: so far, there is only n1" in first.problem
-    assert "n1 in that folder, where the data is" in first.advice
+    assert_is(first, FindingCode.NOT_BOOTSTRAPPED, "n1")
+    assert "n1" in first.advice
 
 
 def test_a_replica_with_two_addresses_counts_once() -> None:
     first, *_ = diagnose(
         [ReplicaStatus("a:1", HEALTHY), ReplicaStatus("127.0.0.1:1", HEALTHY), ReplicaStatus("b:1")]
     )
-    assert "1 of 3 voters answer, but 2 are needed" in first.problem
+    assert_is(first, FindingCode.NO_QUORUM, "1 of 3", "2")
 
 
 def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
@@ -201,7 +213,9 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)
     (answer,) = asyncio.run(find_target(["b:1"]).replicas())
-    expected = Finding("b:1 has a newer version", "upgrade this one")
+    expected = Finding(
+        FindingCode.INCOMPATIBLE_VERSION, "b:1 has a newer version", "upgrade this one"
+    )
     assert list(diagnose([answer])) == [expected]
     assert list(diagnose([*replicas(), answer])) == [expected]
 

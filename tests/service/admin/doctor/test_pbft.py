@@ -12,6 +12,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
 from quorate.service.dashboard.cluster_view import ClusterView
@@ -29,10 +30,12 @@ def frequent_checkpoints() -> Iterator[None]:
         yield
 
 
-def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str], dict[str, Any]]:
+def observed(
+    liar: str = "", fault: Any = lambda world: None
+) -> tuple[list[Finding], dict[str, Any]]:
     """The problems that doctor finds, and what the dashboard shows, if n3 is this liar."""
 
-    async def scenario(world: World) -> tuple[list[str], dict[str, Any]]:
+    async def scenario(world: World) -> tuple[list[Finding], dict[str, Any]]:
         cluster = SimulatedCluster(
             world, {"n3": LIARS[liar]} if liar else {}, root_token=new_token()
         )
@@ -43,7 +46,7 @@ def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str]
             fault(world)
             await asyncio.sleep(1)
             findings, _ = await find_target(where).examine()
-            return [it.problem for it in findings], await ClusterView(where, client).read()
+            return findings, await ClusterView(where, client).read()
 
     run = run_seed(scenario, 0)
     if run.error is not None:
@@ -60,26 +63,25 @@ def test_a_healthy_cluster_has_no_problem() -> None:
 
 
 @pytest.mark.parametrize(
-    ("liar", "problem"),
+    ("liar", "code", "data"),
     [
-        (
-            "answers wrongly",
-            "n3 is faulty: it answers the same request differently from n1, n2, n4",
-        ),
-        ("announces wrong checkpoints", "n3 is faulty: its checkpoint 4 differs from the others'"),
-        ("reports as another", "n3 is missing: n3:7001"),
-        ("reports no status", "n3 is missing: n3:7001"),
+        ("answers wrongly", FindingCode.FAULTY_REPLICA, "n1, n2, n4"),
+        ("announces wrong checkpoints", FindingCode.FAULTY_REPLICA, "checkpoint 4"),
+        ("reports as another", FindingCode.MISSING_REPLICA, "n3:7001"),
+        ("reports no status", FindingCode.MISSING_REPLICA, "n3:7001"),
     ],
 )
-def test_the_liar_is_named_and_nobody_else(liar: str, problem: str) -> None:
+def test_the_liar_is_named_and_nobody_else(liar: str, code: FindingCode, data: str) -> None:
     (found,), view = observed(liar)
-    assert found.startswith(problem)
+    assert (found.code, found.problem.split()[0]) == (code, "n3")
+    assert data in found.problem
     assert view["leader"] == "n1"
 
 
 def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
-    problems, view = observed("reports nonsense")
-    assert "n3 claims to be the primary, but the others do not follow it" in problems
+    findings, view = observed("reports nonsense")
+    assert FindingCode.FALSE_PRIMARY in {finding.code for finding in findings}
+    problems = [finding.problem for finding in findings]
     assert {name for each in problems for name in re.findall(r"\bn\d\b", each)} == {"n3"}
     shown = json.dumps([problems, view], allow_nan=False)
     assert "\\u001b" not in shown
@@ -94,7 +96,8 @@ def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
 @pytest.mark.nightly
 def test_a_clock_beyond_the_bound_is_named() -> None:
     (found,), _ = observed(fault=lambda world: world.host("n3").clocks.jump(2.0))
-    assert re.fullmatch(r"the clock of n3 is 2.0\d s ahead of the others, .* is 0.25 s", found)
+    assert found.code is FindingCode.CLOCK_SKEW
+    assert re.search(r"n3 .*2.0\d s ahead .*0.25 s", found.problem)
 
 
 def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
@@ -118,6 +121,9 @@ def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
 
 def test_a_view_change_is_reported() -> None:
     (missing, change), view = observed(fault=lambda world: world.host("n1").crash())
-    assert missing.startswith("n1 is missing")
-    assert change == "the view has just changed, from 0 to 1"
+    assert (missing.code, missing.problem.split()[0]) == (FindingCode.MISSING_REPLICA, "n1")
+    assert (change.code, re.findall(r"\d+", change.problem)) == (
+        FindingCode.VIEW_CHANGE,
+        ["0", "1"],
+    )
     assert view["leader"] == "n2"

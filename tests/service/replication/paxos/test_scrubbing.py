@@ -11,6 +11,7 @@ import pytest
 
 from quorate import AsyncClient, LocalCluster
 from quorate.cli import run
+from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.api.messages import ScrubStatus, Status
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.replication import log_compaction
@@ -89,7 +90,7 @@ def test_doctor_has_damage_repaired_and_reports_it(
             for name in NAMES:
                 damage(file_of(world, name, suffix))
             findings, reports = await find_target(ENDPOINTS).examine()
-            assert all("has been rewritten" in finding.problem for finding in findings)
+            assert all(finding.code is FindingCode.REPAIRED_FILE for finding in findings)
             assert all(report.scrub.repaired for report in reports)
         await assert_restart_keeps_all(world)
 

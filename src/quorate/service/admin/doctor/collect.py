@@ -6,7 +6,8 @@ import asyncio
 import contextlib
 import time
 
-from quorate.service.admin.doctor.cluster import BrokenLinks, Finding, diagnose
+from quorate.service.admin.doctor.cluster import diagnose
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.admin.doctor.pbft import diagnose_byzantine
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Info, Query, Range, Report, Status
@@ -39,7 +40,7 @@ async def examine_replicas(target: ConnectionString) -> tuple[list[Finding], lis
     await asyncio.gather(
         *(_scrub(it.endpoint, target.credentials) for it in earlier if it.report and not it.via)
     )
-    if any(isinstance(finding, BrokenLinks) for finding in diagnose(earlier)):
+    if any(finding.code is FindingCode.BROKEN_LINKS for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
     statuses = await survey_cluster(target)
     return list(diagnose(statuses, earlier)), reports_in(statuses)

@@ -5,14 +5,14 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterable, Iterator
 
-from quorate.service.admin.doctor.cluster import Finding
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import RequestFailed
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.jobs.status import JobStatus, RunOutcome
 from quorate.service.location import Where
 
 FAILURES_MIN = 2
-"""How many runs in a row must fail. A single failure may be the crash of one worker."""
+"""The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
 async def examine_jobs(where: Where) -> list[Finding]:
@@ -21,11 +21,12 @@ async def examine_jobs(where: Where) -> list[Finding]:
         async with AsyncClient(where) as client:
             return list(diagnose_jobs(await client.jobs.list()))
     except RequestFailed as error:
-        return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]
+        problem = f"the jobs could not be checked: {error}"
+        return [Finding(FindingCode.JOBS_UNAVAILABLE, problem, "run `quorate jobs`")]
 
 
 def diagnose_jobs(jobs: Iterable[JobStatus]) -> Iterator[Finding]:
-    """The problems of all jobs. Of a paused job, only a run that hangs is a problem."""
+    """Yield the problems of all jobs. A paused job is reported only if a run hangs."""
     for job in jobs:
         if job.overdue:
             yield _hanging(job)
@@ -40,10 +41,11 @@ def diagnose_jobs(jobs: Iterable[JobStatus]) -> Iterator[Finding]:
 def _hanging(job: JobStatus) -> Finding:
     assert job.holder is not None
     return Finding(
+        FindingCode.JOB_OVERDUE,
         f"job {job.name!r} seems to hang: it has been running in {job.holder.host}:"
-        f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and holds up later "
+        f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and is blocking later "
         "runs",
-        "restart that process, or let another one take over while it runs on: "
+        "restart that process, or let another one take over while it keeps running, with "
         f"`quorate locks --break {shlex.quote(job.name)}`. Give the job a time_limit, and its "
         "blocking calls a timeout",
     )
@@ -51,9 +53,10 @@ def _hanging(job: JobStatus) -> Finding:
 
 def _without_worker(job: JobStatus) -> Finding:
     return Finding(
+        FindingCode.JOB_WITHOUT_WORKER,
         f"job {job.name!r} has no worker, so it does not run",
-        "start a process that has it, for example with `quorate worker`; if it was removed or "
-        f"renamed: `quorate jobs forget {shlex.quote(job.name)}`",
+        "start a process that registers the job, for example with `quorate worker`; if the job "
+        f"was removed or renamed, run `quorate jobs forget {shlex.quote(job.name)}`",
     )
 
 
@@ -62,7 +65,8 @@ def _failing(job: JobStatus) -> Finding:
     error = f": {last.reason}" if last and last.outcome is RunOutcome.FAILED else ""
     name = shlex.quote(job.name)
     return Finding(
+        FindingCode.JOB_FAILING,
         f"job {job.name!r} has failed {job.failures} times in a row{error}",
         f"`quorate jobs show {name}` names the workers, whose logs have the tracebacks. After a "
-        f"fix, try it with `quorate jobs trigger {name}`",
+        f"fix, test the job with `quorate jobs trigger {name}`",
     )

@@ -1,7 +1,8 @@
-"""Finds the problems of a Byzantine cluster, and names the replicas that differ from the others.
+"""Finds the problems of a PBFT cluster, and names the replicas that differ from the others.
 
-No single report is believed. A value that f + 1 replicas give is that of a correct one, so a
-replica with another value is faulty. A liar can hide from this, but cannot have another one named.
+No single report is trusted. A value that f + 1 replicas report comes from at least one correct
+replica, so a replica with another value is faulty. A faulty replica can evade these checks by
+reporting truthfully, but it cannot get a correct replica blamed.
 """
 
 from __future__ import annotations
@@ -13,12 +14,12 @@ from statistics import median_low
 from typing import TypeVar
 
 from quorate.service.admin.doctor.cluster import (
+    MISSING_ADVICE,
     TLS_ADVICE,
-    BrokenLinks,
-    Finding,
     diagnose_replica,
     diagnose_versions,
 )
+from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import TlsError, Unauthenticated
 from quorate.service.api.messages import ReplicaRole, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
@@ -26,7 +27,7 @@ from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correc
 from quorate.service.config import Members
 
 TOO_MANY_ADVICE = (
-    "more replicas are faulty than this cluster tolerates: stop its clients, and restore a backup "
+    "more replicas are faulty than this cluster tolerates; stop its clients, and restore a backup "
     "into a new cluster"
 )
 
@@ -34,32 +35,33 @@ ValueT = TypeVar("ValueT", bound=Hashable)
 
 
 def diagnose_byzantine(
-    roster: Members,
-    answers: Sequence[ReplicaStatus],
+    members: Members,
+    statuses: Sequence[ReplicaStatus],
     earlier: Sequence[ReplicaStatus],
     results: Mapping[str, bytes],
 ) -> Iterator[Finding]:
-    """All problems, the worst first.
+    """Yield all problems, the worst first.
 
     Args:
-        roster: The cluster.
-        answers: The status of each replica.
+        members: The cluster's configuration.
+        statuses: The status of each replica.
         earlier: A survey that ended before that one began.
-        results: What each replica has answered to one request, which was ordered in between.
+        results: Each replica's result for one request, which was ordered between the surveys.
     """
-    reports = reports_in(answers)
-    faults_max = roster.faults_max
-    yield from _differing(results, faults_max, "answers the same request differently")
+    reports = reports_in(statuses)
+    faults_max = members.faults_max
+    yield from _differing(results, faults_max, "a different result for the same request")
     yield from _states(reports, faults_max)
     yield from _checkpoints(reports, faults_max)
-    yield from _availability(roster, answers, results)
+    yield from _availability(members, statuses, results)
     yield from _views(reports, reports_in(earlier), faults_max)
     yield from _links(reports)
-    yield from _clocks(answers, roster)
+    yield from _clocks(statuses, members)
     yield from diagnose_versions(reports)
     for report in reports:
         if report.warning:
-            yield Finding(report.warning, "read its log; this is only the word of one replica")
+            advice = "read that replica's log; no other replica has confirmed this warning"
+            yield Finding(FindingCode.REPLICA_WARNING, report.warning, advice)
         yield from diagnose_replica(report)
 
 
@@ -68,31 +70,31 @@ def _recover(node: str) -> str:
 
 
 def agreed(values: Mapping[str, ValueT], faults_max: int) -> list[ValueT]:
-    """The values that more replicas give than may lie. There is at most one if all is well."""
+    """Return the values that f + 1 replicas report. A healthy cluster has at most one."""
     return [value for value, count in Counter(values.values()).items() if count > faults_max]
 
 
 def _differing(values: Mapping[str, Hashable], faults_max: int, what: str) -> Iterator[Finding]:
-    """The replicas whose value is not the agreed one."""
+    """Report the replicas whose value is not the agreed one."""
     confirmed = agreed(values, faults_max)
     if len(confirmed) > 1:
-        yield Finding(f"one group of replicas {what} from another", TOO_MANY_ADVICE)
+        problem = f"one group of replicas reports {what} than another"
+        yield Finding(FindingCode.TOO_MANY_FAULTS, problem, TOO_MANY_ADVICE)
     elif confirmed:
         others = ", ".join(sorted(node for node, it in values.items() if it == confirmed[0]))
         for node in sorted(node for node, value in values.items() if value != confirmed[0]):
-            yield Finding(f"{node} is faulty: it {what} from {others}", _recover(node))
+            problem = f"{node} is faulty: it reports {what} than {others}"
+            yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node))
 
 
 def _states(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
     for seq in sorted({report.applied for report in reports}):
         states = {it.node: (it.revision, it.digest) for it in reports if it.applied == seq}
-        yield from _differing(
-            states, faults_max, f"describes the store after batch {seq} differently"
-        )
+        yield from _differing(states, faults_max, f"a different state after batch {seq}")
 
 
 def _checkpoints(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
-    """Replicas that have another checkpoint than the others, or have told the others so."""
+    """Report replicas that have a wrong checkpoint, or have announced one to f + 1 others."""
     own = {report.node: report.checkpoints.get(report.node, {}) for report in reports}
     named: set[str] = set()
     for seq in sorted({seq for digests in own.values() for seq in digests}):
@@ -104,35 +106,40 @@ def _checkpoints(reports: Sequence[Report], faults_max: int) -> Iterator[Finding
                 if digests.get(node, digest) != digest or witnesses > faults_max:
                     named.add(node)
                     problem = f"{node} is faulty: its checkpoint {seq} differs from the others'"
-                    yield Finding(problem, _recover(node))
+                    yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node))
 
 
 def _availability(
-    roster: Members, answers: Sequence[ReplicaStatus], results: Mapping[str, bytes]
+    members: Members, statuses: Sequence[ReplicaStatus], results: Mapping[str, bytes]
 ) -> Iterator[Finding]:
-    names = {endpoint: node for node, endpoint in roster.clients().items()}
-    is_serving = len(results) > roster.faults_max
+    names = {endpoint: node for node, endpoint in members.clients().items()}
+    is_serving = len(results) > members.faults_max
     if not is_serving:
-        needed = len(names) - roster.faults_max
+        needed = len(names) - members.faults_max
         yield Finding(
-            "the cluster executes no requests",
-            f"{needed} replicas must be running, reach each other, and agree on the time; and "
-            "clients must reach their `peer` addresses",
+            FindingCode.NO_PROGRESS,
+            "the cluster is not executing requests",
+            f"{needed} replicas must be running, reach each other and agree on the time, and "
+            "clients must be able to reach their `peer` addresses",
         )
-    for answer in answers:
-        node = names[answer.endpoint]
-        if isinstance(answer.error, TlsError | Unauthenticated):
-            advice = f"{TLS_ADVICE}. If only this replica is affected, {_recover(node)}"
-            yield Finding(f"{node} cannot be asked: {answer.error}", advice)
-        elif answer.report is None:
+    for status in statuses:
+        node = names[status.endpoint]
+        if isinstance(status.error, TlsError | Unauthenticated):
             yield Finding(
-                f"{node} is missing: {answer.error}",
-                "start it (quorate serve); if it is running, read its log, and look for a firewall "
-                f"in between; if its data is lost: quorate recover {node}",
+                FindingCode.AUTHENTICATION_FAILED,
+                f"{node} cannot be queried: {status.error}",
+                f"{TLS_ADVICE}. If only this replica is affected, {_recover(node)}",
+            )
+        elif status.report is None:
+            yield Finding(
+                FindingCode.MISSING_REPLICA,
+                f"{node} is missing: {status.error}",
+                f"{MISSING_ADVICE} `quorate recover {node}`",
             )
         elif is_serving and node not in results:
             yield Finding(
-                f"{node} is running, but has not answered a request that the others have answered",
+                FindingCode.LAGGING_REPLICA,
+                f"{node} is running, but did not respond to a request that the others executed",
                 f"wait until it has caught up; if this persists, {_recover(node)}",
             )
 
@@ -144,18 +151,24 @@ def _views(
     before = reached_by_a_correct_one(list(map(_view_of, earlier)), faults_max)
     advice = "read the logs: a primary is replaced if it is down or slow, or its clock is wrong"
     if view > before and len(earlier) > faults_max:
-        yield Finding(f"the view has just changed, from {before} to {view}", advice)
+        problem = f"the view has just changed from {before} to {view}"
+        yield Finding(FindingCode.VIEW_CHANGE, problem, advice)
     for report in reports:
         if report.role is ReplicaRole.CHANGING_VIEW:
-            yield Finding(f"{report.node} waits for view {report.ballot} to begin", advice)
+            problem = f"{report.node} is waiting for view {report.ballot} to begin"
+            yield Finding(FindingCode.VIEW_CHANGE, problem, advice)
         elif _view_of(report) < view:
             yield Finding(
-                f"{report.node} is still in view {report.ballot}, and has no vote in view {view}",
-                "if this persists, restart the primary: all replicas join the next view",
+                FindingCode.OLD_VIEW,
+                f"{report.node} is still in view {report.ballot}, and cannot vote in view {view}",
+                "if this persists, restart the primary, so that all replicas join the next view",
             )
         elif report.role is ReplicaRole.CANDIDATE and len(reports) > 2 * faults_max:
-            problem = f"{report.node} claims to be the primary, but the others do not follow it"
-            yield Finding(problem, f"if this persists, {_recover(report.node)}")
+            yield Finding(
+                FindingCode.FALSE_PRIMARY,
+                f"{report.node} claims to be the primary, but the others do not follow it",
+                f"if this persists, {_recover(report.node)}",
+            )
 
 
 def _view_of(report: Report) -> int:
@@ -163,36 +176,38 @@ def _view_of(report: Report) -> int:
 
 
 def _links(reports: Sequence[Report]) -> Iterator[Finding]:
-    """Pairs of which both say that they are not linked."""
+    """Report the pairs of replicas in which both say that they are not connected."""
     pairs = [
         f"{one.node} and {other.node}"
         for one, other in combinations(reports, 2)
         if other.node not in one.linked and one.node not in other.linked
     ]
     if pairs:
-        yield BrokenLinks(
-            f"{', '.join(pairs)} do not reach each other",
+        yield Finding(
+            FindingCode.BROKEN_LINKS,
+            f"{', '.join(pairs)} cannot reach each other",
             "open the ports of their `peer` addresses between them",
         )
 
 
-def _clocks(answers: Sequence[ReplicaStatus], roster: Members) -> Iterator[Finding]:
-    """Replicas whose clock is beyond the bound from that of a correct one."""
-    timed = [answer for answer in answers if answer.report]
-    bound_s = roster.clocks.max_skew
-    for answer in timed:
+def _clocks(statuses: Sequence[ReplicaStatus], members: Members) -> Iterator[Finding]:
+    """Report replicas whose clock differs from that of f + 1 others by more than `max_skew`."""
+    timed = [status for status in statuses if status.report]
+    bound_s = members.clocks.max_skew
+    for status in timed:
         apart = [
-            answer.ahead_s - other.ahead_s
+            status.ahead_s - other.ahead_s
             for other in timed
-            if abs(answer.ahead_s - other.ahead_s) - answer.uncertainty_s - other.uncertainty_s
+            if abs(status.ahead_s - other.ahead_s) - status.uncertainty_s - other.uncertainty_s
             > bound_s
         ]
-        if answer.report and len(apart) > roster.faults_max:
+        if status.report and len(apart) > members.faults_max:
             ahead_s = median_low(apart)
             yield Finding(
-                f"the clock of {answer.report.node} is {abs(ahead_s):.2f} s "
+                FindingCode.CLOCK_SKEW,
+                f"the clock of {status.report.node} is {abs(ahead_s):.2f} s "
                 f"{'ahead of' if ahead_s > 0 else 'behind'} the others, but max_skew is "
                 f"{bound_s:g} s",
-                "run an NTP client (chrony, systemd-timesyncd) on its host: until then, it counts "
+                "run an NTP client (chrony, systemd-timesyncd) on its host; until then, it counts "
                 "as one of the faulty replicas",
             )

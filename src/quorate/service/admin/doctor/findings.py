@@ -1,0 +1,69 @@
+"""The problems that `quorate doctor` can report."""
+
+from __future__ import annotations
+
+import enum
+
+import msgspec
+
+
+class FindingCode(enum.StrEnum):
+    """The kind of a problem. Scripts and tests compare this, and never the message."""
+
+    # Replicas that cannot be queried.
+    UNREACHABLE = enum.auto()
+    MISSING_REPLICA = enum.auto()
+    UNUSED_ADDRESS = enum.auto()
+    INCOMPATIBLE_VERSION = enum.auto()
+    AUTHENTICATION_FAILED = enum.auto()
+    # Reasons for having no leader.
+    NOT_BOOTSTRAPPED = enum.auto()
+    NO_QUORUM = enum.auto()
+    COPIES_WAITING = enum.auto()
+    STALE_DISK = enum.auto()
+    DISKS_LOST = enum.auto()
+    TOO_MANY_COPIES = enum.auto()
+    NO_LEADER = enum.auto()
+    # Problems between replicas.
+    NOT_A_MEMBER = enum.auto()
+    NOT_VOTING = enum.auto()
+    BROKEN_LINKS = enum.auto()
+    DIVERGED = enum.auto()
+    DIFFERENT_CLUSTERS = enum.auto()
+    DIFFERENT_VERSIONS = enum.auto()
+    CLOCK_SKEW = enum.auto()
+    # Problems of one replica.
+    REPLICA_WARNING = enum.auto()
+    DAMAGED_FILE = enum.auto()
+    REPAIRED_FILE = enum.auto()
+    LOW_DISK_SPACE = enum.auto()
+    CONNECTION_LIMIT = enum.auto()
+    CERTIFICATE_EXPIRY = enum.auto()
+    # Problems of a PBFT cluster.
+    FAULTY_REPLICA = enum.auto()
+    TOO_MANY_FAULTS = enum.auto()
+    NO_PROGRESS = enum.auto()
+    LAGGING_REPLICA = enum.auto()
+    VIEW_CHANGE = enum.auto()
+    OLD_VIEW = enum.auto()
+    FALSE_PRIMARY = enum.auto()
+    # Problems of jobs and databases.
+    JOBS_UNAVAILABLE = enum.auto()
+    JOB_OVERDUE = enum.auto()
+    JOB_WITHOUT_WORKER = enum.auto()
+    JOB_FAILING = enum.auto()
+    UNSUITABLE_DATABASE = enum.auto()
+
+
+class Finding(msgspec.Struct, frozen=True):
+    """A problem, and what to do about it.
+
+    Attributes:
+        code: The kind of problem.
+        problem: What is wrong, for people.
+        advice: How to fix it, for people.
+    """
+
+    code: FindingCode
+    problem: str
+    advice: str
