@@ -27,7 +27,6 @@ def fail(message: str, code: int) -> int:
 @contextlib.contextmanager
 def exit_on_service_error(endpoints: str) -> Iterator[None]:
     """End the command if the service fails, and say whether the write may have happened."""
-    hint = find_target(endpoints).unavailable_hint()
     try:
         yield
     except UsageError:
@@ -36,6 +35,8 @@ def exit_on_service_error(endpoints: str) -> Iterator[None]:
         raise typer.Exit(fail(f"{error}; it may have happened", UNKNOWN)) from error
     except ServiceError as error:
         message = f"{error}; nothing was done"
-        if isinstance(error, Unavailable) and hint:
-            message += f"; {hint}"
+        with contextlib.suppress(UsageError):  # the file that named the store may be gone by now
+            hint = find_target(endpoints).unavailable_hint()
+            if isinstance(error, Unavailable) and hint:
+                message += f"; {hint}"
         raise typer.Exit(fail(message, UNAVAILABLE)) from error
