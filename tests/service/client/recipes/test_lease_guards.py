@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import time
+from typing import Any
 from unittest import mock
 
 import pytest
 
+from quorate import OutcomeUnknown, PermissionDenied, Unavailable
 from quorate._util import clock
-from quorate.service.client.recipes.lease import Renewal
+from quorate.service.api.items import Change, Event
+from quorate.service.client.recipes.lease import LeasedKey, Renewal
 from quorate.testing import World, simulate
+from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
 
 TTL_S = 30.0
 
@@ -30,3 +35,184 @@ async def test_a_renewal_counts_from_when_the_request_was_sent(world: World) -> 
     await responded.wait()
     assert clock.now() + renewal.remaining_s == pytest.approx(sent_at[0] + 0.9 * TTL_S, abs=0.01)
     renewal.stop()
+
+
+async def granted(core: Any) -> LeasedKey:
+    lease = LeasedKey(core, TTL_S)
+    await lease.begin(b"queue/", b"value")
+    return lease
+
+
+async def seconds_to_end(lease: LeasedKey) -> float:
+    started = clock.now()
+    await lease.end()
+    return round(clock.now() - started, 1)
+
+
+@simulate(seeds=1)
+async def test_a_grant_counts_from_when_the_request_was_sent(world: World) -> None:
+    core = scripted_core()
+    core.grant_s = 10
+    lease = await granted(core)
+    assert lease.remaining_s == pytest.approx(0.9 * TTL_S - 10, abs=0.01)
+    assert (lease.id, lease.key, lease.value) == (LEASE, KEY, b"value")
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_has_not_been_granted_cannot_be_relied_on(world: World) -> None:
+    lease = LeasedKey(scripted_core(), TTL_S)
+    assert (lease.remaining_s, lease.was_starved) == (0, False)
+
+
+@simulate(seeds=1)
+async def test_a_renewal_that_is_rejected_ends_the_lease_at_once(world: World) -> None:
+    for response in False, PermissionDenied("revoked"):
+        core, on_expiry = scripted_core(), mock.Mock()
+        core.keep_alive.side_effect = [response]
+        renewal = Renewal(core, LEASE, TTL_S, clock.now(), on_expiry)
+        await asyncio.sleep(TTL_S / 3 + 0.1)
+        assert renewal.remaining_s < 0
+        on_expiry.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_expiry_is_reported_at_the_deadline_although_renewals_fail(world: World) -> None:
+    for failure in never, Unavailable("no leader"):
+        core = scripted_core()
+        core.keep_alive.side_effect = failure
+        lease = await granted(core)
+        started = clock.now()
+        await asyncio.sleep(0.9 * TTL_S - 0.001)
+        assert not lease.expired.is_set()
+        await asyncio.wait_for(lease.expired.wait(), 1)
+        assert clock.now() - started == pytest.approx(0.9 * TTL_S, abs=0.01)
+        assert not lease.was_starved
+
+
+@simulate(seeds=1)
+async def test_the_delay_before_a_renewal_never_passes_the_deadline(world: World) -> None:
+    core, on_expiry = scripted_core(), mock.Mock()
+    Renewal(core, LEASE, TTL_S, clock.now() - 0.9 * TTL_S + 0.01, on_expiry)
+    await asyncio.sleep(0.02)
+    assert on_expiry.called or core.keep_alive.called
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_outlasts_outages_is_renewed_after_its_deadline(world: World) -> None:
+    core, on_expiry = scripted_core(), mock.Mock()
+    core.keep_alive.side_effect = Unavailable("no leader")
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), on_expiry, outlasts_outages=True)
+    await asyncio.sleep(TTL_S + 1)
+    assert core.keep_alive.call_count < 100
+
+    async def slowly(lease_id: int) -> bool:
+        await asyncio.sleep(1)
+        return True
+
+    core.keep_alive.side_effect = slowly
+    await asyncio.sleep(2)
+    assert renewal.remaining_s > 0
+    on_expiry.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_expires_while_the_process_is_suspended_was_starved(
+    world: World,
+) -> None:
+    lease = await granted(scripted_core())
+    awake = time.clock_gettime
+    with mock.patch.object(time, "clock_gettime", lambda clock: awake(clock) + TTL_S):
+        assert lease.was_starved
+
+
+@simulate(seeds=1)
+async def test_an_ended_lease_is_not_relied_on_renewed_or_watched(world: World) -> None:
+    core = scripted_core()
+    lease = await granted(core)
+    lease.on_end = on_end = mock.Mock()
+    lease.watch_key()
+    await asyncio.sleep(1)
+    assert core.watches == 1
+    await lease.end()
+    await lease.end()
+    assert lease.remaining_s <= 0
+    await asyncio.sleep(TTL_S)
+    assert (core.watches, core.keep_alive.call_count, on_end.call_count) == (0, 0, 1)
+    assert [call.args[0] for call in core.revoke.call_args_list] == [LEASE]
+
+
+@simulate(seeds=1)
+async def test_a_forked_child_does_not_revoke_the_lease_of_its_parent(world: World) -> None:
+    core = scripted_core()
+    lease = await granted(core)
+    with mock.patch.object(lease, "_process", mock.Mock(is_current=False)):
+        await lease.end()
+    await asyncio.sleep(1)
+    core.revoke.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_a_deleted_key_ends_the_lease_only_if_the_leader_confirms(world: World) -> None:
+    for is_alive in True, False:
+        core = scripted_core()
+        core.keep_alive.return_value = is_alive
+        lease = await granted(core)
+        lease.watch_key()
+        core.deliver(Change(1, (Event(KEY, item(KEY)),), is_snapshot=True))
+        await asyncio.sleep(1)
+        assert not lease.expired.is_set()
+        core.deliver(deletion(KEY))
+        await asyncio.sleep(1)
+        assert (lease.expired.is_set(), lease.remaining_s > 0) == (not is_alive, is_alive)
+
+
+@simulate(seeds=1)
+async def test_a_lease_ends_when_its_user_loses_access(world: World) -> None:
+    core = scripted_core()
+    lease = await granted(core)
+    lease.watch_key()
+    core.deliver(PermissionDenied("revoked"))
+    await asyncio.sleep(1)
+    assert lease.expired.is_set()
+
+
+@simulate(seeds=1)
+async def test_ending_waits_for_the_revocation_unless_the_lease_has_expired(world: World) -> None:
+    core = scripted_core()
+    core.revoke.side_effect = core.keep_alive.side_effect = never
+    live, expired = await granted(core), await granted(core)
+    assert await seconds_to_end(live) == core.timeout
+    await expired.expired.wait()
+    assert await seconds_to_end(expired) == 0
+
+
+@simulate(seeds=1)
+async def test_ending_waits_for_a_pending_grant_only_while_connected(world: World) -> None:
+    for is_connected, waited_s in (True, 1), (False, 0):
+        core = scripted_core()
+        core.grant_s, core.is_connected = 2, is_connected
+        lease = LeasedKey(core, TTL_S)
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(lease.begin(b"queue/", b""), 1)
+        assert await seconds_to_end(lease) == waited_s
+        await asyncio.sleep(2)
+        core.revoke.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_grant_with_an_unknown_outcome_is_revoked_if_it_took_effect(world: World) -> None:
+    for outcome in mock.Mock(lease=LEASE), None:
+
+        async def resolve(timeout: float | None, outcome: Any = outcome) -> Any:
+            await asyncio.sleep(1)
+            return outcome
+
+        core = scripted_core()
+        core.grant_error = OutcomeUnknown("timed out", resolve)
+        lease = LeasedKey(core, TTL_S)
+        with pytest.raises(Unavailable):
+            await lease.begin(b"queue/", b"")
+        assert await seconds_to_end(lease) == 0
+        assert lease._revocation is not None
+        await lease._revocation
+        assert core.revoke.call_count == (outcome is not None)

@@ -6,10 +6,15 @@ import asyncio
 from typing import Any
 from unittest import mock
 
-from quorate import AsyncClient
+import pytest
+
+from quorate import AsyncClient, Unavailable
+from quorate.service.api.items import Change, Event
+from quorate.service.api.results import RangeResult
 from quorate.service.client.core import ClientCore
-from quorate.service.client.recipes.lock_queue import evict_holders
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec, evict_holders
 from quorate.testing import World, simulate, start_service
+from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
 
 TTL_S = 2.0
 
@@ -46,3 +51,129 @@ async def test_a_waiter_whose_lease_expires_as_it_reaches_the_front_queues_again
             assert await waiting
         finally:
             patch.stop()
+
+
+MINE, AHEAD = item(KEY, LEASE), item(b"queue/3", 3)
+
+
+async def waiting_behind(core: Any, *reads: Any) -> tuple[Contender, asyncio.Task[None]]:
+    """A contender whose first place is behind another, and whose reads of the queue get these items
+    or errors. If it has to queue again, it is first."""
+    core.positions = [1]
+    core.read_queue.side_effect = [RangeResult(it) if type(it) is tuple else it for it in reads]
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    acquiring = asyncio.create_task(contender.acquire())
+    await asyncio.sleep(0.1)
+    return contender, acquiring
+
+
+@simulate(seeds=1)
+async def test_a_waiter_whose_key_is_gone_does_not_take_the_lock_but_queues_again(
+    world: World,
+) -> None:
+    """Without its own key, the waiter would take the holder's key for it, and see nobody ahead."""
+    for items in (), (AHEAD,):
+        core = scripted_core()
+        contender, acquiring = await waiting_behind(core, items)
+        await acquiring
+        assert contender.lost_place
+        core.revoke.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_waiter_reads_the_queue_again_only_when_the_key_ahead_is_gone(world: World) -> None:
+    for gone in deletion(AHEAD.key), Change(2, (), is_snapshot=True):
+        core = scripted_core()
+        contender, acquiring = await waiting_behind(core, (MINE, AHEAD), (MINE,))
+        core.deliver(Change(1, (Event(AHEAD.key, AHEAD),)))
+        await asyncio.sleep(0.1)
+        assert not acquiring.done()
+        core.deliver(gone)
+        await asyncio.sleep(0.1)
+        assert (contender.held, contender.lost_place) == (True, False)
+
+
+@simulate(seeds=1)
+async def test_a_waiter_whose_lease_expires_stops_waiting_and_queues_again(world: World) -> None:
+    core = scripted_core()
+    core.keep_alive.side_effect = never
+    contender, acquiring = await waiting_behind(core, (MINE, AHEAD))
+    await asyncio.wait_for(acquiring, TTL_S)
+    assert contender.lost_place
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_expires_during_a_read_of_the_queue_is_noticed(world: World) -> None:
+    async def slow(*_: object) -> RangeResult:
+        await asyncio.sleep(TTL_S)
+        return RangeResult((MINE, AHEAD))
+
+    core = scripted_core()
+    core.positions = [1]
+    core.keep_alive.side_effect = never
+    core.read_queue.side_effect = slow
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    await asyncio.wait_for(contender.acquire(), TTL_S + 1)
+    assert contender.lost_place
+
+
+@simulate(seeds=1)
+async def test_a_waiter_keeps_its_place_through_an_outage_but_not_in_a_closed_client(
+    world: World,
+) -> None:
+    contender, acquiring = await waiting_behind(scripted_core(), Unavailable("no leader"), (MINE,))
+    await acquiring
+    assert not contender.lost_place
+    _, acquiring = await waiting_behind(scripted_core(), Unavailable("closed", retryable=False))
+    with pytest.raises(Unavailable):
+        await acquiring
+
+
+@simulate(seeds=1)
+async def test_a_waiter_with_a_live_lease_does_not_hold_the_lock(world: World) -> None:
+    core = scripted_core()
+    assert not Contender(LockSpec(core, "a", TTL_S)).held
+    contender, _ = await waiting_behind(core, (MINE, AHEAD))
+    assert not contender.held
+
+
+@simulate(seeds=1)
+async def test_a_holder_watches_its_key_and_has_no_token_after_the_release(world: World) -> None:
+    core = scripted_core()
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    await contender.release()  # has no effect
+    await contender.acquire()
+    await asyncio.sleep(1)
+    assert core.watches == 1
+    await contender.release()
+    assert contender.token == 0
+
+
+@simulate(seeds=1)
+async def test_a_forked_child_does_not_hold_the_lock_of_its_parent(world: World) -> None:
+    contender = Contender(LockSpec(scripted_core(), "a", TTL_S))
+    await contender.acquire()
+    with mock.patch.object(contender.lease, "_process", mock.Mock(is_current=False)):
+        assert not contender.held
+
+
+@simulate(seeds=1)
+async def test_a_timeout_tells_a_lock_that_is_taken_from_an_outage(world: World) -> None:
+    core = scripted_core()
+    core.positions = [1]
+    core.get = never
+    with pytest.raises(TimeoutError) as taken:
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(1, own=[mock.Mock()])
+    assert not isinstance(taken.value, Unavailable)
+    core.grant_s = 60
+    with pytest.raises(Unavailable):
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(1)
+
+
+@simulate(seeds=1)
+async def test_an_eviction_revokes_the_lease_of_the_holder(world: World) -> None:
+    core = scripted_core()
+    core.read_queue.return_value = RangeResult((AHEAD,))
+    assert await evict_holders(core, "a", None)
+    assert await evict_holders(core, "a", 1.0)
+    assert core.revoke.call_args_list == [mock.call(3, core.timeout), mock.call(3, 1.0)]

@@ -2,8 +2,18 @@
 
 from __future__ import annotations
 
+import time
+from typing import Any
+from unittest import mock
+
+import msgspec
+import pytest
+
 import quorate
-from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
+from quorate.service.api.errors import WrongStore
+from quorate.service.api.items import Item, Items
+from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
+from quorate.service.sql.two_phase.ids import TransactionId
 from waiting import HANG_S
 
 
@@ -20,3 +30,68 @@ def test_closing_a_counter_does_not_undo_a_commit_since_it_was_read(
         assert decisions.decide(counter, ["orders"])
         decisions.close(undecided, id.store_id)
         assert decisions.read(id) is Decision.COMMITTED
+
+
+REUSE_S = 1_000.0
+
+
+def on_a_mock() -> tuple[DecisionLog, Any]:
+    client = mock.Mock()
+    client.info.return_value.store_id = 1
+    return DecisionLog(client, REUSE_S), client
+
+
+def stored(record: CounterRecord | None, store_id: int = 1) -> Items:
+    items = [Item(b"counter", msgspec.json.encode(record), 1, 1, 1)] if record else []
+    return Items(items, store_id=store_id)
+
+
+@pytest.mark.parametrize(
+    ("record", "store_id", "decision"),
+    [
+        (CounterRecord(2), 1, Decision.COMMITTED),
+        (CounterRecord(3, closed=True), 9, Decision.COMMITTED),
+        (CounterRecord(1), 1, Decision.UNDECIDED),
+        (CounterRecord(1, closed=True), 1, Decision.ABORTED),
+        (CounterRecord(1, closed=True), 9, Decision.FOREIGN),
+        (None, 1, Decision.FORGOTTEN),
+        (None, 9, Decision.FOREIGN),
+    ],
+)
+def test_another_store_can_confirm_a_commit_but_never_an_abort(
+    record: CounterRecord | None, store_id: int, decision: Decision
+) -> None:
+    decisions, client = on_a_mock()
+    client.range.return_value = stored(record, store_id)
+    assert decisions.read(TransactionId(1, "a", 2)) is decision
+
+
+def test_settling_closes_the_counter_and_reports_whichever_write_came_first() -> None:
+    decisions, client = on_a_mock()
+    client.range.side_effect = [stored(CounterRecord(0)), stored(CounterRecord(1))]
+    assert decisions.settle(TransactionId(1, "a", 1)) is Decision.COMMITTED
+    client.txn.assert_called_once()
+
+
+def test_a_counter_is_reused_only_soon_after_its_last_commit() -> None:
+    decisions, _ = on_a_mock()
+    counter = decisions.take()
+    later = time.monotonic() + REUSE_S + 1
+    with mock.patch.object(time, "monotonic", return_value=later):
+        decisions.release(counter)
+        assert decisions.take() is not counter
+        assert decisions.decide(counter, [])
+        decisions.release(counter)
+        assert decisions.take() is counter
+    assert counter.next_id.number == 2
+
+
+def test_the_counters_of_a_store_that_was_replaced_are_not_reused() -> None:
+    decisions, client = on_a_mock()
+    idle, busy = decisions.take(), decisions.take()
+    decisions.release(idle)
+    client.info.return_value.store_id = 9
+    client.txn.side_effect = WrongStore("replaced")
+    with pytest.raises(WrongStore):
+        decisions.decide(busy, [])
+    assert decisions.take().store_id == 9

@@ -1,0 +1,56 @@
+"""The keys of one job in memory, to test its worker without replicas."""
+
+from __future__ import annotations
+
+from typing import Any
+from unittest import mock
+
+import msgspec
+
+from quorate import Item, OutcomeUnknown, RunRecord
+from quorate.service.client.jobs.repository import JobRepository, decode_state
+from quorate.service.client.jobs.state import JobState
+
+
+class MemoryStore:
+    """Implements the calls that a JobRepository makes.
+
+    Attributes:
+        lost_responses: For each of the next commits, whether it takes effect before its caller gets
+            OutcomeUnknown.
+        commits: How many commits have been attempted.
+    """
+
+    store_id = 1
+    timeout = 5.0
+
+    def __init__(self, state: JobState) -> None:
+        core: Any = self
+        self.repository = JobRepository(core, state.name)
+        self.values = {self.repository.state: msgspec.json.encode(state)}
+        self.revision = 1
+        self.lost_responses: list[bool] = []
+        self.commits = 0
+
+    @property
+    def state(self) -> JobState:
+        return decode_state(self.values[self.repository.state])
+
+    @property
+    def records(self) -> list[RunRecord]:
+        """Oldest first."""
+        return self.repository.records_in(self.values, 100)[::-1]
+
+    async def get(self, key: bytes, timeout: float) -> Item | None:
+        return Item(key, self.values[key], 1, self.revision, 1) if key in self.values else None
+
+    async def commit(self, reads: dict[bytes, int], writes: dict[bytes, bytes], _: int) -> bool:
+        self.commits += 1
+        is_current = set(reads.values()) == {self.revision}
+        if is_current and self.lost_responses[:1] != [False]:
+            self.values |= writes
+            self.revision += 1
+        if self.lost_responses:
+            del self.lost_responses[0]
+            raise OutcomeUnknown("timed out", mock.AsyncMock())
+        return is_current

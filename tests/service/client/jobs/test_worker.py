@@ -1,0 +1,307 @@
+"""One worker of a scheduled job, with a store and a lock that the test controls."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Iterator
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import JobKind, JobRun, LockLost, PermissionDenied, RunOutcome, Unavailable
+from quorate.service.client.jobs import worker as worker_module
+from quorate.service.client.jobs.scheduled_job import ScheduledJob
+from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
+from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, first_of
+from quorate.testing import World, simulate
+from service.client.jobs.memory_store import MemoryStore
+
+PERIOD_S = 7_000  # no scheduled time falls into the first hour of a simulation
+TOKEN = 5
+
+
+@pytest.fixture(autouse=True)
+def _scripted_lock() -> Iterator[None]:
+    with mock.patch.object(worker_module, "Contender", lambda spec: spec.store.contender):
+        yield
+
+
+class Job:
+    """A job with one run that is due now. It also plays the worker's view of the job's versions.
+
+    Attributes:
+        duration_s: How long the function takes.
+        error: What the function raises at its end, if anything.
+        cleanup_s: How long the function takes to end once it is cancelled.
+        events: "started", "cancelled" and "ended", as they happen to the function.
+        failures: The errors that `on_failure` was given.
+    """
+
+    def __init__(self, *, run: Run | None = None, hook_s: float = 1, **options: Any) -> None:
+        self.duration_s, self.cleanup_s = 10.0, 0.0
+        self.error: Exception | None = None
+        self.events: list[str] = []
+        self.failures: list[BaseException] = []
+        self.changed = asyncio.Event()
+        self.is_active = mock.Mock(return_value=True)
+        self.follow = mock.AsyncMock(side_effect=asyncio.Event().wait)
+        self._hook_s = hook_s
+        now = time.time()
+        definition = Definition(JobKind.SCHEDULE, interval_s=PERIOD_S, **options)
+        self.store: Any = MemoryStore(
+            JobState("job", definition, 1, now, now, runs=[run or Run(now)])
+        )
+        self.lock = self.store.contender = mock.Mock(token=TOKEN, held=True)
+        self.lock.acquire = mock.AsyncMock(side_effect=self._round_trip)
+        self.lock.release = mock.AsyncMock()
+        self.lock.lease.expired = asyncio.Event()
+        self.clock = mock.Mock(now=time.time, synchronize=mock.AsyncMock())
+        self.clock.sleep_until = lambda moment: asyncio.sleep(moment - time.time() + 0.001)
+        spec = JobSpec.checked(self.store, "job", definition, self._function, 5, self._on_failure)
+        self.worker: Any = Worker(spec, self.clock, [])
+        self.worker.versions = self
+        self.run_once = ScheduledJob(self.worker).run_once
+
+    @property
+    def state(self) -> JobState:
+        state: JobState = self.store.state
+        return state
+
+    @property
+    def outcomes(self) -> list[RunOutcome]:
+        return [record.outcome for record in self.store.records]
+
+    async def started(self) -> Job:
+        self.worker.start(self.run_once)
+        await asyncio.sleep(1)
+        return self
+
+    async def _round_trip(self) -> None:
+        await asyncio.sleep(0.01)
+
+    async def _function(self, run: JobRun) -> None:
+        self.events.append("started")
+        try:
+            await asyncio.sleep(self.duration_s)
+        except asyncio.CancelledError:
+            self.events.append("cancelled")
+            await asyncio.sleep(self.cleanup_s)
+            raise
+        finally:
+            self.events.append("ended")
+        if self.error is not None:
+            raise self.error
+
+    async def _on_failure(self, run: JobRun, error: BaseException) -> None:
+        await asyncio.sleep(self._hook_s)
+        self.failures.append(error)
+
+
+@simulate(seeds=1)
+async def test_a_run_is_recorded_and_the_worker_waits_for_the_next_without_the_lock(
+    world: World,
+) -> None:
+    job = await Job().started()
+    assert job.state.runs[0].attempt is not None
+    assert not job.state.runs[0].attempt.is_overdue
+    await asyncio.sleep(20)
+    assert (job.events, job.outcomes) == (["started", "ended"], [RunOutcome.DONE])
+    assert (job.lock.acquire.call_count, job.lock.release.call_count) == (1, 1)
+    assert job.clock.synchronize.call_count == 2  # at the start, and before the attempt
+    commits = job.store.commits
+    job.lock.lease.expired.set()  # nothing watches the former hold
+    await job.worker.stop(grace_s=60)
+    assert world.now < 22
+    assert (job.store.commits, len(asyncio.all_tasks())) == (commits, 1)
+
+
+@simulate(seeds=1)
+async def test_a_worker_whose_definition_is_not_active_starts_nothing(world: World) -> None:
+    job = Job()
+    job.is_active.return_value = False
+    await job.run_once()
+    assert job.events == []
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_is_stopped_before_it_claims_a_run_starts_nothing(world: World) -> None:
+    job = Job()
+
+    async def synchronize() -> None:
+        await asyncio.sleep(0.6)
+
+    job.clock.synchronize.side_effect = synchronize
+    await job.started()
+    await job.worker.stop(grace_s=60)
+    assert (job.events, job.state.runs[0].started) == ([], None)
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_is_stopped_while_it_claims_a_run_gives_the_attempt_back(
+    world: World,
+) -> None:
+    job = Job()
+    commit = job.store.commit
+
+    async def slow_commit(*arguments: Any) -> Any:
+        await asyncio.sleep(2)
+        return await commit(*arguments)
+
+    job.store.commit = slow_commit
+    await job.started()
+    await job.worker.stop(grace_s=60)
+    assert (job.events, job.state.runs[0].attempts) == ([], 0)
+
+
+@simulate(seeds=1)
+async def test_a_claim_whose_response_was_lost_is_not_repeated(world: World) -> None:
+    """Another change came after it, so the worker cannot recognize the state that it wrote."""
+    job = Job(run=Run(0, started=0, attempts=1, attempt=Attempt(TOKEN, "this worker", 0)))
+    await job.run_once()
+    assert job.outcomes == [RunOutcome.DONE]
+
+
+@simulate(seeds=1)
+async def test_the_last_attempt_of_a_dead_worker_fails_the_run(world: World) -> None:
+    for attempt in Attempt(TOKEN - 1, "dead", 0), None:
+        job = Job(run=Run(0, started=0, attempts=1, attempt=attempt))
+        await job.run_once()
+        assert (job.events, job.outcomes) == ([], [RunOutcome.FAILED])
+        assert list(map(type, job.failures)) == [LockLost]
+
+
+@simulate(seeds=1)
+async def test_a_worker_with_an_outdated_view_respects_the_backoff(world: World) -> None:
+    job = Job()
+
+    async def another_worker_fails() -> None:
+        if job.lock.acquire.called:
+            await job.store.repository.update(lambda it: setattr(it, "retry_at", time.time() + 9))
+
+    job.clock.synchronize.side_effect = another_worker_fails
+    await job.run_once()
+    assert job.events == []
+
+
+@simulate(seeds=1)
+async def test_a_run_that_is_too_late_is_skipped(world: World) -> None:
+    job = Job(run=Run(0), max_delay_s=1)
+    await job.run_once()
+    assert (job.events, job.outcomes) == ([], [RunOutcome.SKIPPED])
+
+
+@simulate(seeds=1)
+async def test_on_failure_is_called_after_the_last_attempt_only(world: World) -> None:
+    job = Job(attempts=2)
+    job.error = ValueError()
+    await job.run_once()
+    assert (job.outcomes, job.failures) == ([], [])
+    await job.run_once()
+    assert (job.outcomes, job.failures) == ([RunOutcome.FAILED], [job.error])
+
+
+@simulate(seeds=1)
+async def test_a_run_is_cancelled_at_its_time_limit_and_so_is_a_slow_on_failure(
+    world: World,
+) -> None:
+    job = Job(time_limit_s=5, hook_s=HOOK_MAX_S + 1)
+    job.cleanup_s = 2
+    running = asyncio.create_task(job.run_once())
+    await asyncio.sleep(4)
+    assert job.events == ["started"]
+    await asyncio.sleep(2)
+    attempt = job.state.runs[0].attempt
+    assert attempt is not None
+    assert attempt.is_overdue
+    await running
+    await asyncio.sleep(2)
+    assert (job.events[1], job.outcomes, job.failures) == ("cancelled", [RunOutcome.FAILED], [])
+
+
+@simulate(seeds=1)
+async def test_a_run_that_loses_its_lock_is_cancelled_and_not_recorded(world: World) -> None:
+    job = Job()
+    running = asyncio.create_task(job.run_once())
+    await asyncio.sleep(1)
+    job.lock.lease.expired.set()
+    await running
+    assert (job.events, job.outcomes) == (["started", "cancelled", "ended"], [])
+
+
+@simulate(seeds=1)
+async def test_a_former_holder_does_not_finish_the_attempt_of_its_successor(world: World) -> None:
+    job = Job()
+    running = asyncio.create_task(job.run_once())
+    await asyncio.sleep(1)
+    successor = Attempt(TOKEN + 1, "successor", 0)
+    await job.store.repository.update(lambda state: state.begin(state.runs[0], successor))
+    await running
+    assert (job.outcomes, job.state.runs[0].attempt) == ([], successor)
+
+
+@simulate(seeds=1)
+async def test_a_stop_refunds_the_attempt_before_the_grace_period_ends(world: World) -> None:
+    job = await Job().started()
+    job.cleanup_s = 1
+    stopping = asyncio.create_task(job.worker.stop(grace_s=5))
+    await asyncio.sleep(1)
+    assert (job.events, job.state.runs[0].attempts) == (["started"], 0)
+    await stopping
+    assert (job.events, job.outcomes) == (["started", "cancelled", "ended"], [])
+    job.lock.release.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_stop_does_not_refund_an_attempt_that_has_exceeded_its_time_limit(
+    world: World,
+) -> None:
+    job = Job(time_limit_s=0.5)
+    job.cleanup_s = 5
+    await job.started()
+    stopping = asyncio.create_task(job.worker.stop(grace_s=60))
+    await asyncio.sleep(1)
+    assert job.state.runs[0].attempts == 1
+    await stopping
+
+
+@simulate(seeds=1)
+async def test_a_stop_during_an_outage_ends_the_worker_after_a_timeout(world: World) -> None:
+    job = await Job().started()
+    job.store.get = mock.AsyncMock(side_effect=Unavailable("no leader"))
+    await job.worker.stop(grace_s=0)
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == 1
+
+
+@simulate(seeds=1)
+async def test_a_cancelled_worker_keeps_the_lock_until_its_coroutine_has_ended(
+    world: World,
+) -> None:
+    job = Job()
+    job.cleanup_s = 2
+    running = asyncio.create_task(job.run_once())
+    await asyncio.sleep(1)
+    running.cancel()
+    await asyncio.sleep(1)
+    assert (job.events, job.lock.release.called) == (["started", "cancelled"], False)
+    await asyncio.sleep(2)
+    assert (running.cancelled(), job.lock.release.called) == (True, True)
+
+
+@simulate(seeds=1)
+async def test_a_denied_permission_is_reported_once(world: World) -> None:
+    job = Job()
+    job.follow.side_effect = job.lock.acquire.side_effect = denied = PermissionDenied("revoked")
+    await job.started()
+    assert job.worker.denial.result() is denied
+    await asyncio.gather(job.worker._following, job.worker._working)
+
+
+@simulate(seeds=1)
+async def test_first_of_raises_the_first_error_and_cancels_the_others(world: World) -> None:
+    with pytest.raises(LockLost):
+        await first_of(asyncio.sleep(60), mock.AsyncMock(side_effect=LockLost("lost"))())
+    await asyncio.sleep(0.1)
+    assert len(asyncio.all_tasks()) == 1
