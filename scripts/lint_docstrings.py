@@ -26,6 +26,7 @@ PUBLIC_MODULES = (
     "quorate.workbench",
     "quorate.workbench.adversary",
     "quorate.workbench.history",
+    "quorate.workbench.labs",
     "quorate.workbench.modelcheck",
     "quorate.workbench.modelcheck.specs",
     "quorate.workbench.sim",

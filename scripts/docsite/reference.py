@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import importlib
+import pkgutil
 
 from docsite.markup import block, escape, fill, printed, table
 from lint_docstrings import PUBLIC_MODULES
+from quorate import properties
 from quorate.cli import run
 from quorate.cli.commands import SECTIONS
 from quorate.protocols import paragraphs
@@ -13,7 +15,7 @@ from quorate.protocols import paragraphs
 
 def pages() -> dict[str, str]:
     """The pages, by their paths in the site."""
-    return {"reference/cli.md": _command_line()} | _api()
+    return {"reference/cli.md": _command_line(), "reference/properties.md": _properties()} | _api()
 
 
 def output_of(*arguments: str) -> str:
@@ -41,6 +43,16 @@ def _api() -> dict[str, str]:
         )
     index = fill("reference/api/index.md", modules=table(("Module", "Contents"), rows))
     return {"reference/api/index.md": index} | modules
+
+
+def _properties() -> str:
+    """A section for each module of `quorate.properties`. The package `history` has its own page."""
+    directives = [
+        f"::: {properties.__name__}.{module.name}\n    options:\n      inherited_members: false"
+        for module in pkgutil.iter_modules(properties.__path__)
+        if not module.ispkg
+    ]
+    return fill("reference/properties.md", modules="\n\n".join(directives))
 
 
 def _rank(member: object) -> int:

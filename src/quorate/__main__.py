@@ -3,7 +3,7 @@
 import os
 import sys
 
-REPRODUCIBLE_COMMANDS = {"check", "simulate", "replay"}
+REPRODUCIBLE_COMMANDS = {"grade", "check", "simulate", "replay"}
 
 
 def main() -> None:

@@ -62,7 +62,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("check", "PBFT"), "'PBFT'. Did you mean pbft"),
         (
             ("check", str(ROOT / "examples/pbft_traitors.py"), "--mutants"),
-            "--world broken",
+            "@mutant",
         ),
         (("check", "paxos", "--world", "mian"), "'mian'. Did you mean main?"),
         (("check", "paxos", "--mutant", "x"), "from: forgets_vote"),

@@ -95,6 +95,7 @@ MAY_IMPORT: dict[str, set[str]] = {
         *CATALOGUE, "workbench.trace_world", "workbench.traces",
     },
     "workbench.trace_world": {*CATALOGUE, "workbench.adversary", "workbench.mutants"},
+    "workbench.labs": {*CORE, "workbench"},
     "workbench.playground": {*CATALOGUE, "workbench"},
     "workbench.studies": {*CORE, "workbench"},
     "testing": {"kernel", "runtime", "service"},

@@ -368,6 +368,25 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Show claims of the lecture.",
             ["quorate lecture --list", "quorate lecture three-generals"],
         ),
+        "lab": Command(
+            f"{WORKBENCH}.lab:list_command",
+            "List the graded labs of the lecture.",
+            ["quorate lab", "quorate lab start paxos", "quorate lab grade paxos"],
+        ),
+        "lab start": Command(
+            f"{WORKBENCH}.lab:start_command",
+            "Write the handout and the skeleton of a lab.",
+            ["quorate lab start reliable_link", "quorate lab start my_lab.py --dir week3"],
+        ),
+        "lab grade": Command(
+            f"{WORKBENCH}.lab:grade_command",
+            "Grade a solution of a lab.",
+            [
+                "quorate lab grade",
+                "quorate lab grade paxos --stage crashes",
+                "quorate lab grade --lab paxos --keep-going --junit grades.xml",
+            ],
+        ),
         "flp": Command(
             f"{STUDIES}.flp.command:flp_command",
             "Show what a protocol gives up under FLP.",

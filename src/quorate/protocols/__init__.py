@@ -34,10 +34,6 @@ __all__ = [
 
 WITHIN_MAX = 6
 LISTED_MAX = 60
-MUTANTS_OF_FILES = (
-    "to define a mutant in your own file, add it as a world, as in "
-    "WORLDS = {'main': world, 'broken': …}, and pass --world broken"
-)
 
 
 class Protocol(msgspec.Struct, frozen=True):
@@ -132,9 +128,7 @@ def find(name: str) -> Protocol:
         if name and Path(name).is_dir():
             raise UsageError(f"expected a protocol or a Python file, got the directory {name}")
         if Path(name).suffix == ".py":
-            raise UsageError(
-                f"expected a protocol of the catalogue, got {name}; {MUTANTS_OF_FILES}"
-            )
+            raise UsageError(f"expected a protocol of the catalogue, got {name}")
         if Path(f"{name}.py").is_file():
             raise UsageError(f"unknown protocol {name!r}. Did you mean {name}.py?")
         raise unknown("protocol", name, names())

@@ -60,6 +60,7 @@ if TYPE_CHECKING:
     from quorate.workbench.modelcheck.checker import check as check
     from quorate.workbench.modelcheck.specs.checker import check_spec as check_spec
     from quorate.workbench.modelcheck.specs.walks import simulate_spec as simulate_spec
+    from quorate.workbench.mutants import mutant as mutant
     from quorate.workbench.sim.faults import Faults as Faults
     from quorate.workbench.sim.single_run import simulate as simulate
 
@@ -113,6 +114,7 @@ _EXPORTS = {
     "quorate.workbench.modelcheck.checker": ("check",),
     "quorate.workbench.modelcheck.specs.checker": ("check_spec",),
     "quorate.workbench.modelcheck.specs.walks": ("simulate_spec",),
+    "quorate.workbench.mutants": ("mutant",),
     "quorate.workbench.sim.faults": ("Faults",),
     "quorate.workbench.sim.single_run": ("simulate",),
 }

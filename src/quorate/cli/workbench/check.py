@@ -12,9 +12,10 @@ from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
 from quorate.errors import UsageError
 from quorate.kernel import Network
-from quorate.protocols import find, names
+from quorate.protocols import names
 from quorate.workbench import display
 from quorate.workbench.modelcheck.search import STATES_MAX
+from quorate.workbench.mutants import with_mutants
 
 MEMORY_MAX_BYTES = 4_000_000_000
 
@@ -98,7 +99,7 @@ def check_command(
             raise UsageError("--mutants checks each mutant in its own world: leave out the others")
         from quorate.cli.workbench.check_mutants import check_mutants
 
-        return check_mutants((find(protocol).name,) if protocol else names(), options, json)
+        return check_mutants((with_mutants(protocol),) if protocol else names(), options, json)
     if protocol is None:
         raise UsageError("name a protocol; quorate protocols lists them")
     options |= {

@@ -55,7 +55,7 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
     else:
         _report(header, result)
         if violation is not None and violation.trace is not None:
-            _print_counterexample(violation, violation.trace, path, result.reduced)
+            print_counterexample(violation, violation.trace, path, result.reduced)
     return result.exit_code
 
 
@@ -101,7 +101,8 @@ def _reduce_advice(result: Result) -> str:
     return ", or add --reduce, which leaves out what nobody can observe" if helps else ""
 
 
-def _print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
+def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
+    """Print a run that the checker has found. `reduced`: there may be a shorter one."""
     print(f"\n{verdict.name} is violated{_detail(verdict, trace, reduced)}:\n")
     display.print_diagram(trace)
     print()

@@ -19,10 +19,10 @@ from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, tr
 from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
 from quorate.errors import UsageError
 from quorate.kernel import noted
-from quorate.protocols import find, names, settings_of, unknown
+from quorate.protocols import names, settings_of, unknown
 from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES
-from quorate.workbench.mutants import world_maker
+from quorate.workbench.mutants import with_mutants, world_maker
 from quorate.workbench.sim import Faults, Scheduler, Task, executor_for
 from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.studies.mutant_search import find_all, searches
@@ -204,7 +204,7 @@ def _mutants(
     executor: AbstractContextManager[Executor | None],
     json: bool,
 ) -> int:
-    some = names() if protocol is None else (find(protocol).name,)
+    some = names() if protocol is None else (with_mutants(protocol),)
     work = searches(some, seeds or MUTANT_SEEDS, [scheduler] if scheduler else list(Scheduler))
     with executor as running:
         return find_all(work, running, json)

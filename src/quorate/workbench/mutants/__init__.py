@@ -11,6 +11,7 @@ import importlib.util
 import inspect
 import re
 from collections.abc import Callable, Mapping
+from pathlib import Path
 from typing import Any, Literal, TypeVar
 
 import msgspec
@@ -28,7 +29,8 @@ Broken = TypeVar("Broken", bound=type)
 class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     """A protocol without one of its checks, and the configuration that shows what the check is for.
 
-    `breaks` names the property that it must break. `found_by` says what finds the violation: the
+    `breaks` names the property that it must break, and `replacement` is the decorated class.
+    `found_by` says what finds the violation: the
     checker, or only random seeds of the simulator. `control` builds the same configuration with the
     check in place. `at_large` are settings for the simulator, if the checker's configuration is too
     small for it.
@@ -38,6 +40,7 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     protocol: str
     summary: str
     breaks: str
+    replacement: type
     world: WorldMaker
     control: WorldMaker
     found_by: Literal["check", "seeds"] = "check"
@@ -51,8 +54,11 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.structs.replace(world, properties=named)
 
 
-_DECLARED: dict[str, dict[str, Mutant]] = {}
-"""Mutants by protocol and name, in the order of their declarations."""
+_DECLARED: dict[type, Callable[[str], Mutant]] = {}
+"""For each class that `mutant` has decorated, a function from its protocol to its mutant.
+
+The worlds of a user's file are not defined yet when the decorator runs.
+"""
 
 
 def mutant(
@@ -63,31 +69,55 @@ def mutant(
     at_large: Mapping[str, Any] = {},
     **settings: Any,
 ) -> Callable[[Broken], Broken]:
-    """Declare a mutant of the protocol that the module is named after.
+    """Declare a class as a mutant: a deliberately broken role that a property must catch.
 
-    The mutant is a subclass of a role, or of a value that roles hold, and takes its place in the
-    protocol's `small` configuration, or in `world`. `settings` are those of the configuration, or
-    fields of World. A class without a base is a mutant by its settings alone. The docstring says
-    what is wrong.
+    The class is a subclass of a role, or of a value that roles hold, and takes the place of its
+    base in the world. A class without a base is a mutant by its settings alone. Its docstring says
+    what is wrong. `quorate check FILE --mutants` tests that each mutant of a file is caught, and
+    `--mutant NAME` runs one, by the name of its class in snake case.
+
+    Args:
+        breaks: The name of the property that the mutant must violate.
+        world: The function that builds its world. By default, this is the world "small" of the
+            file, or else "main".
+        found_by: "check" if the model checker finds the violation, "seeds" if only the simulator
+            does.
+        at_large: Settings for the simulator, if the checker's world is too small for it.
+        **settings: Arguments of the world's function, or fields of `World`, such as `crashes`.
+
+    Returns:
+        A class decorator, which returns the class unchanged.
+
+    Example:
+        >>> from quorate.protocols.paxos import Acceptor, Vote
+        >>> from quorate.workbench import mutant
+        >>> @mutant(breaks="agreement", crashes=1)
+        ... class ForgetsVote(Acceptor):
+        ...     '''The vote of an acceptor does not survive a crash.'''
+        ...
+        ...     vote: Vote | None = None
     """
 
     def declare(broken: Broken) -> Broken:
-        if ":" in broken.__module__:
-            raise UsageError(f"@mutant is for the catalogue; {protocols.MUTANTS_OF_FILES}")
-        protocol = broken.__module__.rpartition(".")[2]
-        worlds = worlds_of(protocol)
-        maker = world or worlds.get("small", worlds["main"])
-        name = re.sub(r"(?<!^)(?=[A-Z])", "_", broken.__name__).lower()
-        _DECLARED.setdefault(protocol, {})[name] = Mutant(
-            name=name,
-            protocol=protocol,
-            summary=" ".join((broken.__doc__ or "").split()).removesuffix("."),
-            breaks=breaks,
-            world=_configured(maker, settings, broken),
-            control=_configured(maker, settings),
-            found_by=found_by,
-            at_large=at_large,
-        )
+        @functools.cache
+        def resolve(protocol: str) -> Mutant:
+            worlds = worlds_of(protocol)
+            maker = world or worlds.get("small") or protocols.world_maker(protocol)
+            if not protocol.endswith(".py"):
+                maker = delivering(maker)
+            return Mutant(
+                name=re.sub(r"(?<!^)(?=[A-Z])", "_", broken.__name__).lower(),
+                protocol=protocol,
+                summary=" ".join((broken.__doc__ or "").split()).removesuffix("."),
+                breaks=breaks,
+                replacement=broken,
+                world=_configured(maker, settings, broken),
+                control=_configured(maker, settings),
+                found_by=found_by,
+                at_large=at_large,
+            )
+
+        _DECLARED[broken] = resolve
         return broken
 
     return declare
@@ -98,9 +128,11 @@ def _configured(maker: WorldMaker, settings: Mapping[str, Any], *new: type) -> W
     taken = inspect.signature(maker).parameters
     defaults = {name: value for name, value in settings.items() if name in taken}
     fields = {name: value for name, value in settings.items() if name not in taken}
+    for name in sorted(fields.keys() - World.__struct_fields__):
+        raise protocols.unknown("setting", name, [*taken, *World.__struct_fields__])
 
     def world(**changes: Any) -> World:
-        made = msgspec.structs.replace(delivering(maker)(**{**defaults, **changes}), **fields)
+        made = msgspec.structs.replace(maker(**{**defaults, **changes}), **fields)
         return swapped(made, *new)
 
     functools.update_wrapper(world, maker)
@@ -125,12 +157,53 @@ def swapped(world: World, *new: type) -> World:
 
 
 def find_mutants(protocol: str) -> tuple[Mutant, ...]:
-    """The mutants of a protocol, in the order of its module."""
+    """The mutants of a protocol of the catalogue or of a user's file, in the order of declaration.
+
+    Raises UsageError if a mutant in a file names an unknown property, or replaces nothing.
+    """
     name = f"{__name__}.{protocol}"
-    if not protocol.isidentifier() or importlib.util.find_spec(name) is None:
+    if protocol.endswith(".py"):
+        module = protocols.load_module(Path(protocol).resolve())
+    elif protocol.isidentifier() and importlib.util.find_spec(name) is not None:
+        module = importlib.import_module(name)
+    else:
         return ()
-    importlib.import_module(name)
-    return tuple(_DECLARED[protocol].values())
+    found = tuple(
+        resolve(protocol)
+        for broken, resolve in _DECLARED.items()
+        if getattr(module, broken.__name__, None) is broken
+        and (protocol.endswith(".py") or broken.__module__ == name)
+    )
+    if protocol.endswith(".py"):
+        for each in found:
+            _validate(each)
+    return found
+
+
+def _validate(mutant: Mutant) -> None:
+    """Reject a mutant that would be reported as surviving although it was never tested."""
+    world = mutant.world()
+    names = [prop.name for prop in world.properties]
+    if mutant.breaks not in names:
+        raise protocols.unknown("property", mutant.breaks, names)
+    is_subclass = issubclass(mutant.replacement, msgspec.Struct)
+    if is_subclass and world.processes == mutant.control().processes:
+        raise UsageError(
+            f"mutant {mutant.replacement.__name__} must be a subclass of a role in its world; "
+            "to use another world, pass world= to @mutant"
+        )
+
+
+def with_mutants(protocol: str) -> str:
+    """Return `protocol` if it is in the catalogue, or a file with mutants.
+
+    Raises UsageError otherwise.
+    """
+    if not protocol.endswith(".py"):
+        return protocols.find(protocol).name
+    if not find_mutants(protocol):
+        raise UsageError(f"{protocol} has no mutants: decorate a subclass of a role with @mutant")
+    return protocol
 
 
 def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -> WorldMaker:
@@ -139,7 +212,7 @@ def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -
         return protocols.world_maker(protocol, world)
     if world != "main":
         raise UsageError(f"mutant {mutant} has a world of its own: leave out world {world!r}")
-    mutants = {each.name: each.world for each in find_mutants(protocols.find(protocol).name)}
+    mutants = {each.name: each.world for each in find_mutants(with_mutants(protocol))}
     if mutant not in mutants:
         raise protocols.unknown("mutant", mutant, mutants)
     return mutants[mutant]

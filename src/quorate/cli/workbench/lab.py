@@ -1,0 +1,198 @@
+"""Graded labs: `quorate lab`, `quorate lab start` and `quorate lab grade`."""
+
+from __future__ import annotations
+
+import contextlib
+import shlex
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.units import time_option
+from quorate.cli.workbench.lab_worker import LabWorker, SolutionError
+from quorate.errors import UsageError
+from quorate.protocols import unknown
+from quorate.workbench.labs import Lab, all_labs, find_lab
+from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
+from quorate.workbench.labs.report import LabReport, StageReport
+from quorate.workbench.labs.stages import Mark
+
+STAGE_TIMEOUT_S = 300.0
+IMPORT = "import"
+"""The name under which a solution that cannot be imported fails."""
+
+LAB_HELP = "One of quorate lab, or a lecturer's FILE.py."
+
+
+def list_command(json: terminal.Json = False) -> None:
+    """List the graded labs, in the order of the lecture.
+
+    quorate lab start writes the handout and a skeleton of one, and quorate lab grade grades it.
+    """
+    labs = all_labs()
+    if json:
+        return terminal.print_json(
+            [
+                {
+                    "name": lab.name,
+                    "title": lab.title,
+                    "chapter": lab.chapter,
+                    "protocol": lab.protocol,
+                    "stages": [stage.name for stage in lab.stages],
+                }
+                for lab in labs
+            ]
+        )
+    terminal.table(("lab", "task", "chapter"), [(lab.name, lab.title, lab.chapter) for lab in labs])
+    print(f"\nStart one: quorate lab start {labs[0].name}")
+
+
+def start_command(
+    name: Annotated[str, typer.Argument(metavar="LAB", help=LAB_HELP)],
+    directory: Annotated[
+        Path | None, typer.Option("--dir", help="The folder to write to. [default: the lab's name]")
+    ] = None,
+    json: terminal.Json = False,
+) -> None:
+    """Write the handout of a lab, and a skeleton of its solution. No file is overwritten."""
+    lab = find_lab(name)
+    folder = directory or Path(lab.name)
+    files = {folder / file: text for file, text in starter_files(lab).items()}
+    if name.endswith(".py") and Path(name).resolve().parent != folder.resolve():
+        files[folder / Path(name).name] = Path(name).read_text("utf-8")  # the skeleton imports it
+    for path in files:
+        if path.exists():
+            raise UsageError(f"{path} exists already; move it away, or choose a folder with --dir")
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for path, text in files.items():
+            path.write_text(text, "utf-8")
+    except OSError as error:
+        raise UsageError(f"cannot write to {folder}: {error.strerror}") from error
+    if json:
+        return terminal.print_json({"lab": lab.name, "files": list(map(str, files))})
+    print(lab.title)
+    print(f"1. Read  {folder / HANDOUT}")
+    print(f"2. Edit  {folder / SOLUTION}")
+    print(f"3. Run   quorate lab grade {shlex.quote(str(folder))}")
+
+
+def grade_command(
+    solution: Annotated[
+        Path,
+        typer.Argument(
+            metavar="[SOLUTION]",
+            help=f"A solution, or the folder with {SOLUTION}. [default: this folder]",
+            show_default=False,
+        ),
+    ] = Path(),
+    stage: Annotated[
+        str | None, typer.Option(metavar="NAME", help="Grade only this stage.")
+    ] = None,
+    keep_going: Annotated[
+        bool, typer.Option("--keep-going", help="Grade the stages after a failed one, too.")
+    ] = False,
+    lab: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help=f"Fail unless it solves this lab. {LAB_HELP}"),
+    ] = None,
+    timeout: Annotated[
+        float, time_option("Fail a stage that takes longer.", least_s=1)
+    ] = STAGE_TIMEOUT_S,
+    junit: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="Also write the grades as JUnit XML.")
+    ] = None,
+    json: terminal.Json = False,
+) -> int:
+    """Grade a solution, stage by stage. A failed stage shows a short run that breaks a property.
+
+    The exit code is 0 if all stages count as passed, and 1 if one fails. A search that is cut
+    short without finding a violation counts as passed, and says how far it went.
+    """
+    file = str(_solution_file(solution))
+    expected = None if lab is None else find_lab(lab)
+    with contextlib.closing(LabWorker(file, timeout)) as worker:
+        name, names, failure = _load(worker, file, expected)
+        if stage is not None and names and stage not in names:
+            raise unknown("stage", stage, names)
+        stages = []
+        for each in _grades(worker, names if stage is None else (stage,), failure, keep_going):
+            stages.append(each)
+            if not json:
+                _print_stage(each, max(map(len, (each.stage, *names))))
+    report = LabReport(name, file, tuple(stages))
+    if json:
+        terminal.print_json(report.to_json())
+    else:
+        _print_ending(report)
+    if junit is not None:
+        try:
+            junit.write_bytes(report.to_junit())
+        except OSError as error:
+            raise UsageError(f"cannot write {junit}: {error.strerror}") from error
+    return 0 if report.passed else 1
+
+
+def _solution_file(path: Path) -> Path:
+    file = path / SOLUTION if path.is_dir() else path
+    if file.suffix == ".py" and file.is_file():
+        return file
+    nearby = sorted(str(each.parent) for each in Path().glob(f"*/{SOLUTION}"))
+    if nearby:
+        advice = f"name the folder of your lab, as in: quorate lab grade {shlex.quote(nearby[0])}"
+    else:
+        advice = "create one with: quorate lab start LAB"
+    raise UsageError(f"there is no solution at {file}; {advice}")
+
+
+def _load(
+    worker: LabWorker, file: str, expected: Lab | None
+) -> tuple[str | None, tuple[str, ...], str | None]:
+    """Return the name of the lab, those of its stages, and why the solution cannot be graded."""
+    try:
+        name, stages = worker.load()
+    except SolutionError as error:
+        failure = str(error)
+    else:
+        if expected is None or expected.name == name:
+            return name, stages, None
+        failure = f"{file} must solve the lab {expected.name}, but solves {name}"
+    if expected is None:
+        return None, (), failure
+    return expected.name, tuple(stage.name for stage in expected.stages), failure
+
+
+def _grades(
+    worker: LabWorker, names: tuple[str, ...], failure: str | None, keep_going: bool
+) -> Iterator[StageReport]:
+    has_failed = False
+    for name in names or (IMPORT,):
+        if has_failed and not keep_going:
+            report = StageReport(name, Mark.SKIPPED)
+        elif failure is not None:
+            report = StageReport(name, Mark.FAILED, failure)
+        else:
+            report = worker.grade(name)
+        has_failed |= report.mark is Mark.FAILED
+        yield report
+
+
+def _print_stage(report: StageReport, column: int) -> None:
+    mark_column = max(map(len, Mark))
+    label = f"{report.stage:<{column}}  {report.mark:<{mark_column}}  "
+    print(terminal.wrapped(label + report.detail, " " * len(label)), flush=True)
+
+
+def _print_ending(report: LabReport) -> None:
+    for stage in report.stages:
+        if stage.explanation:
+            print(f"\nStage {stage.stage}:\n{stage.explanation}")
+        if stage.trace:
+            print(f"Open it in the playground: quorate play {shlex.quote(stage.trace)}")
+    cut_short = [stage.stage for stage in report.stages if stage.mark is Mark.CUT_SHORT]
+    caveat = f" ({', '.join(cut_short)} only as far as it was checked)" if cut_short else ""
+    print()
+    terminal.say(f"Stages passed: {report.score} of {len(report.stages)}{caveat}")

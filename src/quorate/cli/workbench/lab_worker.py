@@ -1,0 +1,229 @@
+"""Grades stages in a child process, so that no mistake in a solution can crash or hang the grader.
+
+The parent never imports the solution. Drawing a failing run executes the student's handlers again,
+so the child does that too, and sends back only text.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import logging
+import multiprocessing
+import os
+import signal
+import sys
+import time
+from collections.abc import Callable, Iterator
+from multiprocessing.connection import Connection
+from multiprocessing.process import BaseProcess
+from pathlib import Path
+from typing import Any
+
+from quorate._util import terminal
+from quorate.cli.hang_detector import detect_hangs
+from quorate.cli.workbench.shrink_report import print_shrunk
+from quorate.errors import QuorateError, UsageError
+from quorate.kernel import Kind, Trace, forget, noted
+from quorate.workbench import display
+from quorate.workbench.labs.lab import lab_of
+from quorate.workbench.labs.report import StageReport
+from quorate.workbench.labs.stages import Grade, Mark
+from quorate.workbench.lint.introspection import error_location
+from quorate.workbench.lint.world_warnings import find_warnings
+from quorate.workbench.sim import Shrunk, shrink
+from quorate.workbench.trace_world import world_of
+
+IMPORT_TIMEOUT_S = 30.0
+POLL_S = 0.5
+SHRINK_CPU_S = 10.0
+MEMORY_MAX_BYTES = 4 << 30
+LINES_DRAWN = 40
+STEPS_SHOWN = 20
+EXPLANATION_MAX = 100_000
+"""The most characters of an explanation, which includes what the student's handlers print."""
+
+
+class SolutionError(Exception):
+    """A solution raised an error, ended its process, or did not finish in time."""
+
+
+class LabWorker:
+    """A child process that runs one solution. It is started again after it has died."""
+
+    def __init__(self, file: str, timeout_s: float) -> None:
+        self._file = file
+        self._timeout_s = timeout_s
+        self._child: tuple[BaseProcess, Connection] | None = None
+
+    def load(self) -> tuple[str, tuple[str, ...]]:
+        """Return the name of the solution's lab, and those of its stages. Raises SolutionError."""
+        names: tuple[str, tuple[str, ...]] = self._call(
+            min(IMPORT_TIMEOUT_S, self._timeout_s), _load, self._file
+        )
+        return names
+
+    def grade(self, stage: str) -> StageReport:
+        """Grade one stage. Whatever the solution does, the result is a report."""
+        began = time.monotonic()
+        try:
+            report: StageReport = self._call(self._timeout_s, _grade, self._file, stage)
+        except SolutionError as error:
+            return StageReport(stage, Mark.FAILED, str(error), seconds=time.monotonic() - began)
+        return report
+
+    def close(self) -> None:
+        """End the child process."""
+        if self._child is not None:
+            process, connection = self._child
+            process.kill()
+            process.join()
+            connection.close()
+            self._child = None
+
+    def _call(self, timeout_s: float, function: Callable[..., Any], *arguments: str) -> Any:
+        process, connection = self._child = self._child or _start_child()
+        try:
+            connection.send((function, arguments))
+            if not _wait(connection, timeout_s):
+                self.close()
+                raise SolutionError(
+                    f"timed out after {timeout_s:g} s: look for an endless loop in {self._file}"
+                )
+            result = connection.recv()
+        except (EOFError, OSError):
+            process.join(1)
+            self.close()
+            raise SolutionError(
+                f"the process that ran {self._file} ended with exit code {process.exitcode}"
+            ) from None
+        if isinstance(result, SolutionError):
+            raise result
+        return result
+
+
+def _wait(connection: Connection, timeout_s: float) -> bool:
+    """Wait for the child's result, and show the time on a terminal. Returns False on a timeout."""
+    began = time.monotonic()
+    with terminal.ticker() as tick:
+        while not connection.poll(POLL_S):
+            waited_s = time.monotonic() - began
+            if waited_s > timeout_s:
+                return False
+            if tick:
+                tick.show(f"grading for {waited_s:.0f} s")
+    return True
+
+
+def _start_child() -> tuple[BaseProcess, Connection]:
+    context = multiprocessing.get_context("spawn")
+    ours, theirs = context.Pipe()
+    process = context.Process(target=_serve, args=(theirs, terminal.width()), daemon=True)
+    process.start()
+    theirs.close()
+    return process, ours
+
+
+def _serve(connection: Connection, columns: int) -> None:
+    """The main function of the child: run the functions that the parent sends."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # on Ctrl-C, the parent ends this process
+    os.environ["COLUMNS"] = str(columns)
+    nowhere = os.open(os.devnull, os.O_WRONLY)
+    for stream in (1, 2):  # a print in a handler would run a million times, and corrupt --json
+        os.dup2(nowhere, stream)
+    logging.disable()
+    if sys.platform == "linux":
+        import resource
+
+        with contextlib.suppress(ValueError):  # the hard limit is lower already
+            resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_MAX_BYTES, MEMORY_MAX_BYTES))
+    while True:
+        function, arguments = connection.recv()
+        try:
+            with detect_hangs():
+                result = function(*arguments)
+        except BaseException as error:  # also SystemExit, which a handler may raise
+            result = SolutionError(_describe(error))
+        connection.send(result)
+
+
+def _describe(error: BaseException) -> str:
+    is_ours = isinstance(error, QuorateError)
+    text = str(error) if is_ours else f"{type(error).__name__}: {error}"
+    text = text.replace(f"{Path.cwd()}{os.sep}", "")
+    return text if "line " in text else text + error_location(error.__cause__ or error)
+
+
+def _load(file: str) -> tuple[str, tuple[str, ...]]:
+    lab = lab_of(file)
+    return lab.name, tuple(stage.name for stage in lab.stages)
+
+
+def _grade(file: str, name: str) -> StageReport:
+    began = time.monotonic()
+    forget()
+    grade = next(stage for stage in lab_of(file).stages if stage.name == name).grade(file)
+    explanation = io.StringIO()
+    path = Path(file).with_name(f"failed-{name}.json")
+    saved = False
+    with contextlib.suppress(OSError):
+        path.unlink(missing_ok=True)  # from an earlier version of the solution
+    if grade.trace is not None:
+        shrunk = _shrink(grade.trace)
+        with contextlib.suppress(OSError):  # a read-only folder must not change the grade
+            display.write_trace(shrunk.trace if shrunk else grade.trace, path)
+            saved = True
+        with contextlib.redirect_stdout(explanation):
+            _explain(grade, grade.trace, shrunk, path if saved else None)
+    return StageReport(
+        name,
+        grade.mark,
+        grade.detail,
+        grade.violated,
+        explanation.getvalue()[-EXPLANATION_MAX:].strip("\n"),
+        str(path) if saved else None,
+        time.monotonic() - began,
+    )
+
+
+def _shrink(trace: Trace) -> Shrunk | None:
+    """Shrink a simulated run. The checker's runs are as short as possible already."""
+    if trace.header.executor != "sim" or trace.header.violated is None:
+        return None
+    try:
+        with _interrupted_after(SHRINK_CPU_S):
+            return shrink(trace)
+    except (UsageError, KeyboardInterrupt):  # for example, if the failure needs long delays
+        return None
+
+
+@contextlib.contextmanager
+def _interrupted_after(cpu_s: float) -> Iterator[None]:
+    """Raise KeyboardInterrupt after some processor time. `shrink` then returns its best result."""
+    if sys.platform == "win32":
+        yield
+        return
+    signal.signal(signal.SIGPROF, signal.default_int_handler)
+    signal.setitimer(signal.ITIMER_PROF, cpu_s)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_PROF, 0)
+
+
+def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | None) -> None:
+    """Print a failing run as `quorate check` and `quorate simulate` do."""
+    if shrunk is not None:
+        print_shrunk(shrunk, path)
+    elif trace.header.executor == "check":
+        # Imported here because these load the checker, which a failed simulation does not need.
+        from quorate.cli.workbench.check_world import print_counterexample
+        from quorate.workbench.modelcheck import Status, Verdict
+
+        verdict = Verdict(str(grade.violated), Kind.ALWAYS.value, Status.VIOLATED, trace=trace)
+        print_counterexample(verdict, trace, path, reduced=True)
+    else:
+        display.print_diagram(trace, LINES_DRAWN)
+        print()
+        display.print_steps(display.lines_of(trace), STEPS_SHOWN, "the playground has them all")
+    display.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))

@@ -1,0 +1,101 @@
+"""Parts for the worlds of labs, which have to work with actors of any design."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterable
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import (
+    Actor,
+    Effect,
+    Event,
+    NodeId,
+    Output,
+    Property,
+    Send,
+    SetTimer,
+    Timeout,
+    View,
+    core,
+    plan_of,
+)
+
+
+class Stopped(Actor):
+    """Takes the place of a node that has crashed for good before the run begins.
+
+    Attributes:
+        me: The name of that node.
+    """
+
+
+def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Property:
+    """Let a property take the inputs of a run from the lab instead of from the solution.
+
+    Validity compares decisions with the outputs `Proposed`. If the solution emitted those, it could
+    propose and decide the same constant on every node, and would pass without sending a message.
+
+    Args:
+        prop: A property that reads inputs as outputs, such as `Proposed`.
+        inputs: Pairs of a node and such an output. Outputs of these types that the solution emits
+            are hidden from the property.
+
+    Returns:
+        A property of the same name and kind.
+    """
+    given = tuple(inputs)
+    kinds = tuple({type(output) for _, output in given})
+
+    def holds(view: View) -> bool:
+        others = (each for each in view.emitted if not isinstance(each[1], kinds))
+        return prop.holds(View(view.actors, (*given, *others)))
+
+    return msgspec.structs.replace(prop, holds=holds)
+
+
+def limited(actor: Actor, timeouts: int, unreachable: Iterable[NodeId] = ()) -> Actor:
+    """Limit what an actor can do, so that the model checker has fewer states to explore.
+
+    A solution that retries with ever higher numbers has infinitely many states. The limits only
+    remove runs: a timer that does not expire is a slow one, and a message that is not sent is a
+    lost one. So a violated invariant is still a real bug, but progress can no longer be required.
+
+    Args:
+        actor: One of the student's actors.
+        timeouts: How many of its timers may expire between two starts.
+        unreachable: The actors to which all its messages are lost.
+
+    Returns:
+        An actor of a subclass with the same name.
+    """
+    fields = msgspec.structs.asdict(actor)
+    subclass = _limited_class(type(actor), frozenset(unreachable))
+    made: Actor = subclass(**fields, timeouts_left=timeouts)
+    return made
+
+
+@functools.cache
+def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
+    def step(self: Any, event: Event) -> tuple[Actor, tuple[Effect, ...]]:
+        if type(core(event)) is Timeout:
+            if not self.timeouts_left:
+                return self, ()
+            self = msgspec.structs.replace(self, timeouts_left=self.timeouts_left - 1)
+        after, effects = plan_of(type(self)).step(self, event)
+        return after, tuple(
+            effect
+            for effect in effects
+            if not (type(effect) is Send and effect.to in unreachable)
+            and not (type(effect) is SetTimer and not after.timeouts_left)
+        )
+
+    return msgspec.defstruct(
+        base.__name__,
+        [("timeouts_left", int, 0)],
+        bases=(base,),
+        module=base.__module__,
+        namespace={"step": step},
+    )

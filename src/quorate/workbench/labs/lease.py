@@ -1,0 +1,237 @@
+"""The lab on leases and fencing tokens."""
+
+from __future__ import annotations
+
+import random
+
+import msgspec
+
+from quorate.kernel import Clocks, NodeId, View, World, always
+from quorate.properties import lease
+from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
+from quorate.workbench.labs.harness import Stopped, limited
+from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.sockets import OnSockets
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.sim import Faults
+
+HANDOUT = """
+    A lease is a lock that expires, so that a crashed holder does not block the
+    others forever. But a holder's write can be delayed until after its lease has
+    expired. Build a lease that a majority grants, and a resource that uses *fencing
+    tokens* to reject such late writes.
+
+    ## Interface
+
+    The nodes c1, c2 and c3 each run your `Client`, the nodes a1, a2 and a3 your
+    `Acceptor`, and the node r your `Resource`. Some runs have fewer clients, or one
+    acceptor. Every client wants to hold the lease and write at least once.
+
+    - `Client.acceptors` has the names of all acceptors, and `Client.resource` the
+      name of the resource.
+    - `Acceptor.term_ms` is how long a grant should last, by the acceptor's clock.
+    - `Client.lease_ms` is a little shorter: while that much time passes on a
+      client's clock, less than `term_ms` passes on any acceptor's.
+    - Clients and acceptors are `Timed` actors: `ctx.at_ms` is the node's own clock.
+    - A token is a `Ballot(round, self.me)`, which compares by round and then by
+      name. A later holder must have a higher token. `Ballot()` is the lowest.
+    - A client that holds the lease writes by emitting `ctx.output(Used(token))`,
+      and then sending a message of yours to the resource.
+    - The resource emits `ctx.output(Written(token))` for each write that it accepts.
+
+    ## Fault model
+
+    Messages may be lost, duplicated, reordered and delayed for any time. Every node
+    may pause, so its timers may expire late. It may also crash, and then restarts
+    with only its `Stable` fields. One acceptor may be down for good. In the end, the
+    other nodes are up and messages get through. Without faults, a message takes at
+    most 2 ms.
+
+    Clocks run at slightly different speeds, and show unrelated times. A clock may
+    start again after a crash, so do not keep a time in a `Stable` field.
+
+    ## Properties
+
+    - **no two holders** (invariant): no `Used` follows a `Used` with a higher token.
+    - **no stale write** (invariant): no `Written` follows a `Written` with a higher
+      token.
+    - **tokens are genuine** (invariant): a client uses only tokens with its own
+      name, and the resource writes only tokens that were used.
+    - **every client gets its turn** (liveness): a write of every client is accepted.
+
+    ## Hints
+
+    An acceptor grants the lease to one client at a time. A client cannot know when
+    a grant was made, only that this was after it sent the request. A restarted
+    acceptor may have made a grant that has not expired yet. Clients that split the
+    acceptors between them should retry after a random time.
+"""
+
+SKELETON = """
+    from quorate.properties.lease import Used, Written
+    from quorate.workbench import Actor, Ballot, Context, Message, NodeId, Stable, Timed
+    from quorate.workbench.labs.lease import LAB
+
+
+    class Acquire(Message, frozen=True):
+        token: Ballot
+
+
+    class Write(Message, frozen=True):
+        token: Ballot
+
+
+    class Client(Timed):
+        acceptors: tuple[NodeId, ...]
+        resource: NodeId
+        lease_ms: int
+
+        def on_start(self, ctx: Context, recovered: bool) -> None:
+            pass  # Acquire the lease, then emit Used(token) and send a Write.
+
+        def on_timer(self, ctx: Context, timer: str) -> None:
+            pass
+
+
+    class Acceptor(Timed):
+        term_ms: int
+
+        def on_acquire(self, ctx: Context, src: NodeId, m: Acquire) -> None:
+            pass
+
+
+    class Resource(Actor):
+        def on_write(self, ctx: Context, src: NodeId, m: Write) -> None:
+            pass  # Accept a write with ctx.output(Written(m.token)).
+
+
+    WORLDS = LAB.solution(client=Client, acceptor=Acceptor, resource=Resource)
+"""
+
+ACCEPTORS = ("a1", "a2", "a3")
+TERM_MS = 200
+DRIFT_PPM = 20_000
+CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
+"""Time in the checker: one term passes at some point. Only the simulator lets clocks drift."""
+
+
+def _are_genuine(view: View) -> bool:
+    # The other invariants compare tokens, and would hold if all clients used the same one.
+    used = view.outputs(lease.Used)
+    written = {output.token for _, output in view.outputs(lease.Written)}
+    are_own = all(output.token.proposer == node for node, output in used)
+    return are_own and written <= {output.token for _, output in used}
+
+
+def _world(
+    roles: Roles, clients: int, acceptors: tuple[NodeId, ...], term_ms: int, drift_ppm: int
+) -> World:
+    names = [f"c{number}" for number in range(1, clients + 1)]
+    lease_ms = lease.lease_ms(term_ms, drift_ppm)
+
+    def all_wrote(view: View) -> bool:
+        return {output.token.proposer for _, output in view.outputs(lease.Written)} >= set(names)
+
+    return World(
+        processes=(
+            *(
+                roles.create("client", name, acceptors=acceptors, resource="r", lease_ms=lease_ms)
+                for name in names
+            ),
+            *(roles.create("acceptor", name, term_ms=term_ms) for name in acceptors),
+            roles.create("resource", "r"),
+        ),
+        observers=(lease.Ledger("ledger"),),
+        properties=(
+            lease.exclusion,
+            lease.fencing,
+            always("tokens are genuine", _are_genuine),
+            msgspec.structs.replace(lease.progress, holds=all_wrote),
+        ),
+        crashes=1,
+    )
+
+
+def world(roles: Roles, clients: int = 3, down: str = "", crashing: str = "") -> World:
+    """Clients c1…, three acceptors and r.
+
+    `down`: an acceptor that has crashed before the start. `crashing`: only the nodes whose names
+    begin with this may crash or pause.
+    """
+    base = _world(roles, clients, ACCEPTORS, TERM_MS, DRIFT_PPM)
+    actors = tuple(Stopped(down) if actor.me == down else actor for actor in base.processes)
+    crashable = frozenset(actor.me for actor in actors if actor.me.startswith(crashing))
+    return msgspec.structs.replace(base, processes=actors, crashable=crashable)
+
+
+def small(roles: Roles, crashes: str = "a1") -> World:
+    """Two clients and one acceptor, for the checker. `crashes`: the node that may crash once."""
+    base = _world(roles, 2, ACCEPTORS[:1], TERM_MS, DRIFT_PPM)
+    return msgspec.structs.replace(
+        base,
+        processes=tuple(limited(actor, timeouts=3) for actor in base.processes),
+        properties=base.properties[:-1],
+        crashable=frozenset({crashes}),
+        clocks=CLOCKS,
+        bounds=("three timeouts for each node", "one crash"),
+    )
+
+
+def _with_clocks(model: FaultModel) -> FaultModel:
+    def draw_faults(draw: random.Random) -> Faults:
+        return msgspec.structs.replace(
+            model(draw), drift_ppm=DRIFT_PPM, skew_ms=5_000, pause_ms=(50, 500)
+        )
+
+    return draw_faults
+
+
+LAB = Lab(
+    name="lease",
+    title="A lease with a fence",
+    chapter="Paxos",
+    protocol="lease",
+    handout=HANDOUT,
+    skeleton=SKELETON,
+    roles=("client", "acceptor", "resource"),
+    worlds={"main": world, "small": small},
+    stages=(
+        Simulated(
+            name="no-faults",
+            summary="Three clients compete. Every message arrives once.",
+            faults=_with_clocks(no_faults),
+            runs=10,
+        ),
+        Simulated(
+            name="loss",
+            summary="Messages are lost, duplicated, delayed and reordered, and nodes pause.",
+            faults=_with_clocks(lossy),
+            runs=150,
+        ),
+        Simulated(
+            name="crashes",
+            summary="Nodes also crash and restart, and one acceptor may be down for good.",
+            cases=(
+                Case(),
+                Case(settings={"down": "a1"}),
+                Case(settings={"crashing": "r"}),
+                Case(settings={"crashing": "a"}),
+            ),
+            faults=_with_clocks(crashing),
+            runs=150,
+        ),
+        Exhaustive(
+            name="all-schedules",
+            summary="Two clients, one acceptor, and one crash of the acceptor or the resource.",
+            cases=(Case("small"), Case("small", {"crashes": "r"})),
+        ),
+        MessageCost(
+            name="cost",
+            summary="One client and no faults.",
+            cases=(Case(settings={"clients": 1}),),
+            messages_max=20,
+            until=lease.Written,
+        ),
+        OnSockets(name="sockets", summary="The same actors run in real time.", restarts=("r",)),
+    ),
+)

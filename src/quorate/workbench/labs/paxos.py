@@ -1,0 +1,189 @@
+"""The lab on consensus."""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate.kernel import NodeId, View, World
+from quorate.properties import consensus
+from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
+from quorate.workbench.labs.harness import Stopped, limited, with_inputs
+from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.sockets import OnSockets
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+
+HANDOUT = """
+    Several nodes each propose a value, and all of them must decide on the same one.
+    Unlike in two-phase commit, no single node may be able to block the others.
+
+    ## Interface
+
+    The nodes p1, p2 and p3 each run your `Proposer`, and the nodes a1, a2 and a3
+    each run your `Acceptor`. Some runs have fewer proposers.
+
+    - `Proposer.value` is the value that this node proposes, a `str`.
+    - `Proposer.acceptors` and `Acceptor.acceptors` have the names of all acceptors.
+      Proposers do not know each other.
+    - A proposer emits `ctx.output(Decided(value))` when it knows the decision.
+      Repeating an output is harmless.
+
+    ## Fault model
+
+    Messages may be lost, duplicated, reordered and delayed for any time. Every node
+    may crash at any moment, and then restarts with only its `Stable` fields. One
+    acceptor or one proposer may be down for good. In the end, the other nodes are
+    up and messages get through. Without faults, a message takes at most 2 ms.
+
+    ## Properties
+
+    - **agreement** (invariant): no two decisions differ, even across crashes.
+    - **validity** (invariant): a decided value is the value of some proposer.
+    - **termination** (liveness): every running proposer decides.
+
+    ## Hints
+
+    In Paxos, a proposer picks a ballot that nobody has used. In phase 1, a majority
+    of the acceptors promise to accept no lower ballot, and report the last value
+    that they accepted, with its ballot. The proposer adopts the reported value with
+    the highest ballot, or its own if there is none. In phase 2, it asks the
+    acceptors to accept that value, which is decided once a majority has done so. A
+    proposer that gets no majority retries with a higher ballot.
+
+    `Ballot(round, self.me)` is unique, and compares by round and then by name.
+    `Ballot()` is lower than all others. Count distinct senders, and only replies to
+    the current ballot. Random timeouts keep proposers from preempting each other
+    forever. Decide what each role must remember across a crash.
+"""
+
+SKELETON = """
+    from quorate.properties.consensus import Decided
+    from quorate.workbench import Actor, Ballot, Context, Map, Message, NodeId, Stable
+    from quorate.workbench.labs.paxos import LAB
+
+
+    class Prepare(Message, frozen=True):
+        ballot: Ballot
+
+
+    class Proposer(Actor):
+        acceptors: tuple[NodeId, ...]
+        value: str
+
+        def on_start(self, ctx: Context, recovered: bool) -> None:
+            pass  # Get a value chosen, and emit it with ctx.output(Decided(value)).
+
+        def on_timer(self, ctx: Context, timer: str) -> None:
+            pass
+
+
+    class Acceptor(Actor):
+        acceptors: tuple[NodeId, ...]
+
+        def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
+            pass
+
+
+    WORLDS = LAB.solution(proposer=Proposer, acceptor=Acceptor)
+"""
+
+ACCEPTORS = ("a1", "a2", "a3")
+VALUES = {"p1": "red", "p2": "green", "p3": "blue"}
+
+
+def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
+    """Proposers p1… and three acceptors. `down`: a node that has crashed before the start."""
+    values = dict(list(VALUES.items())[:proposers])
+    running = {name: value for name, value in values.items() if name != down}
+
+    def all_decided(view: View) -> bool:
+        return running.keys() <= {node for node, _ in view.outputs(consensus.Decided)}
+
+    proposals = [(name, consensus.Proposed(value)) for name, value in running.items()]
+    actors = (
+        *(roles.create("proposer", me, acceptors=ACCEPTORS, value=values[me]) for me in values),
+        *(roles.create("acceptor", me, acceptors=ACCEPTORS) for me in ACCEPTORS),
+    )
+    return World(
+        processes=tuple(Stopped(down) if actor.me == down else actor for actor in actors),
+        properties=(
+            consensus.agreement,
+            with_inputs(consensus.validity, proposals),
+            msgspec.structs.replace(consensus.termination, holds=all_decided),
+        ),
+        crashes=1,
+    )
+
+
+def small(roles: Roles, retries: bool = False) -> World:
+    """Two proposers whose majorities share only a2, for the checker.
+
+    Either p1 may retry once, or any node may crash once.
+    """
+    base = world(roles, proposers=2)
+    unreachable: dict[NodeId, tuple[NodeId, ...]] = {"p1": ("a3",), "p2": ("a1",)}
+    return msgspec.structs.replace(
+        base,
+        processes=tuple(
+            limited(actor, int(retries and actor.me in VALUES), unreachable.get(actor.me, ()))
+            for actor in base.processes
+        ),
+        properties=base.properties[:-1],
+        crashes=0 if retries else 1,
+        bounds=("each proposer reaches two acceptors", "one timeout each or one crash"),
+    )
+
+
+_CASES = (
+    Case(),
+    Case(settings={"down": "a1"}),
+    Case(),
+    Case(settings={"down": "p1"}),
+    Case(),
+    Case(settings={"down": "a3"}),
+)
+
+LAB = Lab(
+    name="paxos",
+    title="Consensus with Paxos",
+    chapter="Paxos",
+    protocol="paxos",
+    handout=HANDOUT,
+    skeleton=SKELETON,
+    roles=("proposer", "acceptor"),
+    worlds={"main": world, "small": small},
+    stages=(
+        Simulated(
+            name="no-faults",
+            summary="One proposer, then three that compete. Every message arrives once.",
+            cases=(Case(settings={"proposers": 1}), Case()),
+            faults=no_faults,
+            runs=40,
+        ),
+        Simulated(
+            name="loss",
+            summary="Messages are lost, duplicated, delayed and reordered, and nodes pause.",
+            faults=lossy,
+            runs=800,
+        ),
+        Simulated(
+            name="crashes",
+            summary="Nodes also crash and restart, and one may be down for good.",
+            cases=_CASES,
+            faults=crashing,
+            runs=800,
+        ),
+        Exhaustive(
+            name="all-schedules",
+            summary="Two proposers, with a timeout each or with one crash at any point.",
+            cases=(Case("small"), Case("small", {"retries": True})),
+            reduce=True,
+        ),
+        MessageCost(
+            name="cost",
+            summary="One proposer and no faults.",
+            cases=(Case(settings={"proposers": 1}),),
+            messages_max=18,
+        ),
+        OnSockets(name="sockets", summary="The same actors run in real time.", restarts=("a2",)),
+    ),
+)

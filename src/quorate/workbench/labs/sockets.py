@@ -1,0 +1,139 @@
+"""The last stage of a lab: the student's actors run in real time, on TCP sockets and real files."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+import tempfile
+import time
+from pathlib import Path
+
+from quorate.kernel import Actor, NodeId, Output, World, brief, roles_of
+from quorate.runtime import Address, Cluster, Node, run
+from quorate.runtime.fault_proxy import HOST, FaultProxy
+from quorate.workbench.labs.harness import Stopped
+from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
+from quorate.workbench.sim.monitor import Monitor
+
+POLL_S = 0.02
+OUTPUTS_SHOWN = 8
+
+
+class OnSockets(Stage, frozen=True, kw_only=True):
+    """A stage that runs each node on `quorate.runtime`, with loopback sockets and a log on disk.
+
+    The nodes share one process. The stage passes once all `eventually` properties have held for
+    `steady_s` without a violation. A real run cannot be repeated, so a failure has no trace.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations, each of which is run once.
+        restarts: The nodes that are stopped and restarted from their logs after the first output.
+        steady_s: How long the `eventually` properties must hold, in seconds. It must be longer than
+            any pause between two requests of the lab's clients.
+        timeout_s: The most seconds until they hold.
+    """
+
+    restarts: tuple[NodeId, ...] = ()
+    steady_s: float = 0.5
+    timeout_s: float = 30.0
+
+    def grade(self, file: str) -> Grade:
+        for case in self.cases:
+            with tempfile.TemporaryDirectory(prefix="quorate-lab-") as directory:
+                cluster = _LiveRun(world_for(file, case), Path(directory))
+                failure = run(cluster.judge(self))
+            if failure is not None:
+                return failure
+        return Grade(Mark.PASSED, f"no violation in {self.extent()}")
+
+    def extent(self) -> str:
+        runs = "1 run" if len(self.cases) == 1 else f"{len(self.cases)} runs"
+        restarts = f", with a restart of {', '.join(self.restarts)}" if self.restarts else ""
+        return f"{runs} over TCP{restarts}"
+
+
+class _LiveRun:
+    """The nodes of one world, and the simulator's monitor, which judges their outputs."""
+
+    def __init__(self, world: World, directory: Path) -> None:
+        self._initial = {each.me: each for each in world.processes if type(each) is not Stopped}
+        self._hosts = {role: world.processes[index].me for role, index in world.hosts().items()}
+        self._directory = directory
+        self._cluster = Cluster("lab", secret=secrets.token_bytes(16))
+        # The proxy gives every node its peers' addresses before those have chosen their ports.
+        self._proxy = FaultProxy(self._initial)
+        self._nodes: dict[NodeId, Node] = {}
+        self._monitor = Monitor(world, self._roles)
+        self._monitor.unsettled.clear()  # nodes are only stopped between steps
+        self._outputs: list[str] = []
+        self._errors: list[BaseException] = []
+
+    async def judge(self, stage: OnSockets) -> Grade | None:
+        """Run the nodes until the stage is decided. Returns the failure, if there is one."""
+        await self._proxy.start()
+        try:
+            for name in self._initial:
+                self._proxy.register(name, await self._start(name, (HOST, 0)))
+            violated = await self._watch(stage)
+        finally:
+            for node in self._nodes.values():
+                await node.stop()
+            await self._proxy.stop()
+        if self._errors:
+            raise self._errors[0]
+        if violated is None:
+            return None
+        within = "" if self._monitor.violated else f" for {stage.timeout_s:g} s"
+        outputs = "; ".join(self._outputs[-OUTPUTS_SHOWN:]) or "none"
+        return Grade(Mark.FAILED, f"violates {violated}{within}; last outputs: {outputs}", violated)
+
+    async def _watch(self, stage: OnSockets) -> str | None:
+        """Return the name of a violated property, or None on success and after a node's error."""
+        restarts = list(stage.restarts)
+        began = unmet_at = time.monotonic()
+        while not self._errors and self._monitor.violated is None:
+            await asyncio.sleep(POLL_S)
+            now = time.monotonic()
+            unmet = self._monitor.unmet_eventually()
+            if restarts and (self._outputs or unmet is None):
+                name = restarts.pop()
+                address = self._nodes[name].transport.address
+                await self._nodes[name].stop()
+                await self._start(name, address)
+                unmet_at = time.monotonic()
+            elif unmet is not None:
+                unmet_at = now
+                if now - began > stage.timeout_s:
+                    return unmet
+            elif now - unmet_at > stage.steady_s:
+                break
+        return self._monitor.violated
+
+    async def _start(self, name: NodeId, address: Address) -> Address:
+        self._nodes[name] = node = Node(
+            self._initial[name],
+            directory=self._directory / name,
+            cluster=self._cluster,
+            peers=self._proxy.peers(name),
+            listen=address,
+            hosts=self._hosts,
+            on_output=self._on_output,
+            on_stop=self._on_stop,
+        )
+        await node.start()
+        return node.transport.address
+
+    def _roles(self) -> dict[NodeId, Actor]:
+        actors = self._initial | {name: node.actor for name, node in self._nodes.items()}
+        return {role.me: role for actor in actors.values() for role in roles_of(actor)}
+
+    def _on_output(self, role: NodeId, output: Output) -> None:
+        self._outputs.append(f"{role} {brief(output)}")
+        self._monitor.output(role, output)
+        self._monitor.check_state()
+
+    def _on_stop(self, error: BaseException | None) -> None:
+        if error is not None:
+            self._errors.append(error)

@@ -1,0 +1,280 @@
+"""The stages of a lab that run in virtual time, and the grade that each one gives."""
+
+from __future__ import annotations
+
+import enum
+import random
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from quorate.errors import ProtocolBug
+from quorate.kernel import Header, Kind, NodeId, Output, Trace, World
+from quorate.protocols import build_world
+from quorate.workbench.labs.fault_models import FaultModel, no_faults
+from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
+from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.traces.cost import measure
+from quorate.workbench.traces.diagram_model import build_diagram
+
+STEPS_MAX = 100_000
+"""The most steps of one simulated run. The catalogue's protocols need a few thousand."""
+
+FURTHER_SEEDS = 8
+"""How many more seeds are tried after a failure, in the hope of a shorter failing run."""
+
+COST_SEEDS = 5
+
+
+class Mark(enum.StrEnum):
+    """The outcome of a stage."""
+
+    PASSED = "passed"
+    CUT_SHORT = "cut short"  # a search reached its limit without finding a violation
+    FAILED = "failed"
+    SKIPPED = "skipped"
+
+    @property
+    def passes(self) -> bool:
+        """Whether the student gets credit. A correct design may have too many states to explore."""
+        return self in (Mark.PASSED, Mark.CUT_SHORT)
+
+
+class Grade(msgspec.Struct, frozen=True):
+    """The result of one stage.
+
+    `detail` says what was checked, or what went wrong. `violated` names the broken property, and
+    `trace` is a run that shows the failure.
+    """
+
+    mark: Mark
+    detail: str
+    violated: str | None = None
+    trace: Trace | None = None
+
+
+class Case(msgspec.Struct, frozen=True):
+    """One configuration in which a stage runs the solution.
+
+    Attributes:
+        world: The name of one of the lab's worlds.
+        settings: The arguments of that world's function.
+    """
+
+    world: str = "main"
+    settings: Mapping[str, Any] = {}
+
+
+class Stage(msgspec.Struct, frozen=True, kw_only=True):
+    """The base class of stages."""
+
+    name: str
+    summary: str
+    cases: tuple[Case, ...] = (Case(),)
+
+    def grade(self, file: str) -> Grade:
+        """Judge a solution, in this process and without a time limit.
+
+        Args:
+            file: The path of the solution.
+
+        Returns:
+            The mark, what was checked, and a failing run if there is one.
+        """
+        raise NotImplementedError
+
+    def extent(self) -> str:
+        """Describe how much the stage checks.
+
+        Returns:
+            A few words for the handout, such as "200 simulated runs".
+        """
+        raise NotImplementedError
+
+
+class Simulated(Stage, frozen=True, kw_only=True):
+    """A stage that simulates runs under random faults, and requires progress once they have ended.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations, which take turns.
+        faults: Draws the faults of a run from a `random.Random`, as `lossy` does.
+        runs: The number of runs. Their seeds are fixed, so a grade can be repeated.
+    """
+
+    faults: FaultModel
+    runs: int
+
+    def grade(self, file: str) -> Grade:
+        worlds = [world_for(file, case) for case in self.cases]
+        failures: list[Run] = []
+        for seed in range(self.runs):
+            if failures and seed > failures[0].seed + FURTHER_SEEDS:
+                break
+            run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)))
+            if run.violated:
+                failures.append(run)
+            elif run.bounded and not failures:
+                return _too_long(run)
+        if not failures:
+            return Grade(Mark.PASSED, f"no violation in {self.extent()}")
+        shortest = min(failures, key=lambda run: run.steps)
+        seed = shortest.seed
+        header = header_for(file, self.cases[seed % len(worlds)], "sim")
+        run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)), header)
+        if run.violated != shortest.violated:
+            raise ProtocolBug(
+                f"a run violated {shortest.violated}, but not when it was repeated: handlers must "
+                "not use random, time or global variables"
+            )
+        return violation(run.violated, run.trace)
+
+    def extent(self) -> str:
+        return f"{self.runs:,} simulated runs"
+
+
+class Exhaustive(Stage, frozen=True, kw_only=True):
+    """A stage that model-checks the invariants: it explores every schedule of a small world.
+
+    If the search reaches `states_max` without finding a violation, the stage is marked "cut short".
+    The student gets credit, and the report says how far the search went. The stage also simulates
+    the world "main" once without faults, so that a solution that does nothing fails.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations, each of which is searched.
+        states_max: The most states to explore in each configuration.
+        reduce: Whether to skip the steps that no property can observe, as `check` does.
+    """
+
+    states_max: int = 100_000
+    reduce: bool = False
+
+    def grade(self, file: str) -> Grade:
+        # Imported here because the checker needs numpy, which listing and starting labs do not.
+        from quorate.workbench.modelcheck import check
+
+        # A solution that does nothing satisfies every invariant, and must not get credit for that.
+        progress = Simulated(name=self.name, summary="", faults=no_faults, runs=1).grade(file)
+        if not progress.mark.passes:
+            return progress
+        results = []
+        for case in self.cases:
+            world = world_for(file, case)
+            invariants = tuple(prop for prop in world.properties if prop.kind is Kind.ALWAYS)
+            result = check(
+                msgspec.structs.replace(world, properties=invariants),
+                header=header_for(file, case, "check"),
+                states_max=self.states_max,
+                reduce=self.reduce,
+            )
+            if result.violation is not None:
+                return violation(result.violation.name, result.violation.trace)
+            results.append(result)
+        states = sum(result.distinct for result in results)
+        bounds = dict.fromkeys(bound for result in results for bound in result.bounds)
+        within = f"; bounds: {'; '.join(bounds)}" if bounds else ""
+        if depths := [result.depth for result in results if result.exit_code]:
+            return Grade(
+                Mark.CUT_SHORT,
+                f"no invariant is violated in the first {states:,} states, to a depth of about "
+                f"{min(depths)}; longer schedules were not checked{within}",
+            )
+        return Grade(Mark.PASSED, f"the invariants hold in all {states:,} states{within}")
+
+    def extent(self) -> str:
+        return f"model checking, up to {self.states_max * len(self.cases):,} states"
+
+
+class MessageCost(Stage, frozen=True, kw_only=True):
+    """A stage that counts the messages between nodes in runs without faults.
+
+    Everything that an actor sends to one node in one step counts as one message.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations. The most expensive run counts.
+        messages_max: The most messages that a run may take.
+        during_ms: How long messages are counted, in virtual time. With 0, they are counted until
+            the last new output.
+        until: If given, messages are counted until the first output of this type instead.
+    """
+
+    messages_max: int
+    during_ms: int = 0
+    until: type[Output] | None = None
+
+    def grade(self, file: str) -> Grade:
+        counted = []
+        for case in self.cases:
+            world = world_for(file, case)
+            for seed in range(COST_SEEDS):
+                faults = no_faults(random.Random(seed))
+                faults = msgspec.structs.replace(faults, unsafe_ms=self.during_ms)
+                run = _simulate(world, seed, faults, header_for(file, case, "sim"))
+                if run.violated:  # otherwise a solution that sends nothing would be the cheapest
+                    return violation(run.violated, run.trace)
+                if run.bounded:
+                    return _too_long(run)
+                assert run.trace is not None  # because it has a header
+                trace = self._counted_part(run.trace, world)
+                counted.append((measure(build_diagram(trace, world.processes)).messages, trace))
+        messages, trace = max(counted, key=lambda pair: pair[0])
+        detail = f"{messages:,} messages (limit {self.messages_max:,})"
+        if messages > self.messages_max:
+            return Grade(Mark.FAILED, detail, trace=trace)
+        return Grade(Mark.PASSED, detail)
+
+    def _counted_part(self, trace: Trace, world: World) -> Trace:
+        if self.during_ms:
+            end = sum(record.at_us <= self.during_ms * 1000 for record in trace.records)
+        else:
+            first_seen: dict[tuple[NodeId, Output], int] = {}
+            for number, step in enumerate(build_diagram(trace, world.processes).steps, start=1):
+                for emitted in step.outputs:
+                    first_seen.setdefault(emitted, number)
+            awaited = (at for (_, output), at in first_seen.items() if type(output) is self.until)
+            end = next(awaited, max(first_seen.values(), default=len(trace.records)))
+        return Trace(trace.header, trace.records[:end])
+
+    def extent(self) -> str:
+        output = f"the first {self.until.__name__}" if self.until else "the last output"
+        end = f"in the first {self.during_ms:,} ms" if self.during_ms else f"until {output}"
+        return f"at most {self.messages_max:,} messages {end}"
+
+
+def world_for(file: str, case: Case) -> World:
+    """Build the world of a case with the actors of a solution."""
+    return build_world(file, case.world, case.settings)
+
+
+def header_for(file: str, case: Case, executor: str) -> Header:
+    """Return the header from which `quorate play` builds the same world again."""
+    return Header(protocol=file, world=case.world, settings=dict(case.settings), executor=executor)
+
+
+def violation(name: str | None, trace: Trace | None) -> Grade:
+    """Return the grade for a violated property."""
+    return Grade(Mark.FAILED, f"violates {name}", name, trace)
+
+
+def _simulate(world: World, seed: int, faults: Faults, header: Header | None = None) -> Run:
+    with watch_shared_state(world):
+        run = simulate(world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX)
+    # All nodes of a run share one Python process. Nodes that agree through a global variable would
+    # pass every stage, and fail on separate machines.
+    for warning in shared_state_warnings(world):
+        raise ProtocolBug(warning)
+    return run
+
+
+def _too_long(run: Run) -> Grade:
+    return Grade(
+        Mark.FAILED,
+        f"a run was stopped without a verdict after {run.steps:,} steps in {run.virtual_ms:,} ms "
+        "of virtual time: look for messages that trigger each other forever, or very short timers",
+    )

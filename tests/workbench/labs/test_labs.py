@@ -1,0 +1,216 @@
+"""Each lab: its skeleton fails, the catalogue's protocol passes, and its mutants fail."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from quorate.errors import ProtocolBug, UsageError
+from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Simulated, all_labs, find_lab
+from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
+from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.studies.lecture.outline import CHAPTERS
+from workbench.labs.catalogue import write_solution
+
+RAFT = str(Path(__file__).with_name("raft.py"))
+
+BREAKS_INSTEAD = {
+    "failure_detector.takes_silence": "eventual strong accuracy",
+    "failure_detector.takes_old_for_new": "eventual strong accuracy",
+    "two_phase_commit.coordinator_forgets": "AC1 agreement",
+    "paxos.reuses_ballot": "validity",
+    "paxos.decides_early": "agreement",
+    "generals.keeps_it_to_itself": "agreement",
+    "generals.believes_the_path": "agreement",
+}
+"""The mutants that break another property of the lab before the one that they declare."""
+
+CORRECT_IN_THE_LAB = {
+    "causal_multicast.delivers_what_is_left",  # members do not crash, so views never change
+    "failure_detector.forgets_incarnation",  # incarnations need not be reported
+    "failure_detector.says_it_once",  # likewise
+    "paxos.counts_whenever",  # needs a proposer that may not start another round
+    "paxos.gives_up_on_duplicates",  # likewise
+    "replicated_store.promises_truncated",  # the log is not truncated
+    "lease.keeps_grants",  # grants expire after 200 ms, so keeping them delays nobody for long
+}
+"""The mutants whose missing check does not matter for the lab's task."""
+
+MISSED: set[str] = set()
+"""The mutants that are wrong, but pass. docs/reference/labs.md lists them."""
+
+MUTANTS = {
+    f"{lab.name}.{mutant.name}": mutant
+    for lab in all_labs()
+    for mutant in find_mutants(lab.protocol)
+}
+
+
+def stage_of(lab: str, name: str) -> Stage:
+    return next(stage for stage in find_lab(lab).stages if stage.name == name)
+
+
+def shortened(stage: Stage) -> Stage:
+    if isinstance(stage, Simulated):
+        return msgspec.structs.replace(stage, runs=len(stage.cases))
+    if isinstance(stage, Exhaustive):
+        return msgspec.structs.replace(stage, states_max=500, reduce=False)
+    return stage
+
+
+def failures(stages: tuple[Stage, ...], file: str) -> dict[str, Grade]:
+    grades = {stage.name: stage.grade(file) for stage in stages}
+    return {name: grade for name, grade in grades.items() if not grade.mark.passes}
+
+
+def skeleton(folder: Path, lab: str, *edits: tuple[str, str]) -> str:
+    text = starter_files(find_lab(lab))[SOLUTION]
+    for old, new in edits:
+        assert old in text
+        text = text.replace(old, new, 1)
+    (folder / SOLUTION).write_text(text)
+    return str(folder / SOLUTION)
+
+
+def test_the_labs_are_in_the_order_of_the_lecture() -> None:
+    places = [list(CHAPTERS).index(lab.chapter) for lab in all_labs()]
+    assert places == sorted(places)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Path) -> None:
+    lab = find_lab(name)
+    file = skeleton(tmp_path, name)
+    worlds = [world_for(file, case) for stage in lab.stages for case in stage.cases]
+    terms = {each.name for each in (*lab.stages, *(p for w in worlds for p in w.properties))}
+    handout = starter_files(lab)[HANDOUT]
+    assert [term for term in terms if f"**{term}**" not in handout] == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_skeleton_fails_the_first_stage(name: str, tmp_path: Path) -> None:
+    grade = shortened(find_lab(name).stages[0]).grade(skeleton(tmp_path, name))
+    assert grade.mark is Mark.FAILED
+    assert grade.trace is not None
+    assert f"**{grade.violated}**" in find_lab(name).handout
+
+
+@pytest.mark.parametrize("stage", ["all-schedules", "cost"])
+def test_doing_nothing_earns_no_stage(stage: str, tmp_path: Path) -> None:
+    assert stage_of("paxos", stage).grade(skeleton(tmp_path, "paxos")).violated == "termination"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", NAMES)
+def test_the_catalogue_passes_a_short_form(name: str, tmp_path: Path) -> None:
+    stages = tuple(map(shortened, find_lab(name).stages))
+    assert failures(stages, write_solution(tmp_path, name)) == {}
+
+
+@pytest.mark.slow
+def test_raft_passes_a_short_form() -> None:
+    assert failures(tuple(map(shortened, find_lab("replicated_store").stages)), RAFT) == {}
+
+
+@pytest.mark.parametrize(
+    ("mutant", "stage"),
+    [
+        ("reliable_link.delivers_again", "loss"),
+        ("reliable_link.delivers_in_any_order", "all-schedules"),
+        ("causal_multicast.delivers_at_once", "all-schedules"),
+        ("failure_detector.falls_silent", "no-faults"),
+        ("two_phase_commit.always_aborts", "no-faults"),
+        ("two_phase_commit.works_on", "all-schedules"),
+        ("paxos.forgets_vote", "crashes"),
+        ("replicated_store.forgets_votes", "crashes"),
+        ("lease.without_fencing", "loss"),
+        ("generals.listens_too_long", "all-schedules"),
+        ("two_phase_commit.changes_its_mind", "sockets"),
+    ],
+)
+def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> None:
+    lab, _, name = mutant.partition(".")
+    chosen = stage_of(lab, stage)
+    if isinstance(chosen, OnSockets):
+        chosen = msgspec.structs.replace(chosen, restarts=())
+    grade = chosen.grade(write_solution(tmp_path, lab, name))
+    assert (grade.mark, grade.violated) == (Mark.FAILED, MUTANTS[mutant].breaks)
+
+
+def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Path) -> None:
+    file = write_solution(tmp_path, "two_phase_commit")
+    stage = stage_of("two_phase_commit", "all-schedules")
+    assert stage.grade(file).mark is Mark.PASSED
+    assert msgspec.structs.replace(stage, states_max=10).grade(file).mark is Mark.CUT_SHORT
+
+
+def test_the_limit_on_messages_is_exact(tmp_path: Path) -> None:
+    file = write_solution(tmp_path, "paxos")
+    stages = [msgspec.structs.replace(stage_of("paxos", "cost"), messages_max=n) for n in (12, 11)]
+    assert [stage.grade(file).mark for stage in stages] == [Mark.PASSED, Mark.FAILED]
+
+
+def test_a_solution_that_makes_no_progress_on_sockets_fails(tmp_path: Path) -> None:
+    stage = msgspec.structs.replace(stage_of("paxos", "sockets"), timeout_s=0.1)
+    assert stage.grade(skeleton(tmp_path, "paxos")).violated == "termination"
+
+
+PROPOSES = "pass  # Get a value chosen, and emit it with ctx.output(Decided(value))."
+
+
+def test_a_solution_cannot_propose_its_own_constant(tmp_path: Path) -> None:
+    imports = ("import Decided", "import Decided, Proposed")
+    constant = (PROPOSES, "ctx.output(Proposed('x')); ctx.output(Decided('x'))")
+    file = skeleton(tmp_path, "paxos", imports, constant)
+    assert stage_of("paxos", "no-faults").grade(file).violated == "validity"
+
+
+def test_nodes_cannot_agree_through_a_global_variable(tmp_path: Path) -> None:
+    variable = ("class Prepare", "VALUES = []\n\n\nclass Prepare")
+    shares = (PROPOSES, "VALUES.append(self.value); ctx.output(Decided(VALUES[0]))")
+    with pytest.raises(ProtocolBug, match="VALUES"):
+        stage_of("paxos", "no-faults").grade(skeleton(tmp_path, "paxos", variable, shares))
+
+
+def test_a_run_that_never_ends_fails_without_naming_a_property(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorate.workbench.labs.stages.STEPS_MAX", 5)
+    grade = stage_of("paxos", "no-faults").grade(write_solution(tmp_path, "paxos"))
+    assert (grade.mark, grade.violated) == (Mark.FAILED, None)
+
+
+def test_a_role_with_a_renamed_field_is_told_the_right_one(tmp_path: Path) -> None:
+    file = skeleton(tmp_path, "paxos", ("value: str", "wish: str"))
+    with pytest.raises(UsageError, match="me, acceptors, value"):
+        stage_of("paxos", "no-faults").grade(file)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("name", NAMES)
+def test_the_catalogue_passes(name: str, tmp_path: Path) -> None:
+    assert failures(find_lab(name).stages, write_solution(tmp_path, name)) == {}
+
+
+@pytest.mark.nightly
+def test_raft_passes() -> None:
+    assert failures(find_lab("replicated_store").stages, RAFT) == {}
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("mutant", MUTANTS)
+def test_each_mutant_fails_with_the_property_that_it_breaks(mutant: str, tmp_path: Path) -> None:
+    lab, _, name = mutant.partition(".")
+    file = write_solution(tmp_path, lab, name)
+    stages = [stage for stage in find_lab(lab).stages if not isinstance(stage, OnSockets)]
+    grades = ((stage.name, stage.grade(file)) for stage in stages)
+    stage, grade = next((each for each in grades if not each[1].mark.passes), (None, None))
+    print(stage)
+    if mutant in CORRECT_IN_THE_LAB | MISSED:
+        assert grade is None
+    else:
+        assert grade is not None
+        assert grade.violated == BREAKS_INSTEAD.get(mutant, MUTANTS[mutant].breaks)
