@@ -37,6 +37,7 @@ VARIES = (
     (re.compile(r"/folder-\w+\?"), "/#?"),
     (re.compile(r"\(folder-\w+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
+    (re.compile(r'(?<="seconds": )[\d.]+'), "#"),
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds), .*"), r"\1"),  # random results
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),
     (re.compile(r"(^seed \d+ .*\n)+", re.MULTILINE), "seed # …\n"),

@@ -69,7 +69,8 @@ class LabWorker:
         try:
             report: StageReport = self._call(self._timeout_s, _grade, self._file, stage)
         except SolutionError as error:
-            return StageReport(stage, Mark.FAILED, str(error), seconds=time.monotonic() - began)
+            seconds = round(time.monotonic() - began, 1)
+            return StageReport(stage, Mark.FAILED, str(error), seconds=seconds)
         return report
 
     def close(self) -> None:
@@ -182,7 +183,7 @@ def _grade(file: str, name: str) -> StageReport:
         grade.violated,
         explanation.getvalue()[-EXPLANATION_MAX:].strip("\n"),
         str(path) if saved else None,
-        time.monotonic() - began,
+        round(time.monotonic() - began, 1),
     )
 
 
