@@ -77,7 +77,8 @@ ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
 HEARTBEATS_PER_ELECTION_MIN = 5
-"""A leader counts as late after half an election timeout; one lost heartbeat must take less."""
+"""A leader counts as late after half an election timeout. One lost heartbeat must not cause
+that."""
 
 Protocol = Literal["multi_paxos", "pbft"]
 LogFormat = Literal["text", "json"]

@@ -14,16 +14,16 @@ from quorate.service.etcd_url import EtcdUrl
 
 
 class MemberStatus(msgspec.Struct, frozen=True):
-    """What a member says about itself.
+    """The status that a member reports about itself.
 
     Attributes:
-        member: Its id in hexadecimal, as etcdctl shows it.
-        leader: The id of its leader; "" if it knows none.
-        version: Its version of etcd.
-        term: Its term in Raft.
-        revision: The revision of its store.
-        size_bytes: The size of its database file.
-        errors: Its alarms and other complaints.
+        member: The member's id in hexadecimal, as etcdctl shows it.
+        leader: The id of the leader; "" if the member knows of none.
+        version: The version of etcd.
+        term: The Raft term.
+        revision: The revision of the member's store.
+        size_bytes: The size of the database file.
+        errors: The active alarms and other errors.
     """
 
     member: str
@@ -36,19 +36,19 @@ class MemberStatus(msgspec.Struct, frozen=True):
 
     @property
     def leads(self) -> bool:
-        """Whether it takes itself for the leader."""
+        """Whether the member believes that it is the leader."""
         return self.member == self.leader
 
 
 async def survey(url: EtcdUrl, timeout_s: float) -> dict[str, MemberStatus | ServiceError]:
-    """The status of the member at each address, or why there is none."""
+    """Query the member at each address. Returns its status, or the error."""
     members = [msgspec.structs.replace(url, endpoints=(at,)) for at in url.endpoints]
     responses = await asyncio.gather(*(_ask(member, timeout_s) for member in members))
     return dict(zip(url.endpoints, responses, strict=True))
 
 
 async def _ask(member: EtcdUrl, timeout_s: float) -> MemberStatus | ServiceError:
-    async def greet(exchange: Exchange) -> None:  # the usual greeting needs a leader
+    async def greet(exchange: Exchange) -> None:  # the default probe needs a leader
         await exchange(Method.STATUS, schema.StatusRequest())
 
     channel = Channel(member, greet)

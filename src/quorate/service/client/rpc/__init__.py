@@ -18,5 +18,5 @@ Invariants:
   prove that, the write raises OutcomeUnknown.
 - A watch delivers whole revisions in order. After a reconnect it resumes without a gap, or else
   starts again from a snapshot or raises an error.
-- A client never switches to another cluster unless the file that it was given names that cluster.
+- A client switches to another cluster only if the file or folder that it was given is replaced.
 """
