@@ -9,7 +9,7 @@ from typing import Any
 from unittest import mock
 
 from quorate import WriteResult
-from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.items import Change, Item, KeyEvent
 
 LEASE = 7
 KEY = b"queue/7"
@@ -25,7 +25,7 @@ def item(key: bytes, lease: int = 0) -> Item:
 
 
 def deletion(key: bytes) -> Change:
-    return Change(2, (Event(key, None),))
+    return Change(2, (KeyEvent(key, None),))
 
 
 class ScriptedCore:

@@ -11,7 +11,7 @@ import pytest
 
 from quorate import OutcomeUnknown, PermissionDenied, Unavailable
 from quorate._util import clock
-from quorate.service.api.items import Change, Event
+from quorate.service.api.items import Change, KeyEvent
 from quorate.service.client.recipes.lease import LeasedKey, Renewal
 from quorate.testing import World, simulate
 from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
@@ -158,7 +158,7 @@ async def test_a_deleted_key_ends_the_lease_only_if_the_leader_confirms(world: W
         core.keep_alive.return_value = is_alive
         lease = await granted(core)
         lease.watch_key()
-        core.deliver(Change(1, (Event(KEY, item(KEY)),), is_snapshot=True))
+        core.deliver(Change(1, (KeyEvent(KEY, item(KEY)),), is_snapshot=True))
         await asyncio.sleep(1)
         assert not lease.expired.is_set()
         core.deliver(deletion(KEY))

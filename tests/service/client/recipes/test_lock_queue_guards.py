@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, Unavailable
-from quorate.service.api.items import Change, Event
+from quorate.service.api.items import Change, KeyEvent
 from quorate.service.api.results import RangeResult
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, evict_holders
@@ -85,7 +85,7 @@ async def test_a_waiter_reads_the_queue_again_only_when_the_key_ahead_is_gone(wo
     for gone in deletion(AHEAD.key), Change(2, (), is_snapshot=True):
         core = scripted_core()
         contender, acquiring = await waiting_behind(core, (MINE, AHEAD), (MINE,))
-        core.deliver(Change(1, (Event(AHEAD.key, AHEAD),)))
+        core.deliver(Change(1, (KeyEvent(AHEAD.key, AHEAD),)))
         await asyncio.sleep(0.1)
         assert not acquiring.done()
         core.deliver(gone)
