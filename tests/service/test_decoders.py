@@ -256,12 +256,12 @@ def new_link(me: str, dial: str | None = None) -> AuthenticatedLink:
 
 def rosters(_: Path) -> list[bytes]:
     members = Members(cluster="c", protocol="pbft", replicas=replicas_on(["a", "b", "c", "d"]))
-    return [signed_config.encode_roster(with_keys(members).members)]
+    return [signed_config.encode_config(with_keys(members).members)]
 
 
 @fuzzed("service/api/pbft/signed_config.py", rosters)
 def roster_of_another_operator(data: bytes, _: Path) -> None:
-    assert signed_config.decode_roster(data, public_key("01" * 32)) is None
+    assert signed_config.decode_config(data, public_key("01" * 32)) is None
 
 
 def handshake_frames(_: Path) -> list[bytes]:

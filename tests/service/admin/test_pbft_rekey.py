@@ -191,8 +191,8 @@ def test_an_earlier_roster_does_not_bring_a_key_back() -> None:
         keyring = Keyring(
             signed_config.signed_by(cluster.operator_key, first), mock.Mock(), lambda _: None
         )
-        keyring.adopt(signed_config.encode_roster(first))
-        return keyring.roster.epoch
+        keyring.adopt(signed_config.encode_config(first))
+        return keyring.members.epoch
 
     assert epoch_after_hearing_the_first() == 2
     with without("an earlier roster is ignored"):

@@ -85,12 +85,12 @@ def forges_roster(server: Server) -> None:
     replicas = {node: replace(each, key=mine) for node, each in config.replicas.items()}
     forged = signed_config.signed_by(config.secret, replace(config.public(), replicas=replicas))
     assert forged.operator == public_key(config.secret)
-    _shows(server, signed_config.encode_roster(replace(forged, operator=config.operator)))
+    _shows(server, signed_config.encode_config(replace(forged, operator=config.operator)))
 
 
 def keeps_first_roster(server: Server) -> None:
     """Never learn of new keys, and go on showing the first ones."""
-    _shows(server, signed_config.encode_roster(server.config))
+    _shows(server, signed_config.encode_config(server.config))
 
 
 def _shows(server: Server, announcement: bytes) -> None:

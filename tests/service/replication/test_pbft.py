@@ -23,7 +23,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
-from quorate.service.api.pbft.credentials import Answers, replica_group
+from quorate.service.api.pbft.credentials import Responses, replica_group
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.config import Members, load_config, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
@@ -166,7 +166,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
         client: str, write: messages.Write
     ) -> messages.Written | messages.ReadResponse | messages.ErrorResponse:
         answer = backend.executor.execute(Operation(client, 1, messages.encode_body([write])))
-        [message] = msgspec.msgpack.decode(answer, type=Answers)
+        [message] = msgspec.msgpack.decode(answer, type=Responses)
         return message
 
     assert told("owner", opened) == messages.Written(7, 1, applied(0))
@@ -190,7 +190,7 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
         [told] = msgspec.msgpack.decode(
-            backend.executor.execute(Operation("c", 1, op)), type=Answers
+            backend.executor.execute(Operation("c", 1, op)), type=Responses
         )
         assert told == messages.ErrorResponse(RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, mock.ANY)
 
@@ -227,7 +227,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
     told = backend.executor.execute(Operation("c", 1, messages.encode_body(asked)))
-    first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Answers)
+    first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Responses)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
     assert second == messages.ErrorResponse(
         RequestKind.QUERY,

@@ -17,7 +17,7 @@ from quorate.service.replication.operator_events import OperatorEvents
 
 log = logging.getLogger(__name__)
 
-ROSTER_FILE = "roster.toml"
+SIGNED_CONFIG_FILE = "roster.toml"
 """The file in the data directory that holds the latest signed config."""
 
 
@@ -46,13 +46,13 @@ class ReplicaKeys:
         self._public_keys = config.keys()
         self._events = events
         self._on_replaced = on_replaced
-        self._file = Path(config.directory) / ROSTER_FILE
-        self._keyring = Keyring(config.public(), node.transport, self._on_new_roster)
+        self._file = Path(config.directory) / SIGNED_CONFIG_FILE
+        self._keyring = Keyring(config.public(), node.transport, self._on_new_config)
 
     @property
     def epoch(self) -> int:
         """The epoch of the latest signed config."""
-        return self._keyring.roster.epoch
+        return self._keyring.members.epoch
 
     def load(self) -> None:
         """Load the saved signed config. Raises UsageError if it replaces this replica's key."""
@@ -63,15 +63,15 @@ class ReplicaKeys:
                 "this replica: edit cluster.toml instead, and run `quorate cert sign`"
             )
         if self._file.exists():
-            self._keyring.adopt(signed_config.encode_roster(load_members(self._file)))
+            self._keyring.adopt(signed_config.encode_config(load_members(self._file)))
         if self._is_replaced():
             raise self._replaced_error()
 
     def greeting(self, hello: messages.Hello, binding: bytes) -> messages.Hello:
         """The greeting for one connection, with the signed config and this replica's proof."""
-        return signed_config.signed_greeting(hello, self._config, self._keyring.roster, binding)
+        return signed_config.signed_greeting(hello, self._config, self._keyring.members, binding)
 
-    def _on_new_roster(self, latest: Members) -> None:
+    def _on_new_config(self, latest: Members) -> None:
         self._events.record(messages.EventKind.MEMBERS, f"using the keys of epoch {latest.epoch}")
         former = self._public_keys
         self._public_keys = latest.keys()
@@ -88,7 +88,7 @@ class ReplicaKeys:
 
     def _is_replaced(self) -> bool:
         node = self._config.node
-        latest = self._keyring.roster.replicas.get(node)
+        latest = self._keyring.members.replicas.get(node)
         return latest is None or latest.key != self._config.replicas[node].key
 
     def _replaced_error(self) -> UsageError:

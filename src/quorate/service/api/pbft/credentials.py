@@ -26,7 +26,7 @@ from quorate.service.api.messages import (
     Written,
 )
 from quorate.service.api.pbft.signatures import Purpose, is_signed, sign
-from quorate.service.api.pbft.signed_config import decode_roster, encode_roster
+from quorate.service.api.pbft.signed_config import decode_config, encode_config
 from quorate.service.config import Members
 
 CHECKPOINT_INTERVAL = 256
@@ -36,7 +36,7 @@ WINDOW = 512
 
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
-Answers = list[Written | ReadResponse | Changes | SnapshotPart | ErrorResponse]
+Responses = list[Written | ReadResponse | Changes | SnapshotPart | ErrorResponse]
 """The result of one operation: a response to each of its requests. The response to a Watch has no
 events: it admits the watch, and names the current revision. The response to a ReadSnapshot has the
 digest of the store as its body."""
@@ -101,37 +101,37 @@ class Keyring:
     nodes as they reconnect.
 
     Args:
-        roster: The signed configuration that the node starts with.
+        members: The signed configuration that the node starts with.
         transport: The node's connections.
         on_change: Called with each later signed configuration.
     """
 
     def __init__(
-        self, roster: Members, transport: Transport, on_change: Callable[[Members], None]
+        self, members: Members, transport: Transport, on_change: Callable[[Members], None]
     ) -> None:
         assert transport.cluster.keys is not None
-        self.roster = roster
+        self.members = members
         self._transport = transport
         self._on_change = on_change
         self._keys = transport.cluster.keys
-        self._keys.announcement = encode_roster(roster)
+        self._keys.announcement = encode_config(members)
         self._keys.on_announcement = self.adopt
 
     def adopt(self, encoded: bytes) -> None:
         """Use the keys in a configuration, if the operator has signed it and it is a later one."""
         if encoded == self._keys.announcement:
             return
-        roster = decode_roster(encoded, self.roster.operator)
-        if roster is not None and self.is_later(roster):
-            self.roster = roster
-            self._keys.set_public(roster.keys())
-            self._keys.announcement = encode_roster(roster)
+        candidate = decode_config(encoded, self.members.operator)
+        if candidate is not None and self.is_later(candidate):
+            self.members = candidate
+            self._keys.set_public(candidate.keys())
+            self._keys.announcement = encode_config(candidate)
             self._transport.reconnect()
-            self._on_change(roster)
+            self._on_change(candidate)
 
-    def is_later(self, roster: Members) -> bool:
+    def is_later(self, candidate: Members) -> bool:
         """Whether a signed configuration supersedes the current one."""
         # An attacker steals n2's key, and the operator replaces it in epoch 2. The configuration of
         # epoch 1 still has a valid signature. If a node accepted it, the attacker could replay it
         # and be n2 again.
-        return roster.cluster == self.roster.cluster and roster.epoch > self.roster.epoch
+        return candidate.cluster == self.members.cluster and candidate.epoch > self.members.epoch

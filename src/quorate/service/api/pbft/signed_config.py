@@ -28,33 +28,33 @@ def new_private_key() -> str:
 
 def signed_by(operator_key: str, members: Members) -> Members:
     """Sign a configuration for the next epoch with the operator's private key."""
-    roster = replace(members, operator=public_key(operator_key), epoch=members.epoch + 1)
-    return replace(roster, signature=sign(operator_key, Purpose.ROSTER, _content(roster)).hex())
+    signed = replace(members, operator=public_key(operator_key), epoch=members.epoch + 1)
+    return replace(signed, signature=sign(operator_key, Purpose.CONFIG, _content(signed)).hex())
 
 
-def encode_roster(members: Members) -> bytes:
+def encode_config(members: Members) -> bytes:
     """Encode a signed configuration for the network; b"" if the cluster has no operator."""
     if not members.operator:
         return b""
     return messages.encode_body(_content(members) | {"signature": members.signature})
 
 
-def decode_roster(encoded: bytes, operator: str) -> Members | None:
+def decode_config(encoded: bytes, operator: str) -> Members | None:
     """Decode a configuration; None if it is malformed or this operator has not signed it."""
     try:
-        roster = msgspec.msgpack.decode(encoded, type=Members)
+        signed = msgspec.msgpack.decode(encoded, type=Members)
     except DECODE_ERRORS:
         return None
-    return replace(roster, insecure=False) if is_genuine(roster, operator) else None
+    return replace(signed, insecure=False) if is_genuine(signed, operator) else None
 
 
-def is_genuine(roster: Members, operator: str) -> bool:
+def is_genuine(signed: Members, operator: str) -> bool:
     """Return whether this operator has signed a configuration."""
     try:
-        signature = bytes.fromhex(roster.signature)
+        signature = bytes.fromhex(signed.signature)
     except ValueError:
         return False
-    return is_signed(operator, signature, Purpose.ROSTER, _content(roster))
+    return is_signed(operator, signature, Purpose.CONFIG, _content(signed))
 
 
 def _content(members: Members) -> dict[str, Any]:
@@ -70,36 +70,36 @@ def _content(members: Members) -> dict[str, Any]:
 
 
 def signed_greeting(
-    hello: messages.Hello, config: Config, roster: Members, binding: bytes
+    hello: messages.Hello, config: Config, signed: Members, binding: bytes
 ) -> messages.Hello:
     """Return a replica's greeting with its proof. `binding` identifies the TLS connection."""
-    hello = replace(hello, roster=encode_roster(roster), challenge=secrets.token_bytes(KEY_BYTES))
+    hello = replace(hello, roster=encode_config(signed), challenge=secrets.token_bytes(KEY_BYTES))
     return replace(hello, proof=sign(config.secret, Purpose.GREETING, *_scope(hello, binding)))
 
 
-def roster_in(greeting: messages.Hello, operator: str, epoch: int, binding: bytes) -> Members:
+def verify_greeting(greeting: messages.Hello, operator: str, epoch: int, binding: bytes) -> Members:
     """Verify a replica's greeting, and return the signed configuration in it.
 
     Raises:
         BadMessage: If the operator has not signed the configuration, its epoch is below `epoch`,
             or the sender does not have the key of the replica that it names.
     """
-    roster = decode_roster(greeting.roster, operator)
-    if roster is None:
+    signed = decode_config(greeting.roster, operator)
+    if signed is None:
         raise BadMessage(
             "the replica's configuration is not signed by the operator of this cluster, or has a "
             "setting that requires a newer version of Quorate"
         )
-    if roster.epoch < epoch:
+    if signed.epoch < epoch:
         raise BadMessage(
             f"the replica's configuration is outdated: expected epoch {epoch} or later, "
-            f"got {roster.epoch}"
+            f"got {signed.epoch}"
         )
-    replica = roster.replicas.get(greeting.node)
+    replica = signed.replicas.get(greeting.node)
     scope = _scope(greeting, binding)
     if replica is None or not is_signed(replica.key, greeting.proof, Purpose.GREETING, *scope):
         raise BadMessage("the server does not have the key of the replica that it claims to be")
-    return roster
+    return signed
 
 
 def login(token: str, greeting: messages.Hello, binding: bytes) -> messages.Hello:

@@ -119,7 +119,7 @@ class ReplicaConnection(asyncio.Protocol):
         credentials = self._credentials
         binding = b"" if self._transport is None else channel_binding(self._transport)
         try:
-            self.members = signed_config.roster_in(
+            self.members = signed_config.verify_greeting(
                 self.hello, credentials.operator, credentials.epoch, binding
             )
             if credentials.token:

@@ -28,7 +28,7 @@ from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
 from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
-from quorate.service.api.pbft.credentials import Answers, node_credentials, replica_group
+from quorate.service.api.pbft.credentials import Responses, node_credentials, replica_group
 from quorate.service.api.pbft.reads import shows_revision, with_revision
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
@@ -47,7 +47,7 @@ POLL_S = 0.002
 IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
-_responses = msgspec.msgpack.Decoder(Answers)
+_responses = msgspec.msgpack.Decoder(Responses)
 _read_responses = msgspec.msgpack.Decoder(list[messages.ReadResponse])
 
 
@@ -203,7 +203,7 @@ class QuorumConnection:
             pairs = zip(self._queries, _read_responses.decode(output.result), strict=True)
             self._pass_on([with_revision(query, it, output.version) for query, it in pairs])
 
-    def _pass_on(self, responses: Answers) -> None:
+    def _pass_on(self, responses: Responses) -> None:
         self._submitted_at = None
         for response in responses:
             self.watches.on_response(response)
