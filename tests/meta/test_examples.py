@@ -102,7 +102,7 @@ def test_an_example_prints_what_it_shows(
             for database, url in urls.items():
                 monkeypatch.setenv(f"{database.upper()}_URL", url)
             test.globs.update(ready_coordinator(test.globs["client"], urls, stack))
-        doctest.DocTestRunner(optionflags=doctest.ELLIPSIS).run(
+        doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS).run(
             test, compileflags=ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, out=report.append
         )
     assert not report, "".join(report)

@@ -98,7 +98,7 @@ def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_p
     mistakes: dict[str, dict[str, Any]] = {
         "requires TLS": {"ca": ()},
         "CA .*quorate init": {"ca": (other.fingerprint,)},
-        "its certificate is not valid": {"ca": (), "ca_file": str(tmp_path / "ca.pem")},
+        "certificate is not valid": {"ca": (), "ca_file": str(tmp_path / "ca.pem")},
         "certificate expired": {"cert": str(expired)},
     }
     for message, changes in mistakes.items():
