@@ -8,12 +8,25 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, core
+from quorate.kernel import (
+    Actor,
+    Context,
+    Crash,
+    Header,
+    Receive,
+    Record,
+    Stable,
+    Start,
+    Timeout,
+    Trace,
+    core,
+    digest,
+)
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.diagram_model import build_diagram
-from quorate.workbench.traces.merge import Departure, merge
+from quorate.workbench.traces.merge import Departure, merge, starts_of
 from workbench.sim.toys import Counter, Sender, run, world
 
 
@@ -83,12 +96,41 @@ def test_a_merged_trace_cannot_be_replayed_itself(tmp_path: Path) -> None:
         load_recording(tmp_path / "all.json")
 
 
-def test_two_recordings_of_one_node_are_refused() -> None:
+@pytest.mark.parametrize("lost", [0, 2], ids=["stopped", "killed before it recorded everything"])
+def test_recordings_of_one_node_are_one_run_with_a_restart(lost: int) -> None:
+    class Ticker(Actor):
+        ticks: Stable[int] = 0
+
+        def on_start(self, ctx: Context, recovered: bool) -> None:
+            self.on_timer(ctx, "tick")
+
+        def on_timer(self, ctx: Context, timer: str) -> None:
+            self.ticks += 1
+            ctx.set_timer("tick", 10)
+
+    def recording(actor: Actor, began_us: int) -> tuple[Actor, Trace]:
+        after, effects = actor.step(Start(began_us > 0))
+        records = (
+            Record(0, "t", Start(began_us > 0), digest(effects)),
+            Record(10, "t", Timeout("tick"), digest(after.step(Timeout("tick"))[1])),
+        )
+        header = Header(protocol="", executor="runtime", settings={"began_us": began_us})
+        return actor, Trace(header, records)
+
+    recordings = [recording(Ticker("t", 2 + lost), 5), recording(Ticker("t"), 0)]
+    merged, departure = merge(recordings)
+    assert departure is None
+    kinds = [type(record.event) for record in merged.records]
+    assert kinds == [Start, Timeout, Crash, Start, Timeout]
+    assert len(build_diagram(merged, starts_of(recordings)).steps) == 5
+
+
+def test_the_same_recording_twice_is_rejected() -> None:
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None
     parts = apart(of.processes, trace, {})
-    with pytest.raises(UsageError, match="two recordings are of node s"):
+    with pytest.raises(UsageError, match="of s "):
         merge([parts[0], parts[0]])
     with pytest.raises(UsageError, match="no recording"):
         merge([])

@@ -17,7 +17,7 @@ from quorate.workbench.sim.replayer import load_recording, replay
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
-from quorate.workbench.traces.merge import merge
+from quorate.workbench.traces.merge import merge, starts_of
 from quorate.workbench.traces.reader import is_spec_trace, read_header, read_trace
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
@@ -52,8 +52,9 @@ def replay_command(
     """Run a recorded trace again, and find the first step that differs, if any.
 
     A trace of the simulator or the checker runs again, and every effect is compared. Recordings of
-    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too. The
-    trace of a specification is judged by the specification as it is now.
+    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too; give
+    one for each start of a node. The trace of a specification is judged by the specification as it
+    is now.
 
     With --model, the log of any system, as JSON lines, is checked against a specification. The exit
     code is 0 if it allows every line, 1 if not, 2 if that is unknown.
@@ -128,12 +129,12 @@ def _replay_recordings(
 ) -> int:
     """Replay recordings of live nodes as one run, and draw it as far as possible."""
     recordings = [load_recording(path) for path in paths]
-    nodes = [actor for actor, _ in recordings]
+    nodes = starts_of(recordings)
     merged, departure = merge(recordings)
     where = None
     if departure is not None:
         event = recordings[departure.recording][1].records[departure.step].event
-        what = headline(event, nodes[departure.recording].me)
+        what = headline(event, recordings[departure.recording][0].me)
         where = f"{paths[departure.recording]}, step {departure.step + 1}: {departure.why} ({what})"
     if written is not None:
         write_trace(merged, nodes, written)

@@ -137,7 +137,8 @@ def build_diagram(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
 
     Without causes, a trace does not say which of several equal messages on a link a step received.
     It is then assumed to be the latest one sent that has not arrived yet or, if all have, a
-    duplicate of the latest.
+    duplicate of the latest. If `processes` has a node several times, the later ones are its states
+    after each crash: the recording of a killed process may lack the last steps that it wrote.
     Raises UsageError if a step differs from its record.
     """
     return _DiagramBuilder(trace, processes).run()
@@ -146,7 +147,10 @@ def build_diagram(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
 class _DiagramBuilder:
     def __init__(self, trace: Trace, processes: Iterable[Actor]) -> None:
         self.trace = trace
-        self.states = {process.me: NodeState(process) for process in processes}
+        self.starts: dict[NodeId, list[Actor]] = {}
+        for process in processes:
+            self.starts.setdefault(process.me, []).append(process)
+        self.states = {name: NodeState(starts.pop(0)) for name, starts in self.starts.items()}
         self.lanes = {name: lane for lane, name in enumerate(self.states)}
         self.inside = len(self.lanes)
         self.hosts = {
@@ -172,6 +176,8 @@ class _DiagramBuilder:
             except UsageError as error:
                 raise UsageError(f"step {index + 1}, {record.node}: {error}") from error
             crashed = isinstance(event, Crash)
+            if crashed and self.starts[record.node]:
+                node.actor = self.starts[record.node].pop(0)
             changed = () if crashed else tuple(changes(before, node.actor))
             title = headline(event, record.node)
             if effects is None:

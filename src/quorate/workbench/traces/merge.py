@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 import msgspec
@@ -29,7 +30,7 @@ from quorate.kernel import (
     digest,
     roles_of,
 )
-from quorate.workbench.traces.step_descriptions import Link, arrival_of, role_of
+from quorate.workbench.traces.step_descriptions import Link, arrival_of, describe, role_of
 
 
 class Departure(NamedTuple):
@@ -55,7 +56,10 @@ class _Impossible(Exception):
 
 
 class _Recording:
-    """A node's recording, and how far it has been followed."""
+    """A node's recording, and how far it has been followed.
+
+    `previous`: the recording of the same node before this one, which ended with a crash or a stop.
+    """
 
     def __init__(self, number: int, initial: Actor, trace: Trace, first_us: int) -> None:
         self.number = number
@@ -65,6 +69,16 @@ class _Recording:
         first = core(trace.records[0].event) if trace.records else None
         self.begins = isinstance(first, Start) and not first.recovered  # with its first start
         self.next = 0
+        self.previous: _Recording | None = None
+
+    @property
+    def is_finished(self) -> bool:
+        return self.next == len(self.records)
+
+    @property
+    def is_running(self) -> bool:
+        """Whether steps are left, and the node's earlier recordings have none."""
+        return not self.is_finished and (self.previous is None or self.previous.is_finished)
 
     @property
     def at_us(self) -> int:
@@ -114,24 +128,24 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
 
     Steps are ordered by the nodes' clocks. Because these clocks disagree, a step is moved after the
     one that sent its message if necessary. Times count from the start of the first node. Messages
-    from nodes that were not recorded, or from before a restart, are accepted as they are. Raises
-    UsageError if two recordings are of the same node.
+    from nodes that were not recorded, or from before a restart, are accepted as they are.
+
+    Several recordings of one node are its successive starts, and a crash is put between them.
+    Raises UsageError if two of them began at the same time.
     """
     if not recordings:
         raise UsageError("there is no recording to merge")
-    names = [initial.me for initial, _ in recordings]
-    twice = next((name for name in names if names.count(name) > 1), None)
-    if twice:
-        raise UsageError(f"two recordings are of node {twice}; a trace holds only one of each")
     first_us = min(_began_us(trace) for _, trace in recordings)
     parts = [
         _Recording(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)
     ]
+    _chain_restarts(parts)
     hosts = {role.me: part for part in parts for role in roles_of(part.node.actor)}
     sent: defaultdict[Link, int] = defaultdict(int)
     merged: list[Record] = []
     departure = None
-    while waiting := [part for part in parts if part.next < len(part.records)]:
+    while waiting := [part for part in parts if part.is_running]:
+        hosts |= {role.me: part for part in waiting for role in roles_of(part.node.initial)}
         ready = [part for part in waiting if _is_enabled(part, hosts, sent)]
         ready = ready or [part for part in waiting if _may_be_unrecorded(part, hosts, sent)]
         part = min(ready or waiting, key=lambda each: each.at_us)
@@ -152,9 +166,39 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         for each in messages:
             sent[each] += 1
         at_us = max(at_us, merged[-1].at_us if merged else 0)
+        if part.previous is not None and part.next == 1:
+            actor = part.previous.node.actor
+            line = describe(actor, Crash(), actor, ())
+            merged.append(Record(at_us, record.node, Crash(), digest(()), line))
         merged.append(msgspec.structs.replace(record, at_us=at_us))
     header = msgspec.structs.replace(recordings[0][1].header, settings={"nodes": len(parts)})
     return Merged(Trace(header, tuple(merged)), departure)
+
+
+def _chain_restarts(parts: list[_Recording]) -> None:
+    """Link each recording to the one of the same node that began before it."""
+    recorded = [part for part in parts if part.records]
+    recorded.sort(key=lambda part: (part.node.initial.me, part.offset_us))
+    for earlier, later in pairwise(recorded):
+        name = later.node.initial.me
+        if earlier.node.initial.me != name:
+            continue
+        if earlier.offset_us == later.offset_us:
+            raise UsageError(
+                f"recordings of one node must be of different starts, but two of {name} began at "
+                "the same time: give each file only once"
+            )
+        later.previous = earlier
+        later.begins = False  # even without durable state, the node has run before
+
+
+def starts_of(recordings: Sequence[tuple[Actor, Trace]]) -> list[Actor]:
+    """The nodes of a merged trace, for `build_diagram`: each start of each node, in order."""
+    names = [initial.me for initial, _ in recordings]
+    recorded = {initial.me for initial, trace in recordings if trace.records}
+    kept = [each for each in recordings if each[1].records or each[0].me not in recorded]
+    kept.sort(key=lambda each: (names.index(each[0].me), _began_us(each[1])))
+    return [initial for initial, _ in kept]
 
 
 def _is_enabled(part: _Recording, hosts: dict[NodeId, _Recording], sent: dict[Link, int]) -> bool:
