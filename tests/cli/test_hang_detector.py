@@ -37,7 +37,8 @@ def test_a_handler_that_does_not_end_is_named(
     code, _, err = quorate(command, tmp_path / "endless.py")
     assert code == BAD_ARGUMENTS
     assert "a call has not ended after 0.04 s in " in " ".join(err.split())
-    assert err.split()[-1] == "on_start"
+    assert "on_start;" in err.split()
+    assert {"check": "Endless(me='a')", "simulate": "--seed"}[command] in err.split()
 
 
 def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:

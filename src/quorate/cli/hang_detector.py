@@ -84,7 +84,8 @@ def detect_hangs() -> Iterator[None]:
     try:
         yield
     except _Hang as hang:
-        raise UsageError(str(hang)) from None
+        # The notes say where the call was made: in which seed, or for which event.
+        raise UsageError("; ".join([str(hang), *getattr(hang, "__notes__", ())])) from None
     finally:
         for timer in (signal.ITIMER_VIRTUAL, signal.ITIMER_REAL):
             signal.setitimer(timer, 0)

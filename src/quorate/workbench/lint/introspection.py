@@ -10,6 +10,8 @@ from itertools import pairwise
 from pathlib import Path
 from types import CodeType
 
+from quorate.kernel import World, roles_of
+
 LOOKUPS = ("LOAD_ATTR", "LOAD_METHOD")
 
 
@@ -42,6 +44,12 @@ def is_user_module(module: str | None) -> bool:
     because they leave out parts of some protocols on purpose.
     """
     return module is not None and (not module.startswith("quorate.") or ":" in module)
+
+
+def has_user_roles(world: World) -> bool:
+    """Whether any role of a world is of a class that the user wrote."""
+    roles = (role for process in world.processes for role in roles_of(process))
+    return any(is_user_module(type(role).__module__) for role in roles)
 
 
 def error_location(error: BaseException) -> str:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import shlex
 import time
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import BrokenExecutor, Executor
+from contextlib import contextmanager
 from functools import partial
 from itertools import pairwise
 from typing import Any
 
 import msgspec
 
-from quorate.kernel import Header, NodeId, Noted, Trace, World, forget, noted
+from quorate.kernel import Header, Network, NodeId, Noted, Trace, World, forget, noted
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world
@@ -129,6 +130,8 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         world = world or self.build()
         drawn = Faults.swarm(seed, world, self.is_own) if self.swarm else Faults()
         compatible = compatible_with(self.fault_settings, world.synchronous)
+        if self.is_own and world.network is Network.FIFO:
+            compatible["fifo"] = True
         return drawn.with_settings(compatible | self.fault_settings)
 
     @property
@@ -151,7 +154,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         """
         world = self.build()
         faults = self.faults(seed, world)
-        with watch_shared_state(world):
+        with watch_shared_state(world), _naming_command(self, seed):
             run = simulate(
                 world, seed=seed, faults=faults, header=self.header(), steps_max=self.steps_max
             )
@@ -207,12 +210,23 @@ def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
     began = time.process_time()
     forget()
     world = task.build()
+    runs = []
     with watch_shared_state(world):
-        runs = tuple(
-            simulate(world, seed=seed, faults=task.faults(seed, world), steps_max=task.steps_max)
-            for seed in seeds
-        )
-    return Batch(runs, time.process_time() - began, frozenset(noted))
+        for seed in seeds:
+            faults = task.faults(seed, world)
+            with _naming_command(task, seed):
+                runs.append(simulate(world, seed=seed, faults=faults, steps_max=task.steps_max))
+    return Batch(tuple(runs), time.process_time() - began, frozenset(noted))
+
+
+@contextmanager
+def _naming_command(task: Task, seed: int) -> Iterator[None]:
+    """Add the command that repeats a run to whatever ends it, such as the report of a hang."""
+    try:
+        yield
+    except BaseException as error:
+        error.add_note(f"to run it again: {task.command(seed)}")
+        raise
 
 
 def _batches(task: Task, seeds: range, executor: Executor | None) -> Generator[Batch, None, None]:

@@ -6,7 +6,7 @@ still be performed: an arrival brings what its cause sends now, and impossible e
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict, deque
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
@@ -103,6 +103,19 @@ class CausalRun:
         for ref, envelope in refs_of(entry.number, node, step.left).items():
             self.refs[ref] = envelope
             self._latest[ref[1:4]] = envelope
+
+    def is_fifo(self) -> bool:
+        """Whether each link delivered its messages in order, and skipped none."""
+        sent: dict[tuple[NodeId, NodeId], deque[Envelope]] = defaultdict(deque)
+        for step in self.steps:
+            envelope = arrival_of(handled(step.event), step.node)
+            if envelope is not None:
+                queue = sent[envelope[:2]]
+                if not queue or queue.popleft() != envelope:
+                    return False
+            for envelope in refs_of(0, step.node, step.left).values():
+                sent[envelope[:2]].append(envelope)
+        return True
 
     def _fit(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
         """The event of an entry, adapted to the current state; None if it is impossible."""

@@ -25,6 +25,7 @@ from quorate.kernel import (
     Emit,
     Event,
     Ignore,
+    Network,
     NodeId,
     Persist,
     Receive,
@@ -42,7 +43,7 @@ from quorate.kernel import (
 from quorate.kernel.events import At, For
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
 from quorate.workbench.adversary.strategy import is_faithful
-from quorate.workbench.lint.introspection import error_location
+from quorate.workbench.lint.introspection import error_location, has_user_roles
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
     CALL,
@@ -74,11 +75,14 @@ class Simulation:
     """One run of a world for one seed.
 
     `hosts` has the node of each role. `cut` has the links that a partition has cut, as pairs of
-    node indices. `draw` is the random stream of the network.
+    node indices. `draw` is the random stream of the network. `fifo`: whether each link keeps its
+    order, which it also does after the faults have ended.
     """
 
     def __init__(self, world: World, seed: int, faults: Faults, tracing: bool = False) -> None:
         self.faults = faults
+        declared = world.network is Network.FIFO and has_user_roles(world)
+        self.fifo = declared if faults.fifo is None else faults.fifo
         self.queue = EventQueue()
         self.deliveries = 0
         self.steps = 0
@@ -224,7 +228,9 @@ class Simulation:
     def heal(self) -> None:
         """End all faults: links have bounded delays, and nodes that are down or paused return."""
         self._set_network(self.faults.healed())
-        self.queue.end_faults(self.queue.now_us + self.faults.delay_us[1])
+        latest_us = self.queue.now_us + self.faults.delay_us[1]
+        self.queue.end_faults(latest_us)
+        self.links.hastened(latest_us)
         self.nemesis.heal()
 
     # Steps.

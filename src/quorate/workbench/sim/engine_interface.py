@@ -20,6 +20,7 @@ class Engine(Protocol):
     """The part of `Simulation` that its own parts use. The members are described there."""
 
     faults: Faults
+    fifo: bool
     queue: EventQueue
     monitor: Monitor
     nodes: list[SimNode]

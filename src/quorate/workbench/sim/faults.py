@@ -42,6 +42,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     Attributes:
         drop: The probability that a message is dropped.
         duplicate: The probability that a message arrives twice.
+        fifo: Whether each link delivers in the order of sending, as TCP does, with any scheduler.
+            Messages on different links still overtake each other. None: only in a world of your
+            own actors whose network is FIFO.
         scheduler: How the order of messages is drawn.
         depth: For the scheduler "pct": how often a priority changes, plus one.
         timing: What nodes may assume about message delays.
@@ -95,6 +98,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
 
     drop: float = 0.0
     duplicate: float = 0.0
+    fifo: bool | None = None
     scheduler: Scheduler = Scheduler.RANDOM
     depth: int = 3
     timing: Timing = Timing.UNIFORM
@@ -143,7 +147,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             if name in RANGES:
                 if not 0 <= value[0] <= value[1]:
                     raise UsageError(f"{name}={value[0]},{value[1]} is no range: give least,most")
-            elif isinstance(value, (enum.Enum, str, tuple)):
+            elif value is None or isinstance(value, (enum.Enum, str, tuple)):
                 continue
             elif value < 0 or (name in PROBABILITIES and value > 1):
                 most = "from 0 to 1" if name in PROBABILITIES else "0 or more"

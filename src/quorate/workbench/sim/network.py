@@ -9,9 +9,9 @@ Source: Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchr
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 
-from quorate.kernel import Event
+from quorate.kernel import Event, For, core
 from quorate.workbench.sim.engine_interface import Engine
 from quorate.workbench.sim.fault_options import Timing
 from quorate.workbench.sim.faults import Faults
@@ -32,6 +32,7 @@ class Links:
         self._simulation = simulation
         self._queue = simulation.queue
         self._draw = draw
+        self._arrivals_us: dict[Hashable, int] = {}  # by FIFO link, of its latest message
         self.set(simulation.faults)
 
     def set(self, faults: Faults) -> None:
@@ -41,14 +42,37 @@ class Links:
         self._span = most - self._least + 1
         self._gst_us = faults.gst_ms * 1000
         self._unbounded = faults.timing in (Timing.PARTIAL, Timing.ASYNCHRONOUS)
-        self.open = not (
-            faults.drop or faults.duplicate or faults.delay or faults.slow_nodes or self._unbounded
-        )
+        is_faulty = faults.drop or faults.duplicate or faults.delay or faults.slow_nodes
+        self.open = not (is_faulty or self._unbounded or self._simulation.fifo)
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
         """Carry `event`, the arrival of a message, to `target`."""
         for delay_us in self._delays(source.index, target.index):
-            self._queue.deliver(target, event, delay_us + target.lag_us)
+            self._queue.deliver(target, event, self._in_order(target, event, delay_us))
+
+    def hastened(self, latest_us: int) -> None:
+        """Note that the queue now delivers all messages in flight by `latest_us`."""
+        for link, at_us in self._arrivals_us.items():
+            self._arrivals_us[link] = min(at_us, latest_us)
+
+    def _in_order(self, target: SimNode, event: Event, delay_us: int) -> int:
+        """The delay of a message with the lag of its receiver, and without overtaking if FIFO.
+
+        Every scheduler passes its delays through this method. As in the checker, a link leads from
+        one role to another.
+        """
+        delay_us += target.lag_us
+        if not self._simulation.fifo:
+            return delay_us
+        link = (core(event).src, event.role if type(event) is For else target.me)
+        return self._behind(self._arrivals_us, link, delay_us)
+
+    def _behind(self, arrivals_us: dict[Hashable, int], link: Hashable, delay_us: int) -> int:
+        """Lengthen a delay so that the message does not arrive before the last one on its link."""
+        # Entries for the same time leave the queue in the order in which they were added.
+        now_us = self._queue.now_us
+        arrivals_us[link] = max(now_us + delay_us, arrivals_us.get(link, 0))
+        return arrivals_us[link] - now_us
 
     def crashed(self, node: SimNode) -> None:
         """Drop what a crashed node had yet to send."""

@@ -8,7 +8,8 @@ Chains   The first message that a step sends continues the chain of the message 
          messages, the sending chain falls behind all others.
 Deviation  Here, a priority is a delay. Timers never end, so a strict order would starve the last
          chain. The paper's bound on the chance to find a bug therefore does not apply. On
-         synchronous links, delays stay within the bound of the links.
+         synchronous links, delays stay within the bound of the links. On FIFO links, a message
+         also waits for those that were sent before it, whatever their priorities.
 """
 
 from __future__ import annotations
@@ -62,7 +63,10 @@ class PctLinks(Links):
         self._taken = chain
         for delay_us in self._delays(source.index, target.index):
             arrive = partial(self._arrive, chain, target, event)
-            self._queue.after(delay_us + target.lag_us, arrive)
+            self._queue.after(self._in_order(target, event, delay_us), arrive)
+
+    def hastened(self, latest_us: int) -> None:
+        """Do nothing: the messages of chains are calls in the queue, which keep their times."""
 
     def _delays(self, source: int, target: int) -> tuple[int, ...]:
         if not self._prioritises:

@@ -12,6 +12,8 @@ Eventually   After the remaining steps, faults cease. The world goes on under a 
              state that recurs, if there is one, because the run may then repeat itself forever.
 Synchronous  No step is dropped. In that model no message is late, so a run with fewer steps might
              not be possible.
+FIFO         If the links of a user's FIFO world skipped no message in the original run, they skip
+             none in the result, which the world would otherwise not allow.
 Source       Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, IEEE TSE
              28(2) 2002; Scott et al., Minimizing Faulty Executions, NSDI 2016
 """
@@ -25,9 +27,10 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Kind, Property, Record, Trace, World
+from quorate.kernel import Crash, Kind, Network, Property, Record, Trace, World
 from quorate.protocols import settings_of
 from quorate.workbench.adversary import with_adversaries
+from quorate.workbench.lint.introspection import has_user_roles
 from quorate.workbench.mutants import build_world, world_maker
 from quorate.workbench.sim.editable_trace import (
     CausalEntry,
@@ -137,6 +140,7 @@ class _Search:
         self._runs = 0
         self._best: CausalRun
         self._lost = Lost()
+        self._fifo = False
 
     def run(self) -> Shrunk:
         try:
@@ -145,6 +149,8 @@ class _Search:
             raise UsageError(f"the trace does not replay: {problem}") from None
         arrived = {entry.cause for entry in entries}
         whole = perform(self._world, entries, self._name)
+        is_own = has_user_roles(self._world) or self._trace.header.protocol.endswith(".py")
+        self._fifo = is_own and self._world.network is Network.FIFO and whole.is_fifo()
         processes = whole.execution.processes.values()
         self._lost = Lost(
             frozenset(ref for ref in whole.refs if ref not in arrived),
@@ -205,7 +211,7 @@ class _Search:
         world = world or self._world
         changed = changed or self._changed
         performed = perform(world, tuple(entries), self._name)
-        if not self._fails(performed, world):
+        if (self._fifo and not performed.is_fifo()) or not self._fails(performed, world):
             return False
         self._best = performed
         self._world = world

@@ -109,6 +109,9 @@ def simulate(
             trace_hash=trace.hash() if trace else None,
             trace=trace,
         )
+    except BaseException as error:  # such as the interruption of a handler that hangs
+        error.add_note(f"in step {simulation.steps} of seed {seed}")
+        raise
     finally:
         # Break the reference cycles, which only gc could free.
         simulation.queue.heap.clear()

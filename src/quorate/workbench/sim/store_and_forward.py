@@ -11,7 +11,7 @@ on Communications 28(3) 1980; the lecture, "Bounded links, blocking send: may de
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from functools import partial
 
 from quorate.kernel import Event
@@ -49,6 +49,7 @@ class ForwardingLinks(Links):
         self._links = {(a, b): Hop(a, b) for a, near in enumerate(graph) for b in near}
         self._outbox: list[deque[Packet]] = [deque() for _ in names]
         self._waits: dict[Hop | int, Hop | int] = {}
+        self._hop_arrivals_us: dict[Hashable, int] = {}
         super().__init__(simulation, draw)
 
     def set(self, faults: Faults) -> None:
@@ -82,9 +83,9 @@ class ForwardingLinks(Links):
     def _forward(self, at: int, packet: Packet) -> bool:
         """Put a message on the next link of its route. Returns False if that is full."""
         link = self._next_link(at, packet)
-        if not self._room:
+        if not self._room and not (self._simulation.fifo and link.queue):
             self._hop(link, packet)
-        elif len(link.queue) < self._room:
+        elif not self._room or len(link.queue) < self._room:
             link.queue.append(packet)
             if len(link.queue) == 1:
                 self._carry(link)
@@ -97,6 +98,8 @@ class ForwardingLinks(Links):
     def _hop(self, link: Hop, packet: Packet) -> None:
         """Carry a message at once, because the link is unbounded."""
         for delay_us in self._delays(link.start, link.end):
+            if self._simulation.fifo:  # routes are fixed, so the order is kept from end to end
+                delay_us = self._behind(self._hop_arrivals_us, link, delay_us)
             self._queue.after(delay_us, partial(self._reach, link.end, packet))
 
     def _carry(self, link: Hop) -> None:
@@ -128,7 +131,7 @@ class ForwardingLinks(Links):
         node = self._simulation.nodes[at]
         if packet[0] == at:
             if not node.blocked:
-                self._queue.deliver(node, packet[1], node.lag_us)
+                self._queue.deliver(node, packet[1], self._in_order(node, packet[1], 0))
             return not node.blocked
         if not node.up:
             self._simulation.lost += 1

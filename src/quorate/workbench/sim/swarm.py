@@ -126,9 +126,8 @@ def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
     } | crashes
     if world.network is Network.ROUNDS:
         return drawn | {"delay_us": (500, 500), "timing": Timing.SYNCHRONOUS, "strobe_ms": 2}
-    if world.network is Network.FIFO:  # equal delays keep messages in order
-        least = draw.randint(least, most)
-        most = least
+    if world.network is Network.FIFO:
+        drawn["fifo"] = True
     return drawn | {
         "delay_us": (least, most),
         "duplicate": draw.choice((0.0, 0.3)) if world.network is Network.SET else 0.0,

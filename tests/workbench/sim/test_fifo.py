@@ -1,0 +1,113 @@
+"""A FIFO link keeps its own order and no more, with every scheduler and in a shrunk trace."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import msgspec
+import pytest
+
+from quorate.kernel import Actor, Context, Header, Message, Network, NodeId, World, always
+from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim.fault_options import Scheduler
+from quorate.workbench.sim.shrinker import shrink_in
+
+
+class Number(Message, frozen=True):
+    value: int
+
+
+class Sender(Actor):
+    """Sends two numbers with each tick, one of them also by way of the relay."""
+
+    sent: int = 0
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.on_timer(ctx, "tick")
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        self.sent += 2
+        ctx.send("receiver", Number(self.sent - 1))
+        ctx.broadcast(("receiver", "relay"), Number(self.sent))
+        if self.sent < 12:
+            ctx.set_timer("tick", 2)
+
+
+class Relay(Actor):
+    def on_number(self, ctx: Context, src: NodeId, m: Number) -> None:
+        ctx.send("receiver", m)
+
+
+class Receiver(Actor):
+    direct: tuple[int, ...] = ()
+    overtaken: bool = False
+
+    def on_number(self, ctx: Context, src: NodeId, m: Number) -> None:
+        if src == "sender":
+            self.direct += (m.value,)
+        else:
+            self.overtaken |= m.value not in self.direct
+
+
+def violated(holds: Any, faults: Faults) -> bool:
+    return any(simulate(fifo(holds), seed=seed, faults=faults).violated for seed in range(15))
+
+
+def fifo(holds: Any) -> World:
+    prop = always("property", lambda view: holds(view.actors["receiver"]), reads_actors=True)
+    processes = (Sender("sender"), Relay("relay"), Receiver("receiver"))
+    return World(processes=processes, properties=(prop,), network=Network.FIFO)
+
+
+def in_order(receiver: Receiver) -> bool:
+    return [*receiver.direct] == sorted(receiver.direct)
+
+
+@pytest.mark.parametrize("unsafe_ms", [4, 2_000], ids=["healed early", "healed late"])
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {},
+        {"scheduler": "pct"},
+        {"timing": "asynchronous", "duplicate": 0.3, "drop": 0.1},
+        {"delay": 0.5, "slow_nodes": 2, "pause_rate": 50},
+        {"topology": "line", "slow_nodes": 2},
+        {"topology": "line", "link_buffer": 4, "link_full": "drop", "duplicate": 0.0},
+    ],
+    ids=str,
+)
+def test_a_link_keeps_its_order(settings: dict[str, Any], unsafe_ms: int) -> None:
+    faults = Faults(unsafe_ms=unsafe_ms).with_settings(settings)
+    assert not violated(in_order, faults)
+    if unsafe_ms == 4:
+        assert violated(in_order, msgspec.structs.replace(faults, fifo=False))
+
+
+@pytest.mark.parametrize("scheduler", Scheduler)
+def test_messages_on_different_links_race(scheduler: Scheduler) -> None:
+    world = fifo(lambda receiver: not receiver.overtaken)
+    drawn = (
+        Faults.swarm(seed, world, True, scheduler=scheduler, slow_nodes=0) for seed in range(15)
+    )
+    assert any(simulate(world, seed=0, faults=faults).violated for faults in drawn)
+
+
+def test_a_shrunk_trace_skips_no_message_of_a_link() -> None:
+    world = fifo(lambda receiver: 3 not in receiver.direct)
+    header = Header(protocol="", executor="sim")
+    trace = simulate(world, seed=0, faults=Faults(), header=header).trace
+    assert trace is not None
+    records = shrink_in(lambda _: world, trace).trace.records
+    received = [getattr(each.event, "msg", None) for each in records if each.node == "receiver"]
+    assert received == [None, Number(1), Number(2), Number(3)]
+
+
+def test_a_file_with_actors_of_the_catalogue_has_fifo_links_even_if_calm(tmp_path: Path) -> None:
+    path = tmp_path / "model.py"
+    path.write_text(
+        "from quorate.workbench import Actor, Network, World\n"
+        "def world() -> World:\n"
+        "    return World(processes=(Actor('a'),), properties=(), network=Network.FIFO)\n"
+    )
+    assert Task(protocol=str(path), swarm=False).faults(0).fifo is True
