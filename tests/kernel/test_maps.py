@@ -227,5 +227,5 @@ class Light(enum.Enum):
 def test_keys_of_different_types_have_an_order() -> None:
     before: Map[Any, int] = Map({Light.RED: 1, "a": 2})
     after = before.update({Light.GREEN: 3, 1: 4})
-    assert repr(after) == "{'a': 2, 1: 4, <Light.GREEN: 2>: 3, <Light.RED: 1>: 1}"
+    assert repr(after) == "{1: 4, 'a': 2, <Light.GREEN: 2>: 3, <Light.RED: 1>: 1}"
     assert delta_between(before, after) == Delta(((1, 4), (Light.GREEN, 3)))

@@ -16,6 +16,8 @@ from typing import Any, Generic, TypeVar
 
 import msgspec
 
+from quorate.kernel.ordering import in_order
+
 K = TypeVar("K", bound=Hashable)
 V = TypeVar("V")
 
@@ -36,7 +38,9 @@ class Map(Generic[K, V]):
 
     `put`, `update` and `drop` return a new map and leave this one as it was. They take constant
     time even for large maps, and only the changed entries of a `Stable` map are written to disk.
-    Reading works as with a dict. A map must be used by one thread only.
+    Reading works as with a dict, except that a map iterates by ascending key and not in the order
+    of insertion, so that equal maps behave equally. To serve clients in the order of their arrival,
+    keep them in a tuple. A map must be used by one thread only.
 
     Args:
         entries: A mapping, or pairs of keys and values.
@@ -47,6 +51,8 @@ class Map(Generic[K, V]):
         >>> votes = empty.put("n2", False).put("n1", True)
         >>> votes
         {'n1': True, 'n2': False}
+        >>> list(votes)
+        ['n1', 'n2']
         >>> votes.drop(["n2"]), empty
         ({'n1': True}, {})
     """
@@ -182,21 +188,30 @@ class Map(Generic[K, V]):
         return key in self._entries
 
     def __iter__(self) -> Iterator[K]:
-        return iter(self._readable())
+        return iter(in_order(self._entries))
 
     def __len__(self) -> int:
         return len(self._entries)
 
     def _readable(self) -> dict[K, V]:
-        """The entries, safe to iterate over while later maps are made from this one."""
+        """A copy of the entries by ascending key, which later maps do not change."""
+        # The order of insertion must not be visible. Two runs in which a server hears from Ann and
+        # Bob in different orders lead to equal maps, so the checker explores only one of them. If
+        # the server then served the first key, a bug that needs Bob to be first would be missed.
+        # Sorting here, and not in `put`, keeps writes as cheap as those of a dict.
         entries = self._entries
-        return entries if len(entries) <= COPIED_MAX else entries.copy()
+        if len(entries) < 2:
+            return entries
+        ordered = {}
+        for key in in_order(entries):
+            ordered[key] = entries[key]
+        return ordered
 
     def keys(self) -> KeysView[K]:
         """List the keys.
 
         Returns:
-            The keys in no particular order. Use `sorted` wherever the order has an effect.
+            The keys in ascending order.
         """
         return self._readable().keys()
 
@@ -204,8 +219,7 @@ class Map(Generic[K, V]):
         """List the entries.
 
         Returns:
-            Pairs of keys and values in no particular order. Use `sorted` wherever the order has an
-            effect.
+            Pairs of keys and values by ascending key.
         """
         return self._readable().items()
 
@@ -213,18 +227,18 @@ class Map(Generic[K, V]):
         """List the values.
 
         Returns:
-            The values in no particular order.
+            The values, by ascending key.
         """
         return self._readable().values()
 
     def sorted(self) -> Iterator[tuple[K, V]]:
-        """List the entries in an order that depends only on the keys.
+        """Iterate over the entries, as `iter(map.items())` does.
 
         Returns:
             Pairs of keys and values, by ascending key.
         """
         entries = self._entries
-        return iter([(key, entries[key]) for key in _in_order(entries)])
+        return iter([(key, entries[key]) for key in in_order(entries)])
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Map):
@@ -291,9 +305,9 @@ def delta_between(before: Map[K, V], after: Map[K, V]) -> Delta:
     since = after._since
     new = after._entries
     if not since or since[0] is not before:
-        touched = _in_order({*before._entries, *new})
+        touched = in_order({*before._entries, *new})
     elif len(since) > 2:
-        touched = _in_order(set(since[1:]))
+        touched = in_order(set(since[1:]))
     else:
         # The usual case is that one key was set. The general code would take longer than the step.
         key = since[1]
@@ -305,14 +319,6 @@ def delta_between(before: Map[K, V], after: Map[K, V]) -> Delta:
     updated = [key for key in touched if key in new and old[key] != new[key]]
     removed = [key for key in touched if key not in new and old[key] is not _ABSENT]
     return Delta(tuple([(key, new[key]) for key in updated]), tuple(removed))
-
-
-def _in_order(keys: Collection[Any]) -> list[Any]:
-    """Keys in a fixed order, even if their type has none, such as an Enum."""
-    try:
-        return sorted(keys)
-    except TypeError:
-        return sorted(keys, key=repr)
 
 
 _new: Any = object.__new__

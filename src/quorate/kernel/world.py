@@ -18,7 +18,9 @@ PPM = 1_000_000
 
 
 class Network(enum.Enum):
-    """What the checker's network may do to messages; the simulator draws its own faults instead.
+    """What the checker's network may do to messages.
+
+    The simulator draws its own faults, but FIFO links keep their order; see `Faults.fifo`.
 
     It may do the same to messages that a node sends to itself. Simulated and real nodes that stay
     up get those exactly once.
@@ -75,6 +77,10 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         byzantine: For each Byzantine node, the (receiver, message) pairs that it may send at
             any time, in place of what its process would send.
         bounded: Says whether, in a given state, one of the `bounds` keeps a role from going on.
+        within: Says whether the checker explores a state; a state constraint in TLC's terms. Use it
+            to keep a search finite, as in `lambda view: view.actors["n1"].term <= 2`.
+            A state just beyond the bound is counted and judged, but its successors are not, and
+            the verdicts say so. The simulator ignores the bound.
         rounds: The integer fields, besides those of ballots, that hold round numbers. Give them if
             nothing depends on how high rounds are; a run can then repeat while its ballots grow.
         clocks: How time passes in the checker. Needed for `Timed` actors.
@@ -124,6 +130,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
     symmetry: tuple[tuple[tuple[str, ...], ...], ...] = ()
     byzantine: dict[NodeId, tuple[tuple[NodeId, Message], ...]] = {}
     bounded: Callable[[View], bool] | None = None
+    within: Callable[[View], bool] | None = None
     rounds: frozenset[str] = frozenset()
     clocks: Clocks | None = None
     delivers: bool = False
@@ -174,6 +181,8 @@ def _check_fields(world: World) -> None:
         raise UsageError(f"World(network={world.network!r}) takes one of {names}")
     if not isinstance(world.crashes, int):
         raise UsageError(f"World(crashes={world.crashes!r}) takes a number")
+    if world.within is not None and not callable(world.within):
+        raise UsageError(f"within must be a function of a View, got {world.within!r}")
     for prop in world.properties:
         if not (isinstance(prop, Property) and prop.name and callable(prop.holds)):
             raise UsageError(f"{prop!r} is not a property: use always(name, function), for example")

@@ -17,7 +17,8 @@
 
 Variables hold immutable values. Keep the state of single processes in a Map and messages in a
 frozenset. The checker tracks each entry separately, and runs an action again only if an entry that
-it reads has changed.
+it reads has changed. Maps and frozensets in a state iterate in ascending order, so that equal
+states behave equally: `next(iter(nodes))` is always the least node, like one fixed CHOOSE of TLA+.
 """
 
 from __future__ import annotations
@@ -25,10 +26,11 @@ from __future__ import annotations
 import copy
 import enum
 import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from functools import partial
 from inspect import CO_OPTIMIZED, Parameter, Signature, get_annotations, signature
 from itertools import product
+from types import MethodType
 from typing import (
     Any,
     ClassVar,
@@ -44,6 +46,7 @@ from typing import (
 from quorate import kernel
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
+from quorate.workbench.equal_values import SortedSet, with_sets_as
 
 __all__ = [
     "Fairness", "Map", "Property", "PropertyKind", "Spec", "States", "action", "always",
@@ -128,11 +131,14 @@ class Declaration:
     """An action or a property. It stands for one copy for each choice of its arguments.
 
     `domains`: for each argument, its values or a function of the specification that returns them.
+    A declaration can be called like the method that it was made from.
     """
 
     def __init__(self, function: Function, domains: dict[str, Any]) -> None:
         self.name: str = getattr(function, "__name__", "")
+        self.__name__ = self.name
         self.__doc__ = function.__doc__
+        self.__wrapped__ = function
         self.domains: dict[str, Any] = {name: _values(name, each) for name, each in domains.items()}
         # A class body can lose a declaration, for example by using its name twice. Leave a record
         # there, so that `Spec.__init_subclass__` notices.
@@ -141,6 +147,12 @@ class Declaration:
             frame = frame.f_back
         if "__qualname__" in frame.f_locals:
             frame.f_locals.setdefault("__declarations__", []).append((frame.f_lineno, self))
+
+    def __get__(self, state: Spec | None, owner: type | None = None) -> Any:
+        return self if state is None else MethodType(self, state)
+
+    def __call__(self, /, *arguments: Any, **given: Any) -> Any:
+        return self.__wrapped__(*arguments, **given)
 
     def choices(self, state: Spec) -> Iterator[dict[str, Any]]:
         """List every combination of arguments.
@@ -191,9 +203,42 @@ class Action(Declaration):
     def successors(self, state: Spec, given: dict[str, Any]) -> Iterable[Any]:
         """The states that it gives for these arguments."""
         found = self.function(state, **given)
-        if found is None:
-            return ()
-        return found if isinstance(found, Iterable) else (found,)
+        return () if found is None else _results(found)
+
+    def __call__(self, /, *arguments: Any, **given: Any) -> Any:
+        found = self.function(*arguments, **given)
+        return _NextStates(_results(found)) if isinstance(found, Generator) else found
+
+
+class _NextStates(Iterator[Any]):
+    """The states that an action yields. Unlike a generator, it is false if there are none."""
+
+    def __init__(self, states: Iterable[Any]) -> None:
+        self._states = list(states)
+        self._iterator = iter(self._states)
+
+    def __next__(self) -> Any:
+        return next(self._iterator)
+
+    def __bool__(self) -> bool:
+        return bool(self._states)
+
+
+def _results(found: Any) -> Iterable[Any]:
+    """Everything that a call of an action, of `initial` or of `next` gave: none, one or several."""
+    if found is None:
+        return ()
+    if isinstance(found, Generator):
+        return _yielded_and_returned(found)
+    is_named_step = type(found) is tuple and len(found) == 2 and isinstance(found[0], str)
+    return found if isinstance(found, Iterable) and not is_named_step else (found,)
+
+
+def _yielded_and_returned(generator: Generator[Any, None, Any]) -> Iterator[Any]:
+    # A function that yields in one branch is a generator in all branches, and a `for` loop over it
+    # discards the value of a `return`. That step would silently be missing from the search.
+    returned = yield from generator
+    yield from _results(returned)
 
 
 def _with_arguments(name: str, values: Iterable[Any]) -> str:
@@ -203,7 +248,7 @@ def _with_arguments(name: str, values: Iterable[Any]) -> str:
 
 def _require_arguments(function: Function, states: int, domains: dict[str, Any]) -> None:
     """Raise UsageError unless a function takes so many states and then these arguments."""
-    if not callable(function):
+    if not callable(function) or isinstance(function, Property):  # formulas cannot be nested
         raise UsageError(
             f"an action or a property is made from a function, not from a {type(function).__name__}"
         )
@@ -254,6 +299,14 @@ class Property(Declaration):
         self.source = source
         self.abstract = abstract
 
+    def __call__(self, /, *arguments: Any, **given: Any) -> Any:
+        if self.source is not None:
+            raise UsageError(
+                "a leads_to property cannot be called, because it is about whole runs: call one of "
+                "its two predicates"
+            )
+        return super().__call__(*arguments, **given)
+
 
 @overload
 def action(function: Function, /) -> Action: ...
@@ -272,7 +325,12 @@ def action(
     """Declare a method as an action.
 
     The method returns the next state, yields several, or returns None if it is not enabled. Write
-    `@action` for a method without arguments, and `@action(node=range(3))` for one with them.
+    `@action` for a method without arguments, and `@action(node=range(3))` for one with them. A
+    method may yield in one branch and return a state in another.
+
+    An action can be called like any method: `self.put().take()` composes two actions, and
+    `super().take()` extends one. The result is false if the action is not enabled, so
+    `bool(self.take())` is `ENABLED Take` of TLA+.
 
     Args:
         function: The method, if the decorator is used without parentheses.
@@ -562,7 +620,8 @@ class Spec:
                     f"{type(self).__name__} has no variable {name!r}; "
                     f"it has: {', '.join(self.__variables__)}"
                 )
-        self.__dict__.update(self.__variables__, **values)
+        given = {name: with_sets_as(SortedSet, value) for name, value in values.items()}
+        self.__dict__.update(self.__variables__, **given)
 
     def __setattr__(self, name: str, value: Any) -> NoReturn:
         raise UsageError(f"self.{name} = … changes a state: return self.replace({name}=…)")
@@ -579,7 +638,9 @@ class Spec:
         Raises:
             UsageError: If a name is not a variable.
         """
-        return type(self)(**variables_of(self) | values)
+        changed = type(self)(**values)  # which rejects unknown names, and sorts the sets
+        changed.__dict__.update({k: v for k, v in variables_of(self).items() if k not in values})
+        return changed
 
     def initial(self) -> Iterable[Self]:
         """Return the initial states. Override this if there are several, or to compute them.
@@ -646,7 +707,7 @@ def _collect_variables(spec: type[Spec]) -> dict[str, Any]:
         if name in ("_changed", "_read_set"):
             raise UsageError(f"{spec.__name__}.{name} is used by the checker: rename it")
         if name in vars(spec) or (not hasattr(Spec, name) and hasattr(spec, name)):
-            found[name] = getattr(spec, name)
+            found[name] = with_sets_as(SortedSet, getattr(spec, name))
         elif name not in found:
             raise UsageError(f"{spec.__name__}.{name} has no initial value: {name}: … = …")
         if any(declarations_in(name, found[name])):
@@ -727,10 +788,8 @@ def variables_of(state: Spec) -> dict[str, Any]:
 
 def initial_states(spec: Spec) -> list[Spec]:
     """The initial states of a specification; `initial` may also return a single one."""
-    found: Any = type(spec).initial(spec)
-    if isinstance(found, Spec):
-        return [found]
-    some = list(found) if isinstance(found, Iterable) else [found]
+    found = type(spec).initial(spec)
+    some = [None] if found is None else list(_results(found))
     for each in some:
         if not isinstance(each, type(spec)):
             raise UsageError(f"initial gives {each!r}, not a state: use self.replace")
@@ -739,7 +798,7 @@ def initial_states(spec: Spec) -> list[Spec]:
 
 def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
     """The steps that `next` gives. Raises UsageError if they have the wrong form."""
-    for each in spec.next(state) or ():
+    for each in _results(spec.next(state)):
         if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
             raise UsageError(f"next gives {each!r}, not a pair of a text and the next state")
         name, after = each

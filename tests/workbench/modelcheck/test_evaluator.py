@@ -271,6 +271,7 @@ def test_a_result_can_be_converted_to_plain_data() -> None:
         "symmetry": False,
         "reduced": False,
         "bounds": (),
+        "cut": 0,
         "stop_reason": "the first violation",
         "growing": (),
         "warnings": (),

@@ -27,6 +27,7 @@ from quorate.workbench.modelcheck.search import (
     SearchStats,
     gc_disabled,
 )
+from quorate.workbench.modelcheck.state_bound import StateBound
 from quorate.workbench.modelcheck.state_vector import Views
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.symmetry.soundness import OrbitEvaluator, SymmetricModel
@@ -84,8 +85,9 @@ def check(
         The size of the state space and the verdicts. A violation is a result, not an exception.
 
     Raises:
-        UsageError: If an option or the world is invalid, or if `symmetry` is set and a step is
-            not symmetric.
+        UsageError: If an option or the world is invalid, if a handler or a property depends
+            on the order of a frozenset, if a field holds equal values of different types, such as
+            1 and True, or if `symmetry` is set and a step is not symmetric.
         ProtocolBug: If a handler is not deterministic, or changes a value in place.
 
     Example:
@@ -133,8 +135,9 @@ def check(
         symmetry=symmetry,
         reduced=reduce,
         bounds=_bounds(world),
-        verdicts=_verdicts(search, stats.stop_reason, obstacle, header, progress),
-        warnings=find_warnings(world, noted, complete=stats.stop_reason is None),
+        verdicts=_verdicts(search, stats.ending, obstacle, header, progress),
+        cut=_cut(search),
+        warnings=find_warnings(world, noted, complete=not (stats.stop_reason or _cut(search))),
     )
 
 
@@ -178,8 +181,21 @@ def _full_search(engine: str, model: Model, keep_going: bool, keep_max: int) -> 
     views = Views(model, by_event=keep_max > 0)
     if isinstance(model, SymmetricModel):
         orbits = Orbits(views, model.symmetry)
-        return _engine(engine)(views, OrbitEvaluator(model), keep_going, orbits)
-    return _engine(engine)(views, Evaluator(model), keep_going, keep_max=keep_max)
+        return _engine(engine)(
+            views, OrbitEvaluator(model), keep_going, orbits, bound=_bound(model)
+        )
+    return _engine(engine)(
+        views, Evaluator(model), keep_going, keep_max=keep_max, bound=_bound(model)
+    )
+
+
+def _bound(model: Model) -> StateBound | None:
+    return None if model.world.within is None else StateBound(model)
+
+
+def _cut(search: Search) -> int:
+    """How many states a search did not explore, because they are beyond the bound."""
+    return 0 if search.bound is None else len(search.bound.cut)
 
 
 def _reduced_search(
@@ -193,11 +209,12 @@ def _reduced_search(
 
     Any violation found is real, but only then is the result complete, and its path shortest.
     """
-    reduction = Reduction(model, Evaluator(model).reads_actors)
+    reduction = Reduction(model, Evaluator(model).reads_actors or model.world.within is not None)
     states_max = FIRST_REDUCED_STATES
     while True:
         short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
-        search = _engine(engine)(ReducedViews(model, reduction), Evaluator(model), keep_going)
+        views = ReducedViews(model, reduction)
+        search = _engine(engine)(views, Evaluator(model), keep_going, bound=_bound(model))
         stats = _run(search, short, progress)
         is_final = (
             stats.stop_reason in (limits.states_reason, limits.memory_reason) or stats.growing
@@ -205,7 +222,7 @@ def _reduced_search(
         if is_final or (reduction.is_settled() and stats.stop_reason != short.states_reason):
             return search, stats
         states_max *= 4
-        del search
+        del search, views
         if stats.distinct > FIRST_REDUCED_STATES:  # the next search needs the memory
             gc.collect()
 
@@ -247,7 +264,7 @@ def _liveness_verdicts(
         with gc_disabled():
             if stop_reason is None and search.kept is not None:
                 return check_liveness(runs_of(search), eventual, header)
-            if ballots_grow(model):
+            if search.bound is None and ballots_grow(model):
                 return check_liveness(explore_folded(model, progress), eventual, header)
         obstacle = f"this needs the graph of over {search.keep_max:,} states"
         obstacle = obstacle if stop_reason is None else f"the search ended at {stop_reason}"
@@ -293,6 +310,7 @@ def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> 
         Verdict(name, Kind.ALWAYS.value, Status.VIOLATED, trace=traces[name]) for name in failures
     ]
     for prop in properties:
-        verdict, reason = state_verdict(prop.name, prop.kind, evaluator, stop_reason)
+        is_cut = _cut(search) > 0
+        verdict, reason = state_verdict(prop.name, prop.kind, evaluator, stop_reason, is_cut)
         found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))
     return found

@@ -9,7 +9,7 @@ from typing import Any, TypeVar, cast
 from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
 from quorate.workbench.lint.predicate_dependencies import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
-from quorate.workbench.modelcheck.result import Status
+from quorate.workbench.modelcheck.result import BOUNDED, Status
 from quorate.workbench.modelcheck.world_model import Model
 
 Locals = tuple[int, ...]
@@ -20,11 +20,12 @@ A = TypeVar("A")
 
 
 def state_verdict(
-    name: str, kind: Kind, evaluator: Any, stop_reason: str | None
+    name: str, kind: Kind, evaluator: Any, stop_reason: str | None, is_cut: bool = False
 ) -> tuple[Status, str]:
     """The verdict on a property of single states, with the reason.
 
-    `stop_reason`: what ended the search early, if anything.
+    `stop_reason`: what ended the search early, if anything. `is_cut`: whether states beyond the
+    bound of `within` were left unexplored.
     """
     if name in evaluator.violations:
         return Status.VIOLATED, ""
@@ -33,9 +34,12 @@ def state_verdict(
     if stop_reason is not None:
         return Status.UNKNOWN, f"the search ended at {stop_reason}"
     if kind is Kind.SOMETIMES:
+        if is_cut:
+            return Status.UNKNOWN, f"no state shows it {BOUNDED}"
         return Status.VIOLATED, "no state shows it"
     never_rests = kind is Kind.AT_REST and not evaluator.has_rested
-    return Status.HOLDS, "no state is at rest" if never_rests else ""
+    remarks = ("no state is at rest" if never_rests else "", BOUNDED if is_cut else "")
+    return Status.HOLDS, " ".join(filter(None, remarks))
 
 
 class _TrackingView:
@@ -106,6 +110,7 @@ class _Predicate:
             return all(map(self._holds_in_group, grouped(self.prop.per, view)))
         asked = _TrackingView(emitted, self.prop.name)
         holds = self.prop.holds_in(cast("View", asked))
+        _require_any_order(self._model, self.prop, View(asked.actors, emitted), holds)
         if not asked.kinds <= self._kinds:
             self._kinds |= asked.kinds
             self._forget()
@@ -116,6 +121,7 @@ class _Predicate:
         if known is None:
             noted.add(("judged", self.prop.name))
             known = self._groups[group.emitted] = self.prop.holds_in(group)
+            _require_any_order(self._model, self.prop, group, known)
         return known
 
 
@@ -186,7 +192,9 @@ class Evaluator:
             group.states.add((observers, locals))
             view = view_of(self._model, locals, observers)
             for prop in tuple(group.on_states):
-                if self._decides(prop, prop.holds_in(view), state):
+                holds = prop.holds_in(view)
+                _require_any_order(self._model, prop, view, holds)
+                if self._decides(prop, holds, state):
                     group.on_states.remove(prop)
 
     def _decides(self, prop: Property, holds: bool, state: Any) -> bool:
@@ -202,6 +210,18 @@ class Evaluator:
             if failure:
                 me = self._model.initials[process].me
                 self.violations.setdefault(f"no step fails ({me}: {failure})", state)
+
+
+def _require_any_order(model: Model, prop: Property, view: View, holds: bool) -> None:
+    """Raise UsageError if a property gives another answer with the sets in another order."""
+    if model.guard is None:
+        return
+    actors = view.actors if prop.reads_actors else {}
+
+    def ask(emitted: Emitted, *states: Any) -> bool:
+        return prop.holds_in(View(LiveActors(zip(actors, states, strict=True)), emitted))
+
+    model.guard.check_answer(prop.name, holds, ask, view.emitted, *actors.values())
 
 
 def view_of(model: Model, locals: Locals, observers: int) -> View:

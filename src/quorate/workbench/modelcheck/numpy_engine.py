@@ -55,12 +55,34 @@ class NumpySearch(Search):
 
     def _expand(self, start: int, end: int) -> None:
         # Columns are packed tightly, so a new value may force a wider layout and another try.
-        while not self._try_expand(start, end):
+        explored = self._explored(start, end)
+        while not self._try_expand(start, end, explored):
             self._states.lay_out(self._successors.lay_out())
 
-    def _try_expand(self, start: int, end: int) -> bool:
+    def _explored(self, start: int, end: int) -> Numbers | None:
+        """The places of the states in a chunk that are within the bound; None if all are."""
+        if self.bound is None:
+            return None
+        rows = self._states.words[:, start:end]
+        columns = self._successors.kinds(rows, True)
+        kinds, firsts = RowSet(RowLayout([1] * len(columns))).add_columns(columns)
+        answers = [
+            self.bound.contains(self.views.locals(row), self.views.observers(row))
+            for row in self._successors.fields.rows(rows.take(firsts, axis=1))
+        ]
+        inside = np.array(answers, bool).take(kinds)
+        self.bound.cut += (start + np.flatnonzero(~inside)).tolist()
+        return np.flatnonzero(inside)
+
+    def _try_expand(self, start: int, end: int, explored: Numbers | None) -> bool:
         """Expand some states. Returns False, and does nothing, if a new value needs more bits."""
         rows = self._states.words[:, start:end]
+        if explored is not None:
+            rows = rows.take(explored, axis=1)
+        if not rows.shape[1]:
+            if self.kept is not None:
+                self.kept.append((np.zeros(end - start, np.int32), [], []))
+            return True
         try:
             new, source, taken = self._successors.of(rows)
             new = self._canonical(new)
@@ -68,7 +90,10 @@ class NumpySearch(Search):
                 resting, places = self._successors.resting(rows)
         except ColumnOverflow:
             return False
+        if explored is not None:
+            source = explored.take(source)
         if self.evaluator.checks_rest:
+            places = places if explored is None else explored.take(places)
             self._resting.check(resting, start + places)
         self._transitions += self._successors.count(taken)
         targets = self._add(new, start + source)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from quorate.errors import ProtocolBug
 from quorate.kernel import NodeId, Observer, Output
+from quorate.workbench.modelcheck.merge_guard import MergeGuard
 
 Emitted = tuple[tuple[NodeId, Output], ...]
 """Outputs, in order, with the nodes that emitted them."""
@@ -12,7 +13,8 @@ Emitted = tuple[tuple[NodeId, Output], ...]
 class Observers:
     """Numbers for the observers' joint states (0: initial) and for sets of outputs (0: none)."""
 
-    def __init__(self, first: tuple[Observer, ...]) -> None:
+    def __init__(self, first: tuple[Observer, ...], guard: MergeGuard | None) -> None:
+        self._guard = guard
         self.states: list[tuple[Observer, ...]] = [first]
         self._state_ids = {first: 0}
         self.emitted: list[Emitted] = [()]
@@ -34,8 +36,15 @@ class Observers:
             return state
         after = self._after.get((state, emitted))
         if after is None:
-            seen = tuple(_after(one, self.emitted[emitted]) for one in self.states[state])
+            seen = tuple(self._seeing(one, self.emitted[emitted]) for one in self.states[state])
             after = self._after[state, emitted] = self.intern(seen)
+        return after
+
+    def _seeing(self, observer: Observer, emitted: Emitted) -> Observer:
+        after = _after(observer, emitted)
+        if self._guard is not None:
+            self._guard.check_types(after)
+            self._guard.check_answer(observer.me, after, _after, observer, emitted)
         return after
 
     def intern(self, observers: tuple[Observer, ...]) -> int:

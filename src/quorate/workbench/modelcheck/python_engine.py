@@ -46,6 +46,9 @@ class PythonSearch(Search):
         taken: list[int] = []
         for number in range(start, end):
             row = self._states[number]
+            if not self._explores(number, row):
+                counts.append(0)
+                continue
             before = len(targets)
             for each, after in self.views.successors(row):
                 targets.append(self._add(after, number))
@@ -56,6 +59,13 @@ class PythonSearch(Search):
                 self._check_rest(number, row)
         if self.kept is not None:
             self.kept.append((counts, targets, taken))
+
+    def _explores(self, number: int, row: Row) -> bool:
+        bound = self.bound
+        if bound is None or bound.contains(self.views.locals(row), self.views.observers(row)):
+            return True
+        bound.cut.append(number)
+        return False
 
     def parent(self, number: int) -> int:
         return self._parents[number]

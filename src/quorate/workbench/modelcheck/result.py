@@ -9,6 +9,9 @@ import msgspec
 
 from quorate.kernel import Kind, Trace
 
+BOUNDED = "up to the bound"
+"""Qualifies a verdict if `within` kept the search from exploring some states."""
+
 
 class Status(enum.StrEnum):
     """The answer of a checker about one property. A member equals its text, such as "holds".
@@ -65,6 +68,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         growing: The fields that kept growing until a limit ended the search. They
             probably need a bound.
         verdicts: A verdict for each property.
+        cut: The number of states beyond the bound of `World.within`.
         warnings: Likely mistakes that violate no property.
     """
 
@@ -82,6 +86,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     stop_reason: str | None
     growing: tuple[str, ...]
     verdicts: tuple[Verdict, ...]
+    cut: int = 0
     warnings: tuple[str, ...] = ()
 
     @property
@@ -112,6 +117,12 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         sentences = []
         if self.bounds:
             sentences.append(f"Nothing is checked beyond the bounds: {'; '.join(self.bounds)}.")
+        if self.cut:
+            states = "1 state" if self.cut == 1 else f"{self.cut:,} states"
+            sentences.append(
+                f"The bound `within` cut the search at {states}. The states just beyond it were "
+                "judged, but not explored."
+            )
         if names := ", ".join(repr(v.name) for v in self.verdicts if v.bounded):
             sentences.append(f"The bounds leave {names} open, which the exit code does not count.")
         endings = (Kind.AT_REST.value, Kind.EVENTUALLY.value)

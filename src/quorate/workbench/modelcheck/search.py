@@ -24,6 +24,7 @@ import msgspec
 from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded
+from quorate.workbench.modelcheck.state_bound import StateBound
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
 from quorate.workbench.modelcheck.symmetry.group import Element
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
@@ -88,6 +89,13 @@ class SearchStats(msgspec.Struct, frozen=True):
     stop_reason: str | None
     growing: tuple[str, ...] = ()
 
+    @property
+    def ending(self) -> str | None:
+        """The `stop_reason` with what kept growing, for the reason of an unknown verdict."""
+        if not self.growing:
+            return self.stop_reason
+        return f"{self.stop_reason}; still growing: {', '.join(self.growing)}"
+
 
 class StateRef(NamedTuple):
     """Identifies a state: the number of one that was reached, and the state's own row.
@@ -103,7 +111,8 @@ class Search(ABC):
     """One search of a state space; `evaluator` sees every state.
 
     `keep_going`: a violation does not end the search. `orbits`: search one state of each orbit.
-    `keep_max`: keep all transitions, in `kept`, up to this many states.
+    `keep_max`: keep all transitions, in `kept`, up to this many states. `bound`: which states to
+    explore, if not all.
     """
 
     chunk: int
@@ -116,7 +125,9 @@ class Search(ABC):
         keep_going: bool = False,
         orbits: Orbits | None = None,
         keep_max: int = 0,
+        bound: StateBound | None = None,
     ) -> None:
+        self.bound = bound
         self.views = views
         self.kept: list[KeptTransitions] | None = [] if keep_max else None
         self.evaluator = evaluator

@@ -48,6 +48,7 @@ from quorate.kernel import (
     TraceEvent,
     World,
     address,
+    brief,
     by_role,
     core,
     forces,
@@ -56,6 +57,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.lint.introspection import has_user_roles
 from quorate.workbench.lint.world_warnings import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,
@@ -67,6 +69,7 @@ from quorate.workbench.modelcheck.local_state import (
     checked_step,
     ends_round,
 )
+from quorate.workbench.modelcheck.merge_guard import MergeGuard
 from quorate.workbench.modelcheck.observer_states import Emitted, Observers
 from quorate.workbench.traces.step_descriptions import role_of
 
@@ -104,7 +107,9 @@ class Model:
         self.outputs: list[list[int]] = [[] for _ in self.initials]
         self.envelopes: list[Envelope] = []
         self.target: list[int] = []  # by envelope: the index of the process that receives it
-        self.observers = Observers(world.observers)
+        # The guard runs handlers again. For the catalogue, a test does that once and for all.
+        self.guard = MergeGuard() if has_user_roles(world) else None
+        self.observers = Observers(world.observers, self.guard)
         self.hosts = {role: index for role, index in hosts.items() if index not in self.traitors}
         # By process: the messages that it may get from Byzantine ones.
         self.lies: list[list[Event]] = [[] for _ in self.initials]
@@ -239,7 +244,7 @@ class Model:
         """A process after an event, with the effects that left it and the messages it sent."""
         if isinstance(trace_event, Crash):
             return self._apply_crash(process, before, trace_event)
-        after, effects, failure = self._step(before.actor, trace_event)
+        after, effects, failure = self._step(process, before.actor, trace_event)
         if failure:
             dead = LocalState(after, outputs=before.outputs, up=False, failure=failure)
             return dead._replace(clock=before.clock), (), []
@@ -297,9 +302,20 @@ class Model:
                 outputs = add_output(self.world, outputs, (role, effect.output))
         return outputs, sent
 
-    def _step(self, actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
+    def _step(
+        self, process: int, actor: Actor, event: Event
+    ) -> tuple[Actor, tuple[Effect, ...], str]:
         self.steps += 1
-        return checked_step(actor, event)
+        try:
+            after, effects, failure = checked_step(actor, event)
+        except BaseException as error:  # such as the interruption of a handler that hangs
+            error.add_note(f"while {actor!r} handles {brief(core(event))}")
+            raise
+        if self.guard is not None and not failure:
+            may_crash = bool(self.crashes) and self.crashable[process]
+            sends_in_order = may_crash and (self.reliable or self.stops)
+            self.guard.check_step(actor, event, (after, effects), sends_in_order)
+        return after, effects, failure
 
     # Enumerating the moves, before they are numbered.
 

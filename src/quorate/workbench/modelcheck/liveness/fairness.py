@@ -29,7 +29,7 @@ from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.python_engine import PythonSearch
-from quorate.workbench.modelcheck.result import Status, Verdict
+from quorate.workbench.modelcheck.result import BOUNDED, Status, Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.modelcheck.state_vector import Path, Views
@@ -108,13 +108,20 @@ class FairRuns:
         except ActorsRead:
             holds = self.graph.where(prop.holds_in, True, fair)
         fails = fair[~holds]
-        lasso, is_bounded = self.run_in(fails)
+        # A state beyond the bound has no transitions in the graph, so a run seems to end there.
+        is_cut = np.isin(fails, self.graph.cut)
+        lasso, is_bounded = self.run_in(fails[~is_cut])
         if lasso is not None:
             trace = self.trace(lasso, msgspec.structs.replace(header, violated=prop.name))
             return Verdict(prop.name, prop.kind.value, Status.VIOLATED, self.fairness, trace)
+        if is_cut.any():
+            reason = "it fails only where `within` ends a run"
+            return Verdict(prop.name, prop.kind.value, Status.UNKNOWN, reason, bounded=True)
         unknown = self._why_unknown(is_bounded)
         bounds = "; ".join(self.graph.model.world.bounds)
         reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
+        if self.graph.cut.size and not unknown:
+            reason = ", ".join(filter(None, (reason, BOUNDED)))
         status = Status.UNKNOWN if unknown else Status.HOLDS
         return Verdict(prop.name, prop.kind.value, status, reason, bounded=is_bounded)
 

@@ -31,7 +31,8 @@ class StateGraph:
 
     The transitions of state i are those from `first[i]` up to, but not including, `first[i + 1]`.
     `target`: the state that each leads to, or UNEXPLORED if that was not explored. `label`: its
-    class. `stop_reason`: what ended the search early, if anything.
+    class. `stop_reason`: what ended the search early, if anything. `cut`: the states beyond the
+    bound of `within`, whose transitions are unknown.
     """
 
     def __init__(self, search: Search, stop_reason: str | None) -> None:
@@ -41,6 +42,7 @@ class StateGraph:
         self.stop_reason = stop_reason
         self._lossy = not (self.model.reliable or self.model.world.delivers)
         self._search = search
+        self.cut: Numbers = np.array(search.bound.cut if search.bound else [], np.int64)
         counts, targets, taken = (
             np.concatenate(
                 [np.empty(0, np.int32), *(np.asarray(kept[n], np.int32) for kept in search.kept)]

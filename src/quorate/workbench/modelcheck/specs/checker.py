@@ -114,7 +114,7 @@ def _check(
         views.actions.require_constant_arguments()
         if search.failure is None:
             search.require_deterministic()
-        judge = Judge(search, properties, stats.stop_reason)
+        judge = Judge(search, properties, stats.ending)
         verdicts = judge.verdicts()
     return Result(
         distinct=stats.distinct,

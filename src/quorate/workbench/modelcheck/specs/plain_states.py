@@ -9,7 +9,8 @@ from typing import Any
 import numpy as np
 
 from quorate.kernel.maps import Map
-from quorate.workbench.modelcheck.specs.variables import ABSENT, OrderedSet, Variables, Writes
+from quorate.workbench.equal_values import SortedSet
+from quorate.workbench.modelcheck.specs.variables import ABSENT, Variables, Writes
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.spec import Spec
 
@@ -42,7 +43,7 @@ def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]
     spans = pairwise(np.searchsorted(places, np.arange(len(numbers) + 1)).tolist())
     for value, (start, end) in zip(bases, spans, strict=True):
         if value is frozenset:
-            yield OrderedSet.of(keys[start:end])
+            yield SortedSet.of_sorted(keys[start:end])
         elif value is Map:
             yield Map(zip(keys[start:end], items[start:end], strict=True))
         else:
@@ -61,11 +62,13 @@ def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
             continue
         if name in variables.whole:
             found.append((base, variables.columns[base].number(new)))
-        elif type(old) is OrderedSet and type(new) is frozenset:  # the usual case, but faster
-            added = new - old
+        elif type(old) is SortedSet is type(new):  # the usual case, but faster
+            added = frozenset.difference(new, old)
             found += [variables.write(name, member, True) for member in added]
             if len(old) + len(added) > len(new):
-                found += [(variables.entry(name, member), 0) for member in old - new]
+                found += [
+                    (variables.entry(name, member), 0) for member in frozenset.difference(old, new)
+                ]
         else:
             old_entries, old_base = variables.split(name, old)
             new_entries, new_base = variables.split(name, new)

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from itertools import permutations, product
 from typing import Any
 
 import numpy as np
 
 from quorate.errors import UsageError
+from quorate.workbench.equal_values import map_parts
 from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows
 from quorate.workbench.modelcheck.specs.successors import Actions
-from quorate.workbench.modelcheck.specs.variables import Row, map_parts
+from quorate.workbench.modelcheck.specs.variables import Row
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout
+
+Renaming = dict[Any, Any]
+Images = dict[int, tuple[int, list[int]]]
+"""For one renaming, by column: the column of its image, and the image of each of its values."""
 
 PERMUTATIONS_MAX = 5_040
 SAMPLE = 20
@@ -41,7 +46,8 @@ class Canonicalizer:
         if len(every) > PERMUTATIONS_MAX:
             raise UsageError(f"{len(every):,} permutations are more than {PERMUTATIONS_MAX:,}")
         self._renamings = every[1:]  # the first is the identity
-        self._images: list[dict[int, tuple[int, list[int]]]] = [{} for _ in self._renamings]
+        self._groups = [tuple(some[0]) for some in choices]
+        self._images: list[Images] = [{} for _ in self._renamings]
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
         """The representatives of the orbits of some states."""
@@ -63,9 +69,7 @@ class Canonicalizer:
         """Raise UsageError unless the actions treat some states like their images."""
         for row in rows:
             own = self._after(row)
-            for renaming, images in zip(self._renamings, self._images, strict=True):
-                if sum(old != new for old, new in renaming.items()) > 2:
-                    continue  # swapping two values is enough
+            for renaming, images in self._selected(self._is_swap):
                 image = self._image([np.array([value]) for value in row], renaming, images)
                 if self._after(tuple(int(column[0]) for column in image)) != own:
                     state = self._variables.state(self._variables.spec, row)
@@ -74,9 +78,39 @@ class Canonicalizer:
     def require_symmetric_predicates(
         self, tables: Iterable[MemoTable], columns: list[Numbers]
     ) -> None:
-        """Raise UsageError if a predicate distinguishes a state from its image."""
+        """Raise UsageError if a predicate distinguishes one of some states from an image of it.
+
+        Trying every permutation of every state would cost as much as a search without symmetry. So
+        every state is tried with the rotations of each group, which put each value in each place.
+        That finds a predicate that singles out one value. A sample is also tried with all swaps.
+        """
+        self._compare_predicates(tables, columns, self._is_rotation)
+        size = columns[0].size
+        sample = np.linspace(0, size - 1, min(SAMPLE, size), dtype=np.int64)
+        self._compare_predicates(tables, [each.take(sample) for each in columns], self._is_swap)
+
+    def _selected(self, select: Callable[[Renaming], bool]) -> list[tuple[Renaming, Images]]:
+        pairs = zip(self._renamings, self._images, strict=True)
+        return [(renaming, images) for renaming, images in pairs if select(renaming)]
+
+    def _is_swap(self, renaming: Renaming) -> bool:
+        return sum(old != new for old, new in renaming.items()) == 2
+
+    def _is_rotation(self, renaming: Renaming) -> bool:
+        """Whether a renaming rotates one group, and leaves the others as they are."""
+        images = ((group, tuple(renaming[value] for value in group)) for group in self._groups)
+        (group, image), *others = [pair for pair in images if pair[0] != pair[1]]
+        start = group.index(image[0])
+        return not others and image == group[start:] + group[:start]
+
+    def _compare_predicates(
+        self,
+        tables: Iterable[MemoTable],
+        columns: list[Numbers],
+        select: Callable[[Renaming], bool],
+    ) -> None:
         said: list[Numbers] = []
-        for renaming, images in [({}, {}), *zip(self._renamings, self._images, strict=True)]:
+        for renaming, images in [({}, {}), *self._selected(select)]:
             image = self._image(columns, renaming, images)
             fields = RowLayout(self._variables.sizes())
             rows = Rows(fields.pack(image), fields)
@@ -102,8 +136,8 @@ class Canonicalizer:
     def _image(
         self,
         columns: list[Numbers],
-        renaming: dict[Any, Any],
-        images: dict[int, tuple[int, list[int]]],
+        renaming: Renaming,
+        images: Images,
     ) -> list[Numbers]:
         """The columns of the states after a renaming."""
         found: dict[int, Numbers] = {}

@@ -12,8 +12,8 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
+from quorate.workbench.equal_values import map_parts
 from quorate.workbench.modelcheck.specs.result import Step
-from quorate.workbench.modelcheck.specs.variables import map_parts
 from quorate.workbench.spec import Spec, variables_of
 
 FORMAT = 1

@@ -6,17 +6,15 @@ unless the variable has so many that it is kept whole.
 
 from __future__ import annotations
 
-import dataclasses
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Hashable, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from functools import partial
-from operator import is_
 from typing import Any, TypeVar
-
-from msgspec import Struct, structs
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
+from quorate.kernel.ordering import in_order, sort_key
+from quorate.workbench.equal_values import ATOMS, SortedSet, map_parts, type_mismatch, with_sets_as
 from quorate.workbench.modelcheck.specs.budget import Reserve
 from quorate.workbench.spec import Spec, variables_of
 
@@ -27,7 +25,6 @@ S = TypeVar("S", bound=Spec)
 
 ABSENT: Any = type("Absent", (), {"__repr__": lambda self: "(absent)"})()
 """The value of an entry that does not exist."""
-_ATOMS = (str, int, bool, type(None))
 ENTRIES_MAX = 512
 """The most columns for one variable. Each of them takes time and memory in every state."""
 
@@ -62,7 +59,8 @@ class Values:
                 f"a variable holds {value!r}, which can change: use a tuple, frozenset or Map"
             ) from error
         if first == len(self.values):
-            self.values.append(value)
+            self.values.append(with_sets_as(SortedSet, value))
+            return first
         known = self.values[first]
         if known is value or _have_same_types(known, value):
             return first
@@ -71,25 +69,16 @@ class Values:
             if _have_same_types(self.values[twin], value):
                 return twin
         twins.append(len(self.values))
-        self.values.append(value)
+        self.values.append(with_sets_as(SortedSet, value))
         return twins[-1]
 
 
 def _have_same_types(one: Any, other: Any) -> bool:
     """Whether equal values are the same in a state. True and 1 are not, even inside others."""
-    if one is other:
-        return True
-    if type(one) is tuple and type(other) is tuple:
-        return all(map(is_, one, other)) or all(map(_have_same_types, one, other))
-    if isinstance(one, frozenset):
-        own = {*map(id, one)}
-        fresh = [member for member in other if id(member) not in own]
-        members = dict(zip(one, one, strict=True)) if fresh else {}
-        return all(_have_same_types(members[member], member) for member in fresh)
-    if isinstance(one, Map):
-        return all(_have_same_types(item, other[key]) for key, item in one.items())
-    _require_distinct_types(one, other)
-    return type(one) is type(other) or not {type(one), type(other)} & {bool, tuple}
+    found = type_mismatch(one, other)
+    if found is not None:
+        _require_distinct_types(*found)
+    return found is None
 
 
 def _require_distinct_types(one: Any, other: Any) -> None:
@@ -114,6 +103,7 @@ class Variables:
         self.bases = {name: self._add() for name in spec.__variables__}
         self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.__variables__}
         self._keys: dict[int, Hashable] = {}  # by column
+        self._sort_keys: dict[int, Any] = {}  # by column
         own = {"__new__": lambda _, /, **values: spec(**values)}
         self._kind: Any = type(spec.__name__, (spec,), own)
         # Set afterwards, because a new class takes its attributes for initial values.
@@ -133,8 +123,12 @@ class Variables:
             if len(self.entries[name]) >= ENTRIES_MAX:
                 raise TooManyEntries(name)
             key = untracked(key)
-            known = self.entries[name][key] = self._add(ABSENT)
+            known = self._add(ABSENT)
             self._keys[known] = key
+            self._sort_keys[known] = sort_key(key)
+            # Entries are kept by ascending key, which is the order of a Map and of a SortedSet.
+            entries = [*self.entries[name].items(), (key, known)]
+            self.entries[name] = dict(sorted(entries, key=lambda each: self._sort_keys[each[1]]))
         elif isinstance(key, tuple):
             _require_distinct_types(self._keys[known], key)
         return known
@@ -142,6 +136,12 @@ class Variables:
     def write(self, name: str, key: Hashable, item: Any) -> tuple[int, int]:
         """The column of an entry, and the number of an untracked value there."""
         column = self.entry(name, key)
+        if item is not ABSENT and (found := type_mismatch(self._keys[column], key)):
+            one, other = (f"{part!r} ({type(part).__name__})" for part in found)
+            raise UsageError(
+                f"equal keys or members must have the same type, but {name} has both {one} and "
+                f"{other}: use only one of them"
+            )
         return column, 0 if item is ABSENT else self.columns[column].number(item)
 
     def split(self, name: str, value: Any) -> tuple[dict[Hashable, Any], Any]:
@@ -149,7 +149,7 @@ class Variables:
         if name not in self.whole:
             if type(value) is Map:
                 return value._entries.copy(), Map
-            if type(value) is frozenset or type(value) is OrderedSet:
+            if type(value) is frozenset or type(value) is SortedSet:
                 return dict.fromkeys(value, True), frozenset
         return {}, value
 
@@ -197,7 +197,7 @@ class Variables:
                 base = self.bases[name]
                 found[base] = self.columns[base].number(rest)
                 entries = dict.fromkeys(reading.entries(name), ABSENT) | entries
-            found.update(self.write(name, key, untracked(new)) for key, new in entries.items())
+            found.update(self.write(name, *untracked(entry)) for entry in entries.items())
         return tuple(found.items())
 
 
@@ -265,8 +265,11 @@ class TrackedEntries:
         return self._read_set.entry(self._name, key)
 
     def _all(self) -> dict[Hashable, Any]:
-        entries = {**self._read_set.entries(self._name), **self.changed}
-        return {key: value for key, value in entries.items() if value is not ABSENT}
+        entries = self._read_set.entries(self._name)
+        if not self.changed:
+            return entries
+        entries |= self.changed
+        return {key: entries[key] for key in in_order(entries) if entries[key] is not ABSENT}
 
     def __contains__(self, key: object) -> bool:
         return bool(self._at(key) is not ABSENT)
@@ -341,7 +344,7 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
 
     @classmethod
     def _from_iterable(cls, it: Iterable[Any]) -> Any:
-        return frozenset(it)
+        return SortedSet(it)
 
     def __or__(self, other: Iterable[Any]) -> Any:
         return self._with(dict.fromkeys(other, True))
@@ -355,57 +358,16 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
     __hash__ = TrackedEntries.__hash__
 
     def untracked(self) -> Any:
-        return frozenset(self._all())
-
-
-class OrderedSet(frozenset[Any]):
-    """A frozenset that is iterated in the order of its columns, as a TrackedSet is.
-
-    So an action that takes the first member does the same with and without a table.
-    """
-
-    __slots__ = ("_members",)
-    _members: list[Any]
-
-    @classmethod
-    def of(cls, members: list[Any]) -> OrderedSet:
-        """The set of these members, in this order."""
-        made = cls(members)
-        made._members = members
-        return made
-
-    def __iter__(self) -> Iterator[Any]:
-        return iter(self._members)
-
-    def __repr__(self) -> str:
-        return repr(frozenset(self))
+        return SortedSet.of_sorted([*self._all()])
 
 
 def untracked(value: Any) -> Any:
     """The value, with plain values in place of those that note what is read."""
+    if type(value) in ATOMS:
+        return value
     if isinstance(value, TrackedEntries):
         return value.untracked()
     return map_parts(value, untracked)
-
-
-def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
-    """A value with `change` applied to each of its parts."""
-    if type(value) in _ATOMS:
-        return value
-    if isinstance(value, tuple):
-        items = tuple(map(change, value))
-        return value._make(items) if hasattr(value, "_make") else items
-    if isinstance(value, frozenset):
-        return frozenset(map(change, value))
-    if isinstance(value, Map):
-        return Map((change(key), change(item)) for key, item in value.items())
-    if isinstance(value, Struct):
-        names = value.__struct_fields__
-        return structs.replace(value, **{name: change(getattr(value, name)) for name in names})
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        names = tuple(each.name for each in dataclasses.fields(value) if each.init)
-        return dataclasses.replace(value, **{name: change(getattr(value, name)) for name in names})
-    return value
 
 
 def _get(state: Any, name: str) -> Any:

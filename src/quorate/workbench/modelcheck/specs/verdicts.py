@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from quorate.workbench.modelcheck.result import Status
+from quorate.workbench.modelcheck.result import BOUNDED, Status
 from quorate.workbench.modelcheck.search import StateRef
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.result import Step, Verdict
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 STEP_KINDS = (PropertyKind.EVERY_STEP, PropertyKind.REFINES)
 NO_DEADLOCK = "no deadlock"
 NO_FAILURE = "no step fails"
-BOUNDED = "up to the bound"
 
 
 def needs_runs(prop: Property, evaluator: SpecEvaluator) -> bool:
@@ -67,6 +66,11 @@ class Judge:
             yield (
                 f"The bound `within` cut the search in {_count(self._search.cut, 'place')}. The "
                 "states just beyond it were judged, but not explored."
+            )
+        if self._search.views.canonicalizer is not None:
+            yield (
+                "Symmetry is assumed as declared. It was tested for the actions on a sample of "
+                "states, and for the properties on some permutations of every state."
             )
         if self._judged_runs:
             yield self._assumed_fairness()

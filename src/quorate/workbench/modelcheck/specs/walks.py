@@ -95,7 +95,11 @@ def simulate_spec(
     counts = dict.fromkeys(("walks", "steps", "ended", "cut"), 0)
     run = None
     for seed in seeds:
-        run = _walk(rules, initials, random.Random(seed), steps_max)
+        try:
+            run = _walk(rules, initials, random.Random(seed), steps_max)
+        except BaseException as error:  # such as the interruption of an action that hangs
+            error.add_note(f"in the walk of seed {seed}")
+            raise
         witnessed |= run.witnessed
         counts["walks"] += 1
         counts["steps"] += len(run.steps) - 1

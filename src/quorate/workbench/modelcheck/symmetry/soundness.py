@@ -183,7 +183,7 @@ class SymmetricModel(Model):
 
 class _VerifiedObservers(Observers):
     def __init__(self, world: World, model: SymmetricModel) -> None:
-        super().__init__(world.observers)
+        super().__init__(world.observers, model.guard)
         self._model = model
 
     def after(self, state: int, emitted: int) -> int:

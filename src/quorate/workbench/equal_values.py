@@ -1,0 +1,143 @@
+"""Equal values that a program can still tell apart (ADR 50).
+
+A model checker explores only one of all equal states, so equal states must behave equally. Python
+has two exceptions among immutable values. Equal frozensets may iterate in different orders,
+depending on how they were built and on PYTHONHASHSEED. And values of different types may be equal,
+such as 1, True and 1.0.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Callable, Iterable, Iterator
+from operator import is_
+from typing import Any, Self
+
+from msgspec import Struct, structs
+
+from quorate.kernel.maps import Map
+from quorate.kernel.ordering import field_names, in_order
+
+ATOMS = frozenset({str, int, bool, float, bytes, type(None)})
+
+
+def _closed(name: str) -> Any:
+    """The frozenset method of that name, with a result of the same class as the set."""
+    operation = getattr(frozenset, name)
+
+    def method(self: Any, *others: Any) -> Any:
+        result = operation(self, *others)
+        return result if result is NotImplemented else type(self)(result)
+
+    return method
+
+
+class SortedSet(frozenset[Any]):
+    """A frozenset that iterates in ascending order, as do the sets that are derived from it."""
+
+    __slots__ = ("_members",)
+    _members: list[Any]
+
+    @classmethod
+    def of_sorted(cls, members: list[Any]) -> Self:
+        """The set of members that are in order already."""
+        made = cls(members)
+        made._members = members
+        return made
+
+    def __iter__(self) -> Iterator[Any]:
+        try:
+            return iter(self._members)
+        except AttributeError:  # sorted on first use, since many sets are never iterated over
+            self._members = in_order([*frozenset.__iter__(self)])
+            return iter(self._members)
+
+    def __repr__(self) -> str:
+        return f"frozenset({{{', '.join(map(repr, self))}}})" if self else "frozenset()"
+
+    __or__ = _closed("__or__")
+    __and__ = _closed("__and__")
+    __sub__ = _closed("__sub__")
+    __xor__ = _closed("__xor__")
+    __ror__ = _closed("__ror__")
+    __rand__ = _closed("__rand__")
+    __rsub__ = _closed("__rsub__")
+    __rxor__ = _closed("__rxor__")
+    union = _closed("union")
+    intersection = _closed("intersection")
+    difference = _closed("difference")
+    symmetric_difference = _closed("symmetric_difference")
+
+
+def with_sets_as(kind: Callable[[Iterable[Any]], Any], value: Any) -> Any:
+    """An equal value in which each frozenset, at any depth, is of the class `kind`.
+
+    Parts that need no change are shared, so the result is `value` itself if it contains no set.
+    """
+    own = type(value)
+    if own in ATOMS or (own is kind and all(map(ATOMS.__contains__, map(type, _raw(value))))):
+        return value
+    # `type`, not `isinstance`: the checker's tracked sets and maps claim to be of these classes.
+    if issubclass(own, frozenset):
+        members = [with_sets_as(kind, member) for member in _raw(value)]
+        return value if own is kind and all(map(is_, members, _raw(value))) else kind(members)
+    if issubclass(own, Map):
+        entries = tuple(value._entries.items())
+        changed = with_sets_as(kind, entries)
+        return value if changed is entries else Map(changed)
+    if issubclass(own, tuple):
+        items = [with_sets_as(kind, item) for item in value]
+        return value if all(map(is_, items, value)) else getattr(own, "_make", tuple)(items)
+    before = {name: getattr(value, name) for name in field_names(value)}
+    after = {name: with_sets_as(kind, item) for name, item in before.items()}
+    return value if all(map(is_, after.values(), before.values())) else _replaced(value, after)
+
+
+_raw = frozenset.__iter__
+
+
+def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
+    """A value with `change` applied to each of its parts."""
+    if type(value) in ATOMS:
+        return value
+    if isinstance(value, tuple):
+        items = tuple(map(change, value))
+        return value._make(items) if hasattr(value, "_make") else items
+    if isinstance(value, frozenset):
+        return SortedSet(map(change, value))
+    if isinstance(value, Map):
+        return Map((change(key), change(item)) for key, item in value.items())
+    fields = {name: change(getattr(value, name)) for name in field_names(value)}
+    return _replaced(value, fields) if fields else value
+
+
+def _replaced(record: Any, fields: dict[str, Any]) -> Any:
+    replace: Any = structs.replace if isinstance(record, Struct) else dataclasses.replace
+    return replace(record, **fields)
+
+
+def type_mismatch(one: Any, other: Any) -> tuple[Any, Any] | None:
+    """The first parts of two equal values that differ in type, such as 1 and True; else None."""
+    if one is other:
+        return None
+    pairs: Iterable[tuple[Any, Any]]
+    if isinstance(one, frozenset):
+        own = {*map(id, _raw(one))}
+        fresh = [member for member in _raw(other) if id(member) not in own]
+        members = {member: member for member in _raw(one)} if fresh else {}
+        pairs = ((members[member], member) for member in fresh)
+    elif isinstance(one, Map):
+        entries = {entry[0]: entry for entry in other._entries.items()}
+        pairs = ((entry, entries[entry[0]]) for entry in one._entries.items())
+    elif type(one) is not type(other) or (type(one) is float and repr(one) != repr(other)):
+        return one, other  # 0.0 and -0.0 are told apart by str() and math.copysign()
+    elif type(one) in ATOMS or (isinstance(one, tuple) and all(map(is_, one, other))):
+        return None
+    elif isinstance(one, tuple):
+        pairs = zip(one, other, strict=True)
+    else:
+        pairs = ((getattr(one, name), getattr(other, name)) for name in field_names(one))
+    for mine, theirs in pairs:
+        if mine is not theirs and (found := type_mismatch(mine, theirs)):
+            return found
+    return None

@@ -1,0 +1,144 @@
+"""Verifies that the checker may merge the equal states of a user's world (ADR 50).
+
+Suppose that a desk keeps its waiting clients in a frozenset, and serves `next(iter(waiting))`.
+If client 0 asks before client 8, the set iterates as (0, 8), and otherwise as (8, 0). The two
+states are equal, so the search explores only the first, and would report that client 8 is never
+served first. The guard rejects such a handler instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import cache, partial
+from typing import Any, ClassVar, TypeVar
+
+from quorate.errors import UsageError
+from quorate.kernel import (
+    Actor,
+    CancelTimer,
+    Choose,
+    Effect,
+    Emit,
+    Event,
+    Send,
+    SetTimer,
+    brief,
+    core,
+    unwrapped,
+)
+from quorate.kernel.ordering import field_names
+from quorate.workbench.equal_values import SortedSet, type_mismatch, with_sets_as
+
+T = TypeVar("T")
+Step = tuple[Actor, tuple[Effect, ...]]
+ADVICE = "iterate over sorted(…), pick with min(…), or let ctx.choose try each member"
+
+
+class _ProbeSet(SortedSet):
+    """A set that iterates in the `order`-th order, and records the size of what was iterated over.
+
+    Order 0 is ascending, order 1 descending, and the others are rotations. So in as many orders as
+    a set has members, each member comes first once, and each pair comes both ways.
+    """
+
+    __slots__ = ()
+    order: ClassVar[int]
+    largest: ClassVar[int] = 0
+
+    def __iter__(self) -> Iterator[Any]:
+        members = [*super().__iter__()]
+        _ProbeSet.largest = max(_ProbeSet.largest, len(members))
+        if self.order == 1:
+            return reversed(members)
+        start = max(self.order - 1, 0)
+        return iter(members[start:] + members[:start])
+
+
+@cache
+def _probe_class(order: int) -> type[_ProbeSet]:
+    return type("frozenset", (_ProbeSet,), {"__slots__": (), "order": order})
+
+
+class MergeGuard:
+    """Raises UsageError for code that tells equal values apart, by their order or their types."""
+
+    def __init__(self) -> None:
+        self._first: dict[Any, Any] = {}
+        # By order and identity: a value, which this keeps alive, and its copy with probing sets.
+        self._probed: dict[tuple[int, int], tuple[Any, Any]] = {}
+
+    def check_step(self, actor: Actor, event: Event, step: Step, sends_in_order: bool) -> None:
+        """Verify the result of a handler.
+
+        `sends_in_order`: whether the order of sends to different receivers matters. It does if the
+        node may crash between two of them.
+        """
+        self.check_types(step[0])
+        for effect in map(unwrapped, step[1]):
+            if type(effect) is Send or type(effect) is Emit:
+                self.check_types(effect.msg if type(effect) is Send else effect.output)
+        observable = partial(_observable, sends_in_order)
+        for result in self._in_each_order(lambda a, e: observable(a.step(e)), actor, event):
+            if result != observable(step):
+                raise UsageError(
+                    f"a handler must not depend on the order of a frozenset, but "
+                    f"{type(actor).__name__} {actor.me} does when it handles "
+                    f"{brief(core(event))}: {ADVICE}"
+                )
+
+    def check_answer(self, name: str, answer: T, function: Callable[..., T], *values: Any) -> None:
+        """Verify the answer that the property or observer `name` gave for some values."""
+        if any(other != answer for other in self._in_each_order(function, *values)):
+            raise UsageError(
+                f"{name!r} must not depend on the order of a frozenset, but it does: iterate over "
+                "sorted(…), or use all(…) or any(…)"
+            )
+
+    def check_types(self, value: Any) -> None:
+        """Verify that a state, message or output has the same types as an earlier equal one."""
+        first = self._first.setdefault(value, value)
+        for field in () if first is value else field_names(value):
+            if found := type_mismatch(getattr(first, field), getattr(value, field)):
+                one, other = (f"{part!r} ({type(part).__name__})" for part in found)
+                raise UsageError(
+                    f"equal values must have the same type, but {type(value).__name__}.{field} "
+                    f"holds {one} in one run and {other} in another: use only one of them"
+                )
+
+    def _in_each_order(self, function: Callable[..., Any], *values: Any) -> Iterator[Any]:
+        """The results of a function for other orders of the sets in its arguments, if any."""
+        order = 0
+        _ProbeSet.largest = 0
+        while order < max(_ProbeSet.largest, 1):
+            probed = [self._with_order(order, value) for value in values]
+            if all(new is old for new, old in zip(probed, values, strict=True)):
+                return
+            try:
+                yield function(*probed)
+            except Exception as error:  # it did not raise in the original order
+                yield error
+            order += 1
+
+    def _with_order(self, order: int, value: Any) -> Any:
+        if not isinstance(value, Actor):  # only actors are seen often enough to be worth keeping
+            return with_sets_as(_probe_class(order), value)
+        key = (order, id(value))
+        if key not in self._probed:
+            self._probed[key] = value, with_sets_as(_probe_class(order), value)
+        return self._probed[key][1]
+
+
+def _observable(sends_in_order: bool, step: Step) -> tuple[Actor, dict[Any, list[Effect]]]:
+    """A step, with its effects grouped so that only the orders that have consequences remain."""
+    groups: dict[Any, list[Effect]] = {}
+    for effect in step[1]:
+        inner = unwrapped(effect)
+        if type(inner) is Emit or (type(inner) is Send and sends_in_order):
+            groups.setdefault(Emit, []).append(effect)
+        elif type(inner) is Send:
+            groups.setdefault((Send, inner.to), []).append(effect)
+        elif type(inner) is SetTimer or type(inner) is CancelTimer:
+            groups.setdefault((SetTimer, inner.timer), []).append(effect)
+        elif type(inner) is Choose:
+            groups.setdefault((Choose, inner.key), []).append(effect)
+    return step[0], groups

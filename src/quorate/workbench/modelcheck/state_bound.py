@@ -1,0 +1,44 @@
+"""The bound of `World.within`: the states beyond it are judged, but not explored."""
+
+from __future__ import annotations
+
+from quorate.kernel import truth
+from quorate.workbench.modelcheck.evaluator import Locals, view_of
+from quorate.workbench.modelcheck.symmetry.soundness import SymmetricModel
+from quorate.workbench.modelcheck.world_model import Model
+
+
+class StateBound:
+    """Decides which states a search explores. `cut`: the numbers of those that it did not."""
+
+    def __init__(self, model: Model) -> None:
+        self._model = model
+        self._answers: dict[tuple[Locals, int], bool] = {}
+        self.cut: list[int] = []
+
+    def contains(self, locals: Locals, observers: int) -> bool:
+        """Whether a state is within the bound.
+
+        With symmetry, a state represents its orbit, which is explored if any member is within the
+        bound. A bound on one node alone therefore hides no state that a full search would see.
+        """
+        if (locals, observers) not in self._answers:
+            orbit = self._orbit(locals, observers)
+            self._answers |= dict.fromkeys(orbit, any(self._asked(*each) for each in orbit))
+        return self._answers[locals, observers]
+
+    def _asked(self, locals: Locals, observers: int) -> bool:
+        within = self._model.world.within
+        assert within is not None
+        return truth("within", within(view_of(self._model, locals, observers)))
+
+    def _orbit(self, locals: Locals, observers: int) -> list[tuple[Locals, int]]:
+        orbit = [(locals, observers)]
+        if isinstance(self._model, SymmetricModel):
+            symmetry = self._model.symmetry
+            seen = set(orbit)
+            for member in orbit:
+                images = {symmetry.at(each).states(*member) for each in symmetry.generators}
+                orbit += images - seen
+                seen |= images
+        return orbit
