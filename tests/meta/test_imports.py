@@ -79,13 +79,14 @@ MAY_IMPORT: dict[str, set[str]] = {
     "workbench": CORE,
     "workbench.adversary": {"kernel"},
     "workbench.lint": {"kernel", "properties"},
-    "workbench.spec": {"kernel"},
+    "workbench.equal_values": {"kernel"},
+    "workbench.spec": {"kernel", "workbench.equal_values"},
     "workbench.history": {"properties"},
     "workbench.traces": {"kernel", "properties"},
     "workbench.mutants": CATALOGUE,
     "workbench.modelcheck": {
         "kernel", "properties", "workbench.adversary", "workbench.lint", "workbench.spec",
-        "workbench.traces",
+        "workbench.equal_values", "workbench.traces",
     },
     # A simulated disk holds a log in the format of the runtime.
     "workbench.sim": {

@@ -61,10 +61,11 @@ class Map(Generic[K, V]):
     # from it, and keeps only an undo record; if it is read again, it rebuilds a copy (ADR 3).
     #
     # _successor  In place of _entries: the map that has them now, and the undo record.
+    # _keys       The keys in ascending order, once the map has been iterated over.
     # _since      Lets a step write what it changed without comparing whole maps. It is () if this
     #             map is on disk, (map on disk, *keys touched since) if it was made from such a map,
     #             and None if that is not known or the keys are too many.
-    __slots__ = ("_entries", "_hash", "_since", "_successor")
+    __slots__ = ("_entries", "_hash", "_keys", "_since", "_successor")
 
     _entries: dict[K, V]
     _successor: tuple[Map[K, V], dict[K, V]]
@@ -188,24 +189,25 @@ class Map(Generic[K, V]):
         return key in self._entries
 
     def __iter__(self) -> Iterator[K]:
-        return iter(in_order(self._entries))
-
-    def __len__(self) -> int:
-        return len(self._entries)
-
-    def _readable(self) -> dict[K, V]:
-        """A copy of the entries by ascending key, which later maps do not change."""
         # The order of insertion must not be visible. Two runs in which a server hears from Ann and
         # Bob in different orders lead to equal maps, so the checker explores only one of them. If
         # the server then served the first key, a bug that needs Bob to be first would be missed.
         # Sorting here, and not in `put`, keeps writes as cheap as those of a dict.
         entries = self._entries
         if len(entries) < 2:
-            return entries
-        ordered = {}
-        for key in in_order(entries):
-            ordered[key] = entries[key]
-        return ordered
+            return iter(entries)
+        keys: list[K] | None = getattr(self, "_keys", None)
+        if keys is None:
+            keys = self._keys = in_order(entries)
+        return iter(keys)
+
+    def __len__(self) -> int:
+        return len(self._entries)
+
+    def _readable(self) -> dict[K, V]:
+        """A copy of the entries by ascending key, which later maps do not change."""
+        entries = self._entries
+        return entries if len(entries) < 2 else {key: entries[key] for key in self}
 
     def keys(self) -> KeysView[K]:
         """List the keys.
@@ -238,7 +240,7 @@ class Map(Generic[K, V]):
             Pairs of keys and values, by ascending key.
         """
         entries = self._entries
-        return iter([(key, entries[key]) for key in in_order(entries)])
+        return iter([(key, entries[key]) for key in self])
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Map):
