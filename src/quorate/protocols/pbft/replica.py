@@ -155,7 +155,7 @@ class Replica(Actor):
     @property
     def stable_seq(self) -> int:
         """The sequence number of the stable checkpoint: the low water mark."""
-        return min(self.checkpoints)
+        return next(iter(self.checkpoints))
 
     @property
     def last(self) -> int:

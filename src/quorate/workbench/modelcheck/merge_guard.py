@@ -46,10 +46,10 @@ class _ProbeSet(SortedSet):
     largest: ClassVar[int] = 0
 
     def __iter__(self) -> Iterator[Any]:
-        members = [*super().__iter__()]
+        members: list[Any] = [*super().__iter__()]
         _ProbeSet.largest = max(_ProbeSet.largest, len(members))
         if self.order == 1:
-            return reversed(members)
+            return iter(members[::-1])
         start = max(self.order - 1, 0)
         return iter(members[start:] + members[:start])
 
@@ -75,8 +75,10 @@ class MergeGuard:
         """
         self.check_types(step[0])
         for effect in map(unwrapped, step[1]):
-            if type(effect) is Send or type(effect) is Emit:
-                self.check_types(effect.msg if type(effect) is Send else effect.output)
+            if type(effect) is Send:
+                self.check_types(effect.msg)
+            elif type(effect) is Emit:
+                self.check_types(effect.output)
         observable = partial(_observable, sends_in_order)
         for result in self._in_each_order(lambda a, e: observable(a.step(e)), actor, event):
             if result != observable(step):

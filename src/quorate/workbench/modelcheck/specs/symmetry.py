@@ -94,7 +94,7 @@ class Canonicalizer:
         return [(renaming, images) for renaming, images in pairs if select(renaming)]
 
     def _is_swap(self, renaming: Renaming) -> bool:
-        return sum(old != new for old, new in renaming.items()) == 2
+        return len([old for old, new in renaming.items() if old != new]) == 2
 
     def _is_rotation(self, renaming: Renaming) -> bool:
         """Whether a renaming rotates one group, and leaves the others as they are."""
