@@ -1,4 +1,4 @@
-"""Equal values that a program can still tell apart (ADR 52).
+"""Equal values that a program can still tell apart (ADR 53).
 
 A model checker explores only one of all equal states, so equal states must behave equally. Python
 has two exceptions among immutable values. Equal frozensets may iterate in different orders,

@@ -1,4 +1,4 @@
-"""Verifies that the checker may merge the equal states of a user's world (ADR 52).
+"""Verifies that the checker may merge the equal states of a user's world (ADR 53).
 
 Suppose that a desk keeps its waiting clients in a frozenset, and serves `next(iter(waiting))`.
 If client 0 asks before client 8, the set iterates as (0, 8), and otherwise as (8, 0). The two
