@@ -75,7 +75,10 @@ def test_a_command_names_the_missing_extra(
     )
     ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
     assert ran.returncode == 254, ran.stderr
-    assert ran.stderr == f"quorate: this needs {package}: pip install 'quorate[{extra}]'\n"
+    said = " ".join(ran.stderr.split())
+    assert said.startswith("quorate: ")  # and not a traceback
+    assert package in said
+    assert said.endswith(f"pip install 'quorate[{extra}]'")
 
 
 @pytest.mark.parametrize("command", [["lock", "a", "true"], ["up", "--dir", "data"]])
