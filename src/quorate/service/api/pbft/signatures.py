@@ -57,10 +57,7 @@ def require_cryptography() -> None:
     try:
         import cryptography  # noqa: F401
     except ImportError as error:
-        raise UsageError(
-            "a Byzantine cluster requires the package cryptography; "
-            "install it with: pip install 'quorate[byzantine]'"
-        ) from error
+        raise UsageError("PBFT requires cryptography: pip install 'quorate[byzantine]'") from error
 
 
 def _load(private: str) -> Ed25519PrivateKey:
