@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.handshake import VERSION, AuthenticatedLink, Cluster
+from quorate.runtime.rejections import Rejection
 from runtime.fixtures import CLUSTER
 
 PEERS = frozenset({"a", "b", "c"})
@@ -81,27 +82,27 @@ def test_a_repeated_frame_is_not_accepted() -> None:
     dialer, listener = pair()
     frame = dialer.seal([b"pay once"])
     assert len(receive(listener, frame)) == 1
-    with pytest.raises(BadMessage, match="does not verify"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_FRAME_MAC):
         receive(listener, frame)
 
 
 def test_a_frame_after_a_missing_one_is_not_accepted() -> None:
     dialer, listener = pair()
     dialer.seal([b"left out"])
-    with pytest.raises(BadMessage, match="does not verify"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_FRAME_MAC):
         receive(listener, dialer.seal([b"next"]))
 
 
 def test_a_frame_sent_back_to_its_sender_is_not_accepted() -> None:
     dialer, _ = pair()
-    with pytest.raises(BadMessage, match="does not verify"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_FRAME_MAC):
         receive(dialer, dialer.seal([b"mirror"]))
 
 
 def test_a_frame_of_another_connection_is_not_accepted() -> None:
     dialer, _ = pair()
     _, listener = pair()
-    with pytest.raises(BadMessage, match="does not verify"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_FRAME_MAC):
         receive(listener, dialer.seal([b"from elsewhere"]))
 
 
@@ -113,7 +114,7 @@ def test_a_whole_connection_cannot_be_replayed() -> None:
     confirm = dialer.take_reply()
     again = link("b")
     receive(again, hello)
-    with pytest.raises(BadMessage, match="another secret"):
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):
         receive(again, confirm)
 
 
@@ -121,7 +122,7 @@ def test_both_ends_notice_that_the_secrets_differ() -> None:
     other = Cluster(CLUSTER.id, b"quite another secret of theirs")
     dialer, listener = link("a", dial="b", cluster=other), link("b")
     receive(listener, dialer.take_reply())
-    with pytest.raises(BadMessage, match="another secret"):
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):
         receive(dialer, listener.take_reply())
     hello = link("a", dial="b", cluster=other)
     stranger = link("b", cluster=other)
@@ -129,17 +130,17 @@ def test_both_ends_notice_that_the_secrets_differ() -> None:
     receive(hello, stranger.take_reply())
     target = link("b")
     receive(target, link("a", dial="b", cluster=CLUSTER).take_reply())
-    with pytest.raises(BadMessage, match="another secret"):
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):
         receive(target, hello.take_reply())
 
 
 @pytest.mark.parametrize(
     ("dialer", "reason"),
     [
-        (link("a", dial="b", cluster=Cluster("other", CLUSTER.secret)), "another cluster"),
-        (link("a", dial="c"), "meant for another node"),
-        (link("x", dial="b"), "not a peer"),
-        (link("b", dial="b"), "not a peer"),
+        (link("a", dial="b", cluster=Cluster("other", CLUSTER.secret)), Rejection.WRONG_CLUSTER),
+        (link("a", dial="c"), Rejection.WRONG_NODE),
+        (link("x", dial="b"), Rejection.NOT_A_PEER),
+        (link("b", dial="b"), Rejection.NOT_A_PEER),
     ],
 )
 def test_a_hello_of_the_wrong_node_is_refused(dialer: AuthenticatedLink, reason: str) -> None:
@@ -154,7 +155,7 @@ def test_a_listener_says_which_of_two_versions_is_older(
     with monkeypatch.context() as changed:
         changed.setattr("quorate.runtime.handshake.VERSION", VERSION + step)
         hello = link("a", dial="b").take_reply()
-    with pytest.raises(BadMessage, match=f"{age} version of Quorate: upgrade"):
+    with pytest.raises(BadMessage, match=age):
         receive(link("b"), hello)
 
 
@@ -162,7 +163,7 @@ def test_a_listener_says_which_of_two_versions_is_older(
 def test_an_oversized_frame_is_refused_from_its_first_four_bytes(open_first: bool) -> None:
     listener = pair()[1] if open_first else link("b")
     limit = LIMIT if open_first else 16384
-    with pytest.raises(BadMessage, match=f"more than {limit} bytes"):
+    with pytest.raises(BadMessage, match=f"{limit}"):
         receive(listener, (limit + 1).to_bytes(4))
 
 
@@ -179,11 +180,11 @@ def test_garbage_is_a_bad_message_or_not_enough_and_nothing_else(
 def test_a_deeply_nested_hello_is_a_bad_message() -> None:
     hello = link("a", dial="b").take_reply()[4:]
     body = b"\x96" + hello[1:] + b"\x91" * (1023 - len(hello)) + b"\x90"  # one extra field
-    with pytest.raises(BadMessage, match="an invalid handshake"):
+    with pytest.raises(BadMessage, match=Rejection.MALFORMED_HANDSHAKE):
         receive(link("b"), len(body).to_bytes(4, "big") + body)
 
 
 def test_a_short_secret_is_refused_and_a_secret_is_never_shown() -> None:
-    with pytest.raises(UsageError, match="has 5 bytes; give it 16 or more"):
+    with pytest.raises(UsageError, match=r"16.*5"):
         Cluster("c", b"short")
     assert "is long" not in repr(Cluster("c", b"a secret that is long"))

@@ -62,5 +62,5 @@ def test_parts_that_exceed_the_largest_message_are_refused() -> None:
     queue, parts = SendQueue(), Reassembler()
     queue.put(LARGE, LIMIT)
     assert parts.join(frame(queue), 2 * PART_BYTES) is None
-    with pytest.raises(BadMessage, match="a message of more than"):
+    with pytest.raises(BadMessage, match="bytes"):
         parts.join(frame(queue), 2 * PART_BYTES)

@@ -26,7 +26,8 @@ from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, 
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import Keys, as_x25519, public_of
 from quorate.runtime.message_codec import Envelope
-from quorate.runtime.signing import BAD_SIGNATURE, BAD_TAG, carries_proofs
+from quorate.runtime.rejections import Rejection
+from quorate.runtime.signing import carries_proofs
 from runtime.fixtures import Put, free_addresses
 
 NAMES = ("a", "b", "c")
@@ -98,17 +99,17 @@ def test_a_node_cannot_sign_in_the_name_of_another() -> None:
     ],
 )
 def test_a_signature_of_anything_else_is_dropped(change: dict[str, Any]) -> None:
-    with pytest.raises(BadMessage, match=BAD_SIGNATURE):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_SIGNATURE):
         authenticator("b").verify(changed(minted(signed()), **change))
 
 
 def test_a_signature_is_valid_for_one_cluster_and_one_protocol() -> None:
     for where in ({"cluster": "other"}, {"protocol": "other"}):
-        with pytest.raises(BadMessage, match=BAD_SIGNATURE):
+        with pytest.raises(BadMessage, match=Rejection.INVALID_SIGNATURE):
             authenticator("b", **where).verify(minted(signed()))
         elsewhere = authenticator("b", **where)
         assert elsewhere.verify(minted(macs())) == macs(to=("c",))
-        assert elsewhere.counts == {BAD_TAG: 1}
+        assert elsewhere.counts == {Rejection.INVALID_MAC: 1}
 
 
 def test_a_bad_tag_excludes_only_its_receiver() -> None:
@@ -119,7 +120,7 @@ def test_a_bad_tag_excludes_only_its_receiver() -> None:
         arrived = b.verify(changed(whole, tags=bad))
         assert arrived == macs(to=("c",))
         assert not arrived.proof.convinces("b")  # type: ignore[attr-defined]
-        assert b.counts == {BAD_TAG: 1}
+        assert b.counts == {Rejection.INVALID_MAC: 1}
         wanted = macs() if bad[1] == whole.proof.tags[1] else macs(to=("b",))
         assert c.verify(changed(whole, tags=bad)) == wanted
 
@@ -146,7 +147,7 @@ def test_a_tag_is_valid_only_for_its_own_pair_and_never_for_its_sender() -> None
 def test_tags_that_do_not_match_the_receivers_are_dropped(
     receivers: tuple[str, ...], tags: tuple[bytes, ...]
 ) -> None:
-    with pytest.raises(BadMessage, match="does not verify"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_MAC):
         authenticator("b").verify(Letter(Authenticated("a", Said("x"), receivers, tags)))
 
 
@@ -161,9 +162,9 @@ class Reader(Actor):
 def test_messages_with_proofs_need_keys() -> None:
     kinds = messages_of((Reader("a"),))
     assert carries_proofs(kinds) == (Letter,)
-    with pytest.raises(UsageError, match=r"needs keys: signatures or MACs are in its Letter"):
+    with pytest.raises(UsageError, match=r"authenticator.*Letter"):
         Transport("a", Cluster("c", secret("c")), {}, None, messages=kinds, receive=print)
-    with pytest.raises(UsageError, match="a key has 5 bytes, not 32"):
+    with pytest.raises(UsageError, match=r"32.*5"):
         Keys(b"short", {})
 
 
@@ -199,12 +200,12 @@ def test_two_nodes_that_share_a_key_connect() -> None:
 
 
 def test_a_node_with_its_own_keys_cannot_pass_for_another() -> None:
-    with pytest.raises(BadMessage, match="another secret"):  # to c, b claims to be a
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):  # to c, b claims to be a
         shake(link("a", dial="c", keys=pairwise("b")), link("c"))
-    with pytest.raises(BadMessage, match="another secret"):  # b answers in place of c
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):  # b answers in place of c
         shake(link("a", dial="c"), link("c", keys=pairwise("b")))
     keyless = Cluster("test", keys=Keys(secret("b"), {"c": PUBLIC["c"]}))
-    with pytest.raises(BadMessage, match="shares no secret"):
+    with pytest.raises(BadMessage, match=Rejection.INVALID_KEY):
         shake(link("a", dial="b"), link("b", keys=keyless))
 
 
@@ -243,7 +244,7 @@ def test_only_messages_with_invalid_proofs_are_dropped() -> None:
         told = [item[2] for item in arrived]
         first, last = signed(text="first"), signed(text="last")
         assert told == [first, macs("c", ()), Put(1, b""), last]
-        assert (b.counts[BAD_SIGNATURE], b.counts[BAD_TAG]) == (2, 1)
+        assert (b.counts[Rejection.INVALID_SIGNATURE], b.counts[Rejection.INVALID_MAC]) == (2, 1)
         assert a.sent == {"Letter": 5, "Put": 1}
         await a.stop()
         await b.stop()
@@ -263,11 +264,11 @@ def guest(name: NodeId = GUEST) -> AuthenticatedLink:
     )  # fmt: skip
 
 
-def host(guest_bytes_max: int = 100) -> AuthenticatedLink:
+def host(client_frame_bytes_max: int = 100) -> AuthenticatedLink:
     only_c = Keys(secret("b"), {"c": PUBLIC["c"]})
     return AuthenticatedLink(
         "b", Cluster("test", keys=only_c), frozenset({"c"}),
-        frame_bytes_max=10_000, guest_bytes_max=guest_bytes_max,
+        frame_bytes_max=10_000, client_frame_bytes_max=client_frame_bytes_max,
     )  # fmt: skip
 
 
@@ -291,18 +292,18 @@ def test_a_guest_proves_itself_with_the_key_that_is_its_name() -> None:
     shake(dialer, listener)
     assert listener.peer == GUEST
     assert [bytes(b) for b in listener.receive(dialer.seal([b"x"]))] == [b"x"]
-    with pytest.raises(BadMessage, match="another secret"):
+    with pytest.raises(BadMessage, match=Rejection.WRONG_SECRET):
         shake(guest(PUBLIC["c"].hex()), host())
-    with pytest.raises(BadMessage, match="not a peer"):
+    with pytest.raises(BadMessage, match=Rejection.NOT_A_PEER):
         shake(guest("somebody"), host())
-    with pytest.raises(BadMessage, match="not a peer"):
-        shake(guest(), host(guest_bytes_max=0))
+    with pytest.raises(BadMessage, match=Rejection.NOT_A_PEER):
+        shake(guest(), host(client_frame_bytes_max=0))
 
 
 def test_a_guest_may_send_less_than_a_peer() -> None:
     listener, dialer = host(), guest()
     shake(dialer, listener)
-    with pytest.raises(BadMessage, match="more than 100 bytes"):
+    with pytest.raises(BadMessage, match="100"):
         list(listener.receive(dialer.seal([bytes(100)])))
 
 
@@ -310,7 +311,7 @@ def test_guests_are_limited_and_free_their_places_when_they_leave() -> None:
     async def body() -> None:
         addresses: dict[NodeId, Address | None] = dict(free_addresses("b"))
         kinds = messages_of((Reader("a"),))
-        limits = Limits(guests=1)
+        limits = Limits(clients=1)
         b = Transport(
             "b", pairwise("b"), {}, addresses["b"],
             messages=kinds, receive=lambda *_: None, limits=limits,
@@ -332,10 +333,10 @@ def test_guests_are_limited_and_free_their_places_when_they_leave() -> None:
         while not b.linked:
             await asyncio.sleep(0.001)
         second = await visit("c")
-        while not b.counts["a guest beyond the limit"]:
+        while not b.counts[Rejection.TOO_MANY_CLIENTS]:
             await asyncio.sleep(0.001)
         b.send(PUBLIC["c"].hex(), "b", "c", Put(1, b""))
-        assert b.counts["messages to guests that are gone"] == 1
+        assert b.counts["messages to disconnected clients"] == 1
         await first.stop()
         while not second.linked:
             await asyncio.sleep(0.001)

@@ -16,6 +16,7 @@ from quorate.kernel import NodeId
 from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.message_codec import Envelope
+from quorate.runtime.rejections import Rejection
 from runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 from runtime.test_signing import PUBLIC, secret
 
@@ -123,13 +124,13 @@ def rogue(peer: NodeId, cluster: Cluster = CLUSTER) -> AuthenticatedLink:
 @pytest.mark.parametrize(
     ("data", "reason"),
     [
-        (b"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "a frame of more than 16384 bytes"),
-        (b"\xff\xff\xff\xff", "a frame of more than 16384 bytes"),
-        (b"\x00\x00\x00\x03abc", "an invalid handshake"),
-        (rogue("x").take_reply(), "a node that is not a peer"),
+        (b"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "a frame larger than 16384 bytes"),
+        (b"\xff\xff\xff\xff", "a frame larger than 16384 bytes"),
+        (b"\x00\x00\x00\x03abc", Rejection.MALFORMED_HANDSHAKE),
+        (rogue("x").take_reply(), Rejection.NOT_A_PEER),
         (
             rogue("c", Cluster("elsewhere", CLUSTER.secret)).take_reply(),
-            "a node of another cluster",
+            Rejection.WRONG_CLUSTER,
         ),
     ],
     ids=["another protocol", "a huge frame", "garbage", "an unknown node", "another cluster"],
@@ -161,7 +162,7 @@ def test_a_node_with_another_secret_cannot_connect() -> None:
             "a", other, peers, ("127.0.0.1", 0), messages=(Put,), receive=Inbox().receive
         )
         await stranger.start()
-        await rejected(stranger, "a node with another secret")
+        await rejected(stranger, Rejection.WRONG_SECRET)
         assert stranger.counts["links opened"] == 0
         await say(a, inbox, "still here")
         await stranger.stop()
@@ -177,9 +178,9 @@ GLANCE = b"\x91\x93\xa1c\xa1b\x81\xa4type\xa6Glance"
 @pytest.mark.parametrize(
     ("bad", "reason"),
     [
-        (lambda link, good: good, "a frame that does not verify"),
-        (lambda link, good: link.seal([b"\xc1\xc1"]), "a frame that is not a list of our messages"),
-        (lambda link, good: (2001).to_bytes(4), "a frame of more than 2000 bytes"),
+        (lambda link, good: good, Rejection.INVALID_FRAME_MAC),
+        (lambda link, good: link.seal([b"\xc1\xc1"]), Rejection.MALFORMED_FRAME),
+        (lambda link, good: (2001).to_bytes(4), "a frame larger than 2000 bytes"),
     ],
     ids=["repeated", "garbage", "oversized"],
 )
@@ -218,7 +219,7 @@ def test_with_keys_a_frame_with_an_unknown_message_is_refused() -> None:
     inbox, cluster = Inbox(), Cluster("test", keys=Keys(secret("b"), PUBLIC))
     b = Transport("b", cluster, {"c": None}, None, messages=(Put,), receive=inbox.receive)
     b._on_frame("c", memoryview(PUT))
-    with pytest.raises(BadMessage, match="not a list of our messages"):
+    with pytest.raises(BadMessage, match=Rejection.MALFORMED_FRAME):
         b._on_frame("c", memoryview(GLANCE))
     assert inbox.items == [("c", ("c", "b", Put(7, b"")))]
 
@@ -229,7 +230,7 @@ def test_unauthenticated_connections_are_limited() -> None:
         for _ in range(FAST.handshakes + 5):
             _, writer = await asyncio.open_connection(*peers["b"])
             writers.append(writer)
-        await rejected(b, "beyond the limit of unauthenticated ones")
+        await rejected(b, Rejection.TOO_MANY_HANDSHAKES)
         await say(a, inbox, "still here")
         for writer in writers:
             writer.close()
@@ -245,7 +246,7 @@ def test_unauthenticated_connections_are_limited_when_they_arrive_at_once() -> N
             for _ in range(FAST.handshakes + 20):
                 strangers.enter_context(socket.create_connection(b.address))
             async with asyncio.timeout(20):
-                while b.counts["a connection beyond the limit of unauthenticated ones"] < 20:
+                while b.counts[Rejection.TOO_MANY_HANDSHAKES] < 20:
                     await asyncio.sleep(0)
             assert len(b._pool._all) == FAST.handshakes
         await b.stop()
@@ -255,7 +256,7 @@ def test_unauthenticated_connections_are_limited_when_they_arrive_at_once() -> N
 
 def test_a_refused_guest_retries_less_and_less_often() -> None:
     async def main() -> None:
-        limits = Limits(guests=1, redial_s=(0.001, 0.1))
+        limits = Limits(clients=1, redial_s=(0.001, 0.1))
         host = Transport(
             "b", CLUSTER, {}, ("127.0.0.1", 0),
             messages=(Put,), receive=Inbox().receive, limits=limits,
@@ -272,7 +273,7 @@ def test_a_refused_guest_retries_less_and_less_often() -> None:
         for guest in guests:
             await guest.start()
         async with asyncio.timeout(20):
-            while host.counts["a guest beyond the limit"] < 8:
+            while host.counts[Rejection.TOO_MANY_CLIENTS] < 8:
                 await asyncio.sleep(0.001)
         passed_s = asyncio.get_running_loop().time() - began
         for transport in (*guests, host):
@@ -314,7 +315,7 @@ def test_a_queue_keeps_the_newest_messages_and_splits_a_burst_into_frames() -> N
         a.send("b", "a", "b", Put(100, bytes(2000)))  # exceeds a frame
         a.flush()
         await inbox.until(20 - lost + 1)
-        assert a.counts["a Put larger than a frame may be"] == 1
+        assert a.counts["a Put that exceeds the frame size limit"] == 1
         await a.stop()
         await b.stop()
 
@@ -336,7 +337,7 @@ def test_a_large_message_arrives_although_its_connection_is_lost_halfway() -> No
         count = len(inbox.items)
         await inbox.until(count + 1)
         assert inbox.items[-1][1][2] == large
-        assert b.counts["a frame that is not a list of our messages"] == 0
+        assert b.counts[Rejection.MALFORMED_FRAME] == 0
 
     with_pair(main)
 

@@ -31,7 +31,7 @@ def test_a_damaged_last_record_is_refused_wherever_it_starts(start: int) -> None
         rotten[offset] ^= 0x80 if rotten[offset] != 0x80 else 0x40  # zeros may mean 'never written'
         whole = [after for _, after in wal_segment.records(bytes(rotten), SALT, 0)]
         assert whole == [start]
-        with pytest.raises(StorageError, match="damaged"):
+        with pytest.raises(StorageError, match="corrupt"):
             wal_segment.is_torn(bytes(rotten), SALT, start)
 
 

@@ -23,6 +23,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.event_loop import listen
 from quorate.runtime.handshake import AuthenticatedLink
+from quorate.runtime.rejections import Rejection
 from quorate.runtime.send_queue import Reassembler
 
 TCP_NOTSENT_LOWAT = 25  # on Linux; conda-forge's Python has no name for it
@@ -31,7 +32,7 @@ UNSENT_BYTES = 64 << 10
 
 
 Securer = Callable[[asyncio.Protocol, str | None, Callable[[str], None]], asyncio.Protocol]
-"""Puts TLS under a protocol. It also gets the host that is dialled, or None for a caller, and a
+"""Wraps a protocol in TLS. It also gets the host that is dialled, or None for a caller, and a
 function to call with the reason if TLS fails."""
 
 
@@ -53,10 +54,10 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
         redial_s: The shortest and the longest backoff between two attempts, in seconds.
         dial_back_s: The range of seconds after which the other node of a pair dials, too.
         silence_ms: Milliseconds that a peer may leave data unacknowledged.
-        guests: The most connected nodes that are not peers, such as clients.
-        guest_bytes: The size of the largest frame from a guest.
-        stranger_frames_per_s: How many frames are taken from all guests together that the host does
-            not know. A large frame counts once for each 64 KiB.
+        clients: The maximum number of connected nodes that are not peers.
+        client_frame_bytes: The size of the largest frame from a client.
+        unknown_frames_per_s: The total rate of frames that is accepted from clients whose keys the
+            host does not know. A large frame counts once for each 64 KiB.
     """
 
     frame_bytes: int = 64 << 20
@@ -67,17 +68,16 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
     redial_s: tuple[float, float] = (0.02, 0.5)
     dial_back_s: tuple[float, float] = (5.0, 10.0)
     silence_ms: int = 3_000
-    guests: int = 0
-    guest_bytes: int = 4 << 20
-    stranger_frames_per_s: float = 20.0
+    clients: int = 0
+    client_frame_bytes: int = 4 << 20
+    unknown_frames_per_s: float = 20.0
 
 
 class Callbacks(NamedTuple):
     """What connections ask of the transport above them, and what they tell it."""
 
-    new_link: Callable[
-        [NodeId | None], AuthenticatedLink
-    ]  # to the node that is dialled; None: to a caller
+    # Called with the node that is dialled, or with None for an incoming connection.
+    new_link: Callable[[NodeId | None], AuthenticatedLink]
     admit: Callable[[NodeId], bool]  # whether to use a connection that is now authenticated
     on_writable: Callable[[NodeId], None]
     on_frame: Callable[[NodeId, memoryview], None]  # may raise BadMessage
@@ -88,7 +88,7 @@ class Callbacks(NamedTuple):
 
 
 class ConnectionPool:
-    """All connections of one node. `established` has the one in use for each peer or guest."""
+    """All connections of one node. `established` has the one in use for each peer or client."""
 
     def __init__(
         self, me: NodeId, address: Address | None, limits: Limits, callbacks: Callbacks
@@ -183,15 +183,15 @@ class ConnectionPool:
     def add(self, connection: PeerConnection) -> None:
         """Add a new connection.
 
-        If too many are not yet authenticated, close the oldest one of the host that has most of
-        them, so that strangers cannot keep a peer out.
+        If too many connections are unauthenticated, close the oldest one of the host that has the
+        most. A flood from one host then displaces only its own connections, and not a peer's.
         """
         self._all[connection] = None
-        strangers = [each for each in self._all if not each.authenticated]
-        if len(strangers) > self.limits.handshakes:
-            busiest = Counter(each.host for each in strangers).most_common(1)[0][0]
-            self.callbacks.reject("a connection beyond the limit of unauthenticated ones")
-            oldest = next(each for each in strangers if each.host == busiest)
+        pending = [each for each in self._all if not each.authenticated]
+        if len(pending) > self.limits.handshakes:
+            busiest = Counter(each.host for each in pending).most_common(1)[0][0]
+            self.callbacks.reject(Rejection.TOO_MANY_HANDSHAKES)
+            oldest = next(each for each in pending if each.host == busiest)
             del self._all[oldest]  # `remove` is called only later
             oldest.abort()
 
@@ -214,7 +214,7 @@ class ConnectionPool:
 
 
 class PeerConnection(asyncio.Protocol):
-    """One connection, which moves bytes between a socket and a Link."""
+    """One connection, which moves bytes between a socket and an `AuthenticatedLink`."""
 
     def __init__(self, pool: ConnectionPool, dial: NodeId | None = None) -> None:
         self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
@@ -259,7 +259,7 @@ class PeerConnection(asyncio.Protocol):
         self._socket = cast("asyncio.Transport", transport)  # uvloop's only has the methods
         self._link.channel_binding = partial(channel_binding, transport)
         self._handshake_timeout = asyncio.get_running_loop().call_later(
-            limits.handshake_s, self._refuse, "a connection not authenticated in time"
+            limits.handshake_s, self._reject, Rejection.HANDSHAKE_TIMEOUT
         )
         self._pool.add(self)
         _tune(transport, limits.silence_ms)
@@ -274,7 +274,7 @@ class PeerConnection(asyncio.Protocol):
                     self._callbacks.on_frame(self._link.peer, whole)
             self._continue_handshake()
         except BadMessage as error:
-            self._refuse(str(error))
+            self._reject(str(error))
 
     def pause_writing(self) -> None:
         self._congested = True
@@ -300,7 +300,7 @@ class PeerConnection(asyncio.Protocol):
             self._handshake_timeout.cancel()
             self._pool.establish(self)
 
-    def _refuse(self, reason: str) -> None:
+    def _reject(self, reason: str) -> None:
         self._callbacks.reject(reason)
         self._socket.abort()
 

@@ -53,6 +53,8 @@ class Disk:
         Raises:
             OSError: If that fails, or the data directory was replaced by another.
         """
+        # If the directory is deleted and a second node creates a new one at the same path, this
+        # node's lock no longer covers it. Its next rewrite would replace the other node's log.
         if self._directory and not os.path.samestat(self._directory, os.stat(path.parent)):
             raise OSError(errno.ENOENT, f"{path.parent} was replaced by another directory")
         return open_file(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
@@ -102,7 +104,7 @@ class Disk:
         return os.pwrite(fd, data, offset)
 
     def truncate(self, fd: int, length: int) -> None:
-        """Cut a file short.
+        """Truncate a file.
 
         Args:
             fd: The file descriptor.
@@ -194,7 +196,7 @@ def open_directory(path: Path, disk: Disk) -> int:
         disk.enter(path)
     except BlockingIOError as error:
         raise StorageError(
-            f"{path} is in use by another node; stop that one, or give this one its own directory"
+            f"{path} is locked by another node; stop that node, or use a different directory"
         ) from error
     except OSError as error:
         raise StorageError(f"cannot use {path} as a data directory: {error.strerror}") from error

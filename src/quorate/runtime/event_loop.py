@@ -40,7 +40,7 @@ def run(main: Coroutine[Any, Any, T]) -> T:
 def require_assertions() -> None:
     """Raise UsageError if assertions are off, because protocols check their invariants by them."""
     if not __debug__:
-        raise UsageError("python -O turns off the checks that nodes rely on; run without -O")
+        raise UsageError("nodes rely on assertions, which python -O disables; run without -O")
 
 
 async def listen(

@@ -1,4 +1,4 @@
-"""Group commit: one fsync covers all steps so far, and releases what waited for them."""
+"""Group commit: one fsync covers all steps so far, and releases the effects that waited for it."""
 
 from __future__ import annotations
 
@@ -10,18 +10,20 @@ from quorate.kernel import Emit, NodeId, Send
 from quorate.runtime.wal import Work
 
 SLOW_S = 0.002
-"""If syncs take longer than this, they run in another thread, which costs about 0.1 ms."""
+"""Syncs that take longer than this on average run in a thread, which costs about 0.1 ms each."""
 
 Outgoing = tuple[NodeId, Send | Emit]
 """A message or an output, with the role that it comes from."""
 
 
 class GroupCommit:
-    """Holds back messages and outputs until the stable fields that they depend on are durable.
+    """Delays messages and outputs until the stable fields that they depend on are durable.
 
-    `prepare` returns the work of one sync. `on_synced` is called after each, with the effects that
-    may now leave, in order; `on_error` is called instead if it fails. `on_timed` gets the
-    duration of each, in seconds.
+    Args:
+        prepare: Returns the blocking work of one sync.
+        on_synced: Called after each sync, with the effects that may now be performed, in order.
+        on_error: Called instead of `on_synced` if a sync fails.
+        on_timed: Called with the duration of each sync, in seconds.
     """
 
     def __init__(
@@ -43,7 +45,13 @@ class GroupCommit:
         self._closed = False
 
     def hold(self, role: NodeId, effect: Send | Emit) -> bool:
-        """Keep an effect for later if it must wait for a sync. Return whether it must."""
+        """Queue an effect if it must wait for a sync. Returns whether it was queued."""
+        # An acceptor promises ballot 7 and the promise is sent before the fsync. The power fails,
+        # and the acceptor restarts without the promise. It can now accept a value in ballot 5,
+        # while the leader of ballot 7 counts on its promise: two values can be decided.
+        #
+        # Effects of steps that changed nothing must wait, too. A retransmitted Prepare changes no
+        # field, but the response to it reveals the promise that an earlier step has not synced yet.
         if self.unsynced or self._syncing is not None:
             self._held.append((role, effect))
             return True
@@ -53,6 +61,8 @@ class GroupCommit:
         """Begin a sync if there are changes and none is running."""
         if not self.unsynced or self._syncing is not None or self._pausing:
             return
+        # This sync covers only the steps so far. Effects of steps that run while it is in progress
+        # go to `_held`. Releasing them when this sync ends would reveal changes that it missed.
         self._syncing = self._held
         self._held = []
         self.unsynced = False
@@ -79,8 +89,8 @@ class GroupCommit:
             self._on_error(error)
 
     async def pause(self) -> None:
-        """Wait for the running sync, and begin no other until `resume`."""
-        self._pausing = True  # otherwise a slow disk might always have another one
+        """Wait for the running sync to finish, and start no other until `resume`."""
+        self._pausing = True  # otherwise a busy node could start the next sync immediately, forever
         while self._syncing is not None and not self._closed:
             await asyncio.sleep(0.001)
         self._syncing = []
@@ -98,5 +108,5 @@ class GroupCommit:
         self._on_synced(released)
 
     def close(self) -> None:
-        """Release nothing from now on."""
+        """Drop all queued effects, as a crash would."""
         self._closed = True

@@ -7,11 +7,13 @@
 
 Every proof and key is a BLAKE2b hash of the whole hello and both nonces, keyed by the secret that
 the two nodes share, with a different label for each purpose. Each direction has its own key, and
-each MAC covers the number of the frame. If a frame was changed, repeated, left out, reflected or
-taken from another connection, it does not verify, and the connection ends. Nothing is encrypted.
+each MAC covers the sequence number of the frame. A frame that was modified, replayed, omitted,
+reflected or taken from another connection fails verification, and the connection is closed. Nothing
+is encrypted.
 
-Nodes with keys may lie, so their proofs also cover both announcements (see `Keys`) and the TLS
-connection below: a node with a valid certificate cannot read along between two others.
+Nodes with keys may be Byzantine, so their proofs also cover both announcements (see `Keys`) and the
+underlying TLS connection. Otherwise a faulty node with a valid certificate could relay the
+handshake between two correct nodes, and read their traffic.
 """
 
 from __future__ import annotations
@@ -30,6 +32,7 @@ from quorate._util.redaction import Redacted
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
+from quorate.runtime.rejections import Rejection
 
 VERSION = 1
 HANDSHAKE_BYTES_MAX = 16 << 10
@@ -47,7 +50,7 @@ class Cluster(Redacted, msgspec.Struct, frozen=True):
 
     Attributes:
         id: The name of the cluster. It is also stored in each node's log.
-        secret: At least 16 random bytes that all nodes know. This is enough if no node lies.
+        secret: At least 16 random bytes that all nodes know. This suffices for crash faults.
         keys: This node's keys, in place of `secret`. Then no node can impersonate another.
 
     Raises:
@@ -61,8 +64,8 @@ class Cluster(Redacted, msgspec.Struct, frozen=True):
     def __post_init__(self) -> None:
         if self.keys is None and len(self.secret) < SECRET_BYTES_MIN:
             raise UsageError(
-                f"the secret of cluster {self.id!r} has {len(self.secret)} bytes; give it "
-                f"{SECRET_BYTES_MIN} or more, from secrets.token_bytes(32)"
+                f"secret must have at least {SECRET_BYTES_MIN} bytes, got {len(self.secret)}; "
+                "generate one with secrets.token_bytes(32)"
             )
 
 
@@ -93,11 +96,11 @@ class _Stage(enum.Enum):
 
 
 class AuthenticatedLink:
-    """One end of a connection. The end that dials gives the name of the other one as `dial`.
+    """One end of a connection. The end that dials passes the name of the other end as `dial`.
 
     The end that listens learns the name of its `peer` in the handshake. It accepts `peers` (None:
-    all that know the secret) and, unless `guest_bytes_max` is 0, guests, which are named by their
-    public keys.
+    every node that knows the secret) and, unless `client_frame_bytes_max` is 0, clients, whose
+    names are their public keys.
 
     After iterating over `receive`, send the result of `take_reply`. After a BadMessage, close the
     connection.
@@ -114,7 +117,7 @@ class AuthenticatedLink:
         *,
         dial: NodeId | None = None,
         frame_bytes_max: int,
-        guest_bytes_max: int = 0,
+        client_frame_bytes_max: int = 0,
     ) -> None:
         self.me = me
         self.peer = dial or ""
@@ -122,7 +125,7 @@ class AuthenticatedLink:
         self._peers = peers
         self._cluster = cluster
         self.frame_bytes_max = frame_bytes_max
-        self._guest_bytes_max = guest_bytes_max
+        self._client_frame_bytes_max = client_frame_bytes_max
         self._stage = _Stage.HELLO
         self._hello = b""
         self._transcript = b""
@@ -167,7 +170,8 @@ class AuthenticatedLink:
         at = 0
         end = len(data)
         while at < end:
-            # The size is checked first, before any memory is used for the frame.
+            # Check the size before buffering the frame. Otherwise an unauthenticated connection
+            # could announce a frame of 4 GiB and make this node hold all of it.
             size = self._frame_size(view[at : at + _LENGTH.size])
             if end - at < size:
                 self._partial = bytearray(view[at:])
@@ -197,7 +201,7 @@ class AuthenticatedLink:
         length: int = _LENGTH.unpack(head)[0]
         limit = HANDSHAKE_BYTES_MAX if not self.open else self.frame_bytes_max
         if length > limit:
-            raise BadMessage(f"a frame of more than {limit} bytes")
+            raise BadMessage(f"a frame larger than {limit} bytes")
         return _LENGTH.size + length
 
     def _verify(self, frame: memoryview) -> memoryview:
@@ -207,7 +211,7 @@ class AuthenticatedLink:
         self._received += 1
         mac.update(body)
         if not hmac.compare_digest(mac.digest(), frame[:MAC_BYTES]):
-            raise BadMessage("a frame that does not verify")
+            raise BadMessage(Rejection.INVALID_FRAME_MAC)
         return body
 
     def _queue_reply(self, frame: bytes) -> None:
@@ -222,26 +226,24 @@ class AuthenticatedLink:
             else:
                 self._on_confirm(msgspec.msgpack.decode(frame, type=_Confirm))
         except DECODE_ERRORS as error:
-            raise BadMessage("an invalid handshake") from error
+            raise BadMessage(Rejection.MALFORMED_HANDSHAKE) from error
 
     def _on_hello(self, frame: bytes, hello: _Hello) -> None:
         if hello.version != VERSION:
             newer = hello.version > VERSION
-            raise BadMessage(
-                "a peer with a newer version of Quorate: upgrade this node"
-                if newer
-                else "a peer with an older version of Quorate: upgrade that node"
-            )
+            raise BadMessage(Rejection.NEWER_VERSION if newer else Rejection.OLDER_VERSION)
         if hello.cluster != self._cluster.id:
-            raise BadMessage("a node of another cluster")
+            raise BadMessage(Rejection.WRONG_CLUSTER)
+        # If a wrong address led a leader's connections for n2 and n3 to the same node, and that
+        # node responded on both, the leader could count one disk as two votes.
         if hello.listener != self.me:
-            raise BadMessage("a connection that was meant for another node")
+            raise BadMessage(Rejection.WRONG_NODE)
         if self._peers is not None and hello.dialer not in self._peers:
-            if not (self._guest_bytes_max and key_in(hello.dialer)):
-                raise BadMessage("a node that is not a peer")
-            self.frame_bytes_max = self._guest_bytes_max
+            if not (self._client_frame_bytes_max and key_in(hello.dialer)):
+                raise BadMessage(Rejection.NOT_A_PEER)
+            self.frame_bytes_max = self._client_frame_bytes_max
         self.peer = hello.dialer
-        self._hear(hello.announcement)
+        self._on_announcement(hello.announcement)
         nonce = secrets.token_bytes(32)
         self._set_transcript(frame, nonce, self._announcement)
         welcome = _Welcome(nonce, self._derive(b"listener"), self._announcement)
@@ -249,19 +251,19 @@ class AuthenticatedLink:
         self._stage = _Stage.CONFIRM
 
     def _on_welcome(self, welcome: _Welcome) -> None:
-        self._hear(welcome.announcement)
+        self._on_announcement(welcome.announcement)
         self._set_transcript(self._hello, welcome.nonce, welcome.announcement)
         if not hmac.compare_digest(welcome.proof, self._derive(b"listener")):
-            raise BadMessage("a node with another secret")
+            raise BadMessage(Rejection.WRONG_SECRET)
         self._queue_reply(msgspec.msgpack.encode(_Confirm(self._derive(b"dialer"))))
         self._start(b"to listener", b"to dialer")
 
     def _on_confirm(self, confirm: _Confirm) -> None:
         if not hmac.compare_digest(confirm.proof, self._derive(b"dialer")):
-            raise BadMessage("a node with another secret")
+            raise BadMessage(Rejection.WRONG_SECRET)
         self._start(b"to dialer", b"to listener")
 
-    def _hear(self, announcement: bytes) -> None:
+    def _on_announcement(self, announcement: bytes) -> None:
         if self._cluster.keys is not None:
             self._cluster.keys.on_announcement(announcement)
 
@@ -281,7 +283,7 @@ class AuthenticatedLink:
         keys = self._cluster.keys
         secret = self._cluster.secret if keys is None else keys.shared_with(self.peer)
         if not secret:
-            raise BadMessage("a node that shares no secret with this one")
+            raise BadMessage(Rejection.INVALID_KEY)
         master = hashlib.blake2b(secret, digest_size=32, person=b"quorate link").digest()
         return hashlib.blake2b(self._transcript, digest_size=32, key=master, person=label).digest()
 

@@ -46,7 +46,7 @@ def key_in(name: NodeId) -> bytes:
 
 
 class Keys:
-    """The keys of one node, for clusters in which nodes may lie. Needs `cryptography`.
+    """The keys of one node, for clusters that tolerate Byzantine faults. Needs `cryptography`.
 
     Args:
         private: The node's private Ed25519 key: 32 random bytes.
@@ -66,7 +66,7 @@ class Keys:
 
         for key in (private, *public.values()):
             if len(key) != KEY_BYTES:
-                raise UsageError(f"a key has {len(key)} bytes, not {KEY_BYTES}")
+                raise UsageError(f"a key must have {KEY_BYTES} bytes, got {len(key)}")
         self._public = dict(public)
         self._signing_key = Ed25519PrivateKey.from_private_bytes(private)
         scalar = hashlib.sha512(private).digest()[:KEY_BYTES]

@@ -13,6 +13,7 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import Message, NodeId, decode_hook, encode_hook
+from quorate.runtime.rejections import Rejection
 from quorate.runtime.send_queue import ARRAY_OF_1
 from quorate.runtime.signing import Authenticator
 
@@ -60,12 +61,12 @@ class MessageCodec:
         return header + self._last_encoded
 
     def forget_message(self) -> None:
-        """Let go of the last message, which may be large."""
+        """Drop the cached encoding of the last message, which may be large."""
         self._last = None
         self._last_encoded = b""
 
     def forget_roles(self) -> None:
-        """Drop the cached names of roles, which would pile up as guests come and go."""
+        """Drop the cached names of roles, which would pile up as clients come and go."""
         self._headers.clear()
 
     def decode(self, body: memoryview) -> list[Envelope]:
@@ -76,14 +77,14 @@ class MessageCodec:
             if not self._strict and type(error) is msgspec.ValidationError:
                 with contextlib.suppress(*DECODE_ERRORS):
                     return list(self._decode_known(body))
-            raise BadMessage("a frame that is not a list of our messages") from error
+            raise BadMessage(Rejection.MALFORMED_FRAME) from error
 
     def _decode_known(self, body: memoryview) -> Iterator[Envelope]:
         for envelope in msgspec.msgpack.decode(body, type=list[msgspec.Raw]):
             try:
                 yield from self._decoder.decode(ARRAY_OF_1 + envelope)
             except msgspec.ValidationError as error:
-                self._reject(f"a message of another version of this program: {error}")
+                self._reject(f"a message from another version of this program: {error}")
 
     def verified(self, envelopes: list[Envelope]) -> list[Envelope]:
         """The envelopes without those whose signatures do not verify."""
@@ -113,4 +114,4 @@ def _decoder(messages: tuple[type, ...]) -> msgspec.msgpack.Decoder[list[Envelop
         envelope: Any = tuple.__class_getitem__((NodeId, NodeId, kinds))
         return msgspec.msgpack.Decoder(list.__class_getitem__(envelope), dec_hook=decode_hook)
     except TypeError as error:
-        raise UsageError(f"these messages cannot share a link: {error}") from error
+        raise UsageError(f"cannot build a decoder for these message types: {error}") from error

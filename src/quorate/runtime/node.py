@@ -1,9 +1,9 @@
 """Runs the actor of one node in real time, on sockets and a disk.
 
-Each event is handled at once. The messages and outputs of a step also leave at once, unless it or
-an earlier step changed stable fields that are not durable yet. Then they wait for the next sync,
-which covers every step so far. Frames are sent before the sync starts, so that the disks of the
-peers work at the same time.
+Each event is handled immediately. The messages and outputs of a step are also released immediately,
+unless that step or an earlier one changed stable fields that are not durable yet. Then they wait
+for the next sync, which covers every step so far. Messages that were already released are sent
+before the sync starts, so that the peers' disks work concurrently with this node's.
 """
 
 from __future__ import annotations
@@ -49,6 +49,7 @@ from quorate.runtime.group_commit import GroupCommit, Outgoing
 from quorate.runtime.handshake import Cluster
 from quorate.runtime.message_codec import Envelope, size_of
 from quorate.runtime.recording import TraceWriter
+from quorate.runtime.rejections import Rejection
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.timers import Timers
 from quorate.runtime.transport import Transport
@@ -57,7 +58,7 @@ from quorate.runtime.wal import NoWal, Wal
 _log = logging.getLogger(__name__)
 
 FULL_DISK_SHARE = 8
-"""On a full disk, a message may use at most one part in so many of the log's remaining space."""
+"""On a full disk, one message may use at most 1/8 of the space that the log still has reserved."""
 LOCAL_EVENTS_MAX = 1_000
 """How many messages to itself a node handles before it handles others."""
 HOST: NodeId = ""
@@ -76,9 +77,9 @@ def monotonic_ms() -> int:
 class Node:
     """Runs an actor on real sockets, timers and a disk.
 
-    The program that creates a node is its *host*. It gives the actor messages by `submit`, and
-    hears from it by `on_output`. If a handler raises an exception or the disk fails, the node stops
-    for good, and the host keeps running.
+    The program that creates a node is its *host*. The host passes messages to the actor with
+    `submit`, and receives outputs through `on_output`. If a handler raises an exception or the disk
+    fails, the node stops permanently, and the host keeps running.
 
     Args:
         initial: The actor as configured. Its durable fields are replaced by those on disk.
@@ -88,13 +89,13 @@ class Node:
         listen: The address to listen on. With None, this node dials all others.
         on_output: Called with the role and each output, in order, once the state that the output
             depends on is durable.
-        on_stop: Called when the node has ended, with the error, or with None after `stop`.
+        on_stop: Called when the node has stopped: with the error, or with None after `stop`.
         record: A new file in which to record all steps, for `quorate replay`.
         hosts: The node of each role that does not run on the node with the same name.
         limits: The limits of frames, queues and connections.
         disk: The file operations. Tests pass ones that fail.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
-        secure: Puts TLS under each connection. By default, nothing is encrypted.
+        secure: Wraps each connection in TLS. By default, nothing is encrypted.
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
         on_sync: Called after each sync of the log, with its duration in seconds.
@@ -207,7 +208,7 @@ class Node:
         """
         require_assertions()
         if self._opened_wal is not None:
-            raise UsageError(f"node {self.actor.me} was started before; create a new Node")
+            raise UsageError(f"node {self.actor.me} can only be started once; create a new Node")
         self._loop = asyncio.get_running_loop()
         initial = self.actor
         if self._directory is None:
@@ -242,7 +243,7 @@ class Node:
                 await asyncio.gather(self._compaction, return_exceptions=True)
             await self._commit.pause()
             if not self._running:
-                return  # it failed meanwhile, and has called `on_stop`
+                return  # the node failed in the meantime, and has already called `on_stop`
             self._wal.sync()
         except StorageError as error:
             return self.fail(error)
@@ -263,7 +264,7 @@ class Node:
         """
         to = self.actor.me if role is None else role
         if to not in self._roles:
-            raise UsageError(f"node {self.actor.me} has no role {to!r}: {sorted(self._roles)}")
+            raise UsageError(f"role must be one of {sorted(self._roles)}, got {to!r}")
         event = address(self.actor, to, Receive(src, msg))
         if self._running and asyncio._get_running_loop() is not self._loop:
             self._loop.call_soon_threadsafe(self._accept, event)
@@ -285,7 +286,7 @@ class Node:
     @property
     def _wal(self) -> Wal | NoWal:
         if self._opened_wal is None:
-            raise UsageError(f"node {self.actor.me} was not started")
+            raise UsageError(f"node {self.actor.me} has not been started; call start() first")
         return self._opened_wal
 
     @property
@@ -300,7 +301,7 @@ class Node:
 
     @property
     def synced_log(self) -> tuple[Path, int] | None:
-        """The present file of the log, and how many of its bytes are durable; None without one."""
+        """The log's current file, and how many of its bytes are durable; None without a log."""
         return self._wal.synced
 
     @property
@@ -327,7 +328,9 @@ class Node:
         try:
             write, switch = self._wal.rewrite(self.actor)
             await asyncio.to_thread(write)
-            await self._commit.pause()  # until the new segment is in use
+            # A record that was synced to the old segment during the switch would be missing from
+            # the new one, although its messages had been released. So no sync may run until then.
+            await self._commit.pause()
             try:
                 await asyncio.to_thread(switch)
             finally:
@@ -343,12 +346,17 @@ class Node:
         for src, to, msg in envelopes:
             if to == HOST:
                 self._on_message(peer, msg)
+            # The connection authenticates the node, but the envelope names the sending role.
+            # Without this check, one faulty node could send votes in the names of all the others,
+            # and form a quorum on its own.
             elif self._hosts.get(src, src) != peer:
-                self.transport.reject("a message from a role that lives elsewhere")
+                self.transport.reject(Rejection.WRONG_SENDER)
             elif to not in self._roles:
-                self.transport.reject("a message to a role that lives elsewhere")
+                self.transport.reject(Rejection.UNKNOWN_ROLE)
+            # A failed write would stop the node. Dropping a large message is only a message loss,
+            # and leaves room for the small ones, such as elections and deletes, that free space.
             elif self.disk_is_full and size_of(msg) > self.room_bytes // FULL_DISK_SHARE:
-                self.transport.reject("a message for which the disk has no room")
+                self.transport.reject(Rejection.DISK_FULL)
                 self.recheck_free_space()
             else:
                 self._inbox.append(address(self.actor, to, Receive(src, msg)))
@@ -362,7 +370,7 @@ class Node:
         self._drain()
 
     def _drain(self, released: Iterable[Outgoing] = ()) -> None:
-        """Release effects that waited for a sync, then handle all events, first the node's own."""
+        """Release effects that waited for a sync, then handle all events, local ones first."""
         if self._draining:
             return  # called by `on_output`: the loop that is running handles the new event
         self._draining = True
@@ -391,9 +399,11 @@ class Node:
         try:
             self.actor, effects = self.actor.step(event)
         except Exception as error:
-            raise ProtocolBug(f"{self.actor.me} broke on {event!r}: {error!r}") from error
+            raise ProtocolBug(f"{self.actor.me} failed to handle {event!r}: {error!r}") from error
         if self._recorder is not None:
             self._recorder.write(event, effects)
+        # Mark the log as unsynced before performing the effects, so that `hold` delays this step's
+        # own messages.
         if self._wal.append(effects):
             self._commit.unsynced = True
         for role, effect in by_role(self.actor.me, effects):

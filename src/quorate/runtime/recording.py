@@ -58,7 +58,7 @@ class TraceWriter:
             self._file = open(path, "xb", buffering=0, opener=open_file)  # noqa: SIM115
         except OSError as error:
             raise UsageError(
-                f"cannot record to {path}: {error.strerror}; name a new file for each run"
+                f"cannot record to {path}: {error.strerror}; use a new file for each run"
             ) from error
         self._node = actor.me
         self._ended = False
@@ -86,7 +86,7 @@ class TraceWriter:
         try:
             self._file.write(self._buffer)
         except OSError as error:
-            _log.warning("the recording of %s ends here: %s", self._node, error.strerror)
+            _log.warning("stopped recording node %s: %s", self._node, error.strerror)
             self._ended = True
         self._buffer.clear()
 
@@ -120,7 +120,7 @@ def to_plain(value: Any) -> Any:
     if isinstance(value, msgspec.Struct):
         fields = {name: to_plain(getattr(value, name)) for name in value.__struct_fields__}
         return {import_path(type(value)): fields}
-    raise UsageError(f"a recording cannot hold {value!r}")
+    raise UsageError(f"cannot record a value of type {type(value).__name__}: {value!r}")
 
 
 def from_plain(data: Any, class_at: Callable[[str], Any]) -> Any:

@@ -95,7 +95,7 @@ class Reassembler:
             self._parts = bytearray(ARRAY_OF_1)
         self._parts += body[2:]
         if len(self._parts) > limit:
-            raise BadMessage(f"a message of more than {limit} bytes")
+            raise BadMessage(f"a message larger than {limit} bytes")
         if not kind & LAST:
             return None
         parts = self._parts

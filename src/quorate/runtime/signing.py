@@ -8,7 +8,7 @@ others unchanged.
 
 Actors see the same symbols as in the simulator. A message with an invalid signature is dropped. If
 only the tag for this node is invalid, the node keeps the authenticator without itself as a
-receiver: it may still convince others, and others may vouch for it.
+receiver: the message may still be valid for other nodes, and their votes may confirm it.
 """
 
 from __future__ import annotations
@@ -27,10 +27,9 @@ import msgspec
 from quorate.errors import BadMessage
 from quorate.kernel import Authenticated, Map, Message, NodeId, Signed, encode_hook, hints_of
 from quorate.runtime.keys import Keys
+from quorate.runtime.rejections import Rejection
 
 TAG_BYTES = 16
-BAD_TAG = "an authenticator whose tag for this node does not verify"
-BAD_SIGNATURE = "a message with a signature that does not verify"
 
 _ENCODER = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")
 Proof = Signed[Any] | Authenticated[Any]
@@ -103,18 +102,20 @@ class Authenticator:
         content = rewritten(proof.content, self._verified)
         if isinstance(proof, Signed):
             if not self._keys.has_signed(proof.signer, body, proof.proof):
-                raise BadMessage(BAD_SIGNATURE)
+                raise BadMessage(Rejection.INVALID_SIGNATURE)
             return Signed(proof.signer, content, proof.proof)
         tags = dict(zip(proof.receivers, proof.tags, strict=False))
         if len(tags) != len(proof.receivers) or len(proof.tags) != len(tags):
-            raise BadMessage(BAD_TAG)
-        if any(len(tag) > TAG_BYTES for tag in proof.tags):  # it would be passed on unchecked
-            raise BadMessage(BAD_TAG)
+            raise BadMessage(Rejection.INVALID_MAC)
+        # This node cannot verify the tags for other nodes, but forwards them. A faulty client could
+        # otherwise inflate them until the primary's messages exceed the frame size limit.
+        if any(len(tag) > TAG_BYTES for tag in proof.tags):
+            raise BadMessage(Rejection.INVALID_MAC)
         mine = tags.get(self._me)
         if mine is not None and not (
             mine and hmac.compare_digest(mine, self._tag(proof.sender, body, self._me))
         ):
-            self.counts[BAD_TAG] += 1
+            self.counts[Rejection.INVALID_MAC] += 1
             del tags[self._me]
         return Authenticated(proof.sender, content, tuple(tags), tuple(tags.values()))
 

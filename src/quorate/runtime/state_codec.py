@@ -89,7 +89,10 @@ def _codec(owner: type, field: str, hint: Any) -> _Codec:
     if Map in {typing.get_origin(kind) or kind for kind in typing.get_args(bare)} and (
         typing.get_origin(bare) in (typing.Union, types.UnionType)
     ):  # changes of a Map are recorded as differences
-        raise UsageError(f"{owner.__name__}.{field} is durable: begin with an empty Map")
+        raise UsageError(
+            f"durable field {owner.__name__}.{field} must not be a union with Map; "
+            "declare it as a Map, with an empty Map as its default"
+        )
     try:
         if typing.get_origin(bare) is Map:
             key, value = typing.get_args(bare)
@@ -98,7 +101,7 @@ def _codec(owner: type, field: str, hint: Any) -> _Codec:
         return _Codec(_decoder(bare), None)
     except TypeError as error:
         raise UsageError(
-            f"{owner.__name__}.{field} is durable, but its type cannot be read back: {error}"
+            f"durable field {owner.__name__}.{field} has a type that cannot be decoded: {error}"
         ) from error
 
 
@@ -120,8 +123,8 @@ def _decoder(kind: Any) -> msgspec.msgpack.Decoder[Any]:
 
 def _other_version(why: str) -> UsageError:
     return UsageError(
-        "another version of Quorate, or of this protocol, wrote this log. Nothing is lost: start "
-        f"that version again ({why})"
+        f"the log was written by another version of Quorate or of this protocol ({why}); "
+        "no data is lost: run that version"
     )
 
 

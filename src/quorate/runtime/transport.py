@@ -14,23 +14,24 @@ from quorate.runtime.connections import Callbacks, ConnectionPool, Limits, Secur
 from quorate.runtime.handshake import MAC_BYTES, AuthenticatedLink, Cluster
 from quorate.runtime.keys import key_in
 from quorate.runtime.message_codec import Envelope, MessageCodec
+from quorate.runtime.rejections import Rejection
 from quorate.runtime.send_queue import HEAD_BYTES, SendQueue
 from quorate.runtime.signing import Authenticator, carries_proofs
 
 _log = logging.getLogger(__name__)
 
-STRANGER_FRAME_BYTES = 64 << 10
-STRANGER_MESSAGES_MAX = 4
-"""How many messages in a frame of a stranger are read."""
-STRANGER_BURST_S = 1.0
-"""Strangers may use their share of this much time at once."""
+UNKNOWN_FRAME_BYTES = 64 << 10
+UNKNOWN_MESSAGES_MAX = 4
+"""The maximum number of messages that are read from one frame of an unknown client."""
+UNKNOWN_BURST_S = 1.0
+"""The burst that the rate limit for unknown clients allows, in seconds of that rate."""
 
 
 class Transport:
     """The authenticated connections of one node to its peers.
 
-    Messages may be lost (the oldest ones queued for a peer that is gone), but are never invented,
-    changed or repeated. A `Node` creates its own transport.
+    Messages may be lost, such as the oldest ones queued for an unreachable peer, but are never
+    forged, modified or duplicated. A `Node` creates its own transport.
 
     Args:
         me: The name of this node.
@@ -42,14 +43,14 @@ class Transport:
             frame from it.
         limits: The limits of frames, queues and connections.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
-        secure: Puts TLS under each connection. By default, nothing is encrypted.
+        secure: Wraps each connection in TLS. By default, nothing is encrypted.
 
     Attributes:
         peers: The names of the peers.
         counts: Messages and frames in both directions, lost messages, and rejections by reason.
         sent: The number of messages sent, by type.
-        is_stranger: Says whether the host does not know a guest. Such guests share a small number
-            of frames per second, and give way to others when there are too many guests.
+        is_unknown: Returns whether the host does not know a client's key. Unknown clients share one
+            low rate limit, and are disconnected first when there are too many clients.
 
     Raises:
         UsageError: If the messages need an authenticator and there is none.
@@ -70,21 +71,22 @@ class Transport:
     ) -> None:
         signed = ", ".join(kind.__name__ for kind in carries_proofs(messages))
         if signed and authenticator is None:
-            raise UsageError(f"node {me} needs keys: signatures or MACs are in its {signed}")
+            raise UsageError(f"node {me} needs an authenticator for its signed messages: {signed}")
         self.me = me
         self.cluster = cluster
         self.limits = limits or Limits()
         self.peers = frozenset(peers) - {me}
         self.counts: Counter[str] = Counter()
         self.sent: Counter[str] = Counter()
-        self.is_stranger: Callable[[NodeId], bool] = lambda _: False
-        self._strangers_served_until = 0.0
+        self.is_unknown: Callable[[NodeId], bool] = lambda _: False
+        self._unknown_served_until = 0.0
         self._addresses = dict(peers)
         self._receive = receive
         self._queues = {peer: SendQueue() for peer in sorted(self.peers)}
         self._unflushed: set[NodeId] = set()
         self._logged: set[str] = set()
-        # Keys mean that nodes may lie, and a liar's frame gets no second reading.
+        # With keys, nodes may be Byzantine. A malformed frame is then rejected whole, because
+        # decoding it again message by message would let a faulty node cause more work.
         strict = cluster.keys is not None
         self._codec = MessageCodec(messages, authenticator, self.reject, strict=strict)
         callbacks = Callbacks(
@@ -135,7 +137,7 @@ class Transport:
         self._pool.abort()
 
     def reconnect(self) -> None:
-        """Close all connections, so that each node has to prove anew who it is."""
+        """Close all connections, so that each node has to authenticate again."""
         self._pool.disconnect_all()
 
     def set_peers(self, peers: Mapping[NodeId, Address]) -> None:
@@ -173,14 +175,14 @@ class Transport:
         """
         queue = self._queues.get(peer)
         if queue is None:
-            if self.limits.guests and key_in(peer):
-                self.counts["messages to guests that are gone"] += 1
+            if self.limits.clients and key_in(peer):
+                self.counts["messages to disconnected clients"] += 1
             else:
                 self.reject(f"a message to {peer!r}, which is not a peer")
             return
         encoded = self._codec.encode(src, to, msg)
         if len(encoded) + MAC_BYTES + HEAD_BYTES > self.limits.frame_bytes:
-            self.reject(f"a {type(msg).__name__} larger than a frame may be")
+            self.reject(f"a {type(msg).__name__} that exceeds the frame size limit")
             return
         if lost := queue.put(encoded, self.limits.queue_bytes):
             self.counts["messages lost"] += lost
@@ -207,70 +209,70 @@ class Transport:
             connection.send(body)
 
     def reject(self, reason: str) -> None:
-        """Count something that was dropped, and log it the first time.
+        """Count a rejected connection or message, and log the first with each reason.
 
         Args:
-            reason: What was dropped, such as "a node of another cluster". The key in `counts`.
+            reason: What was rejected, usually a `Rejection`. It is also the key in `counts`.
         """
         self.counts[reason] += 1
         if reason not in self._logged:
             self._logged.add(reason)
-            _log.warning("%s: dropped %s (logged only once)", self.me, reason)
+            _log.warning("%s: rejected %s (logged only once)", self.me, reason)
 
     def _new_link(self, dial: NodeId | None) -> AuthenticatedLink:
         # While no peer is connected, all of them may have been replaced. Then any node that knows
         # the secret may connect.
-        alone = self.limits.guests and not self.peers & self._pool.established.keys()
+        alone = self.limits.clients and not self.peers & self._pool.established.keys()
         return AuthenticatedLink(
             self.me,
             self.cluster,
             None if alone and self.cluster.keys is None else self.peers,
             dial=dial,
             frame_bytes_max=self.limits.frame_bytes,
-            guest_bytes_max=self.limits.guest_bytes if self.limits.guests else 0,
+            client_frame_bytes_max=self.limits.client_frame_bytes if self.limits.clients else 0,
         )
 
     def _admit(self, peer: NodeId) -> bool:
         queue = self._queues.setdefault(peer, SendQueue())
-        if len(self._queues) > len(self.peers) + self.limits.guests and not self._evict_for(peer):
+        if len(self._queues) > len(self.peers) + self.limits.clients and not self._evict_for(peer):
             del self._queues[peer]
-            self.reject("a guest beyond the limit")
+            self.reject(Rejection.TOO_MANY_CLIENTS)
             return False
         queue.restart()
         self.counts["links opened"] += 1
         return True
 
-    def _evict_for(self, guest: NodeId) -> bool:
-        """Disconnect the oldest stranger to make room for a known guest, if that is possible."""
-        if self.is_stranger(guest):
+    def _evict_for(self, client: NodeId) -> bool:
+        """Disconnect the oldest unknown client to make room for a known one, if possible."""
+        if self.is_unknown(client):
             return False
-        guests = (each for each in self._queues if each not in self.peers)
-        stranger = next(filter(self.is_stranger, guests), None)
-        if stranger is not None:
-            self._remove(stranger)
-        return stranger is not None
+        clients = (each for each in self._queues if each not in self.peers)
+        unknown = next(filter(self.is_unknown, clients), None)
+        if unknown is not None:
+            self._remove(unknown)
+        return unknown is not None
 
-    def _may_hear_stranger(self, size: int) -> bool:
+    def _is_within_rate_limit(self, size: int) -> bool:
         now = time.monotonic()
-        if self._strangers_served_until > now + STRANGER_BURST_S:
+        if self._unknown_served_until > now + UNKNOWN_BURST_S:
             return False
-        cost_s = (1 + size // STRANGER_FRAME_BYTES) / self.limits.stranger_frames_per_s
-        self._strangers_served_until = max(self._strangers_served_until, now) + cost_s
+        cost_s = (1 + size // UNKNOWN_FRAME_BYTES) / self.limits.unknown_frames_per_s
+        self._unknown_served_until = max(self._unknown_served_until, now) + cost_s
         return True
 
     def _on_frame(self, peer: NodeId, body: memoryview) -> None:
-        is_stranger = peer not in self.peers and self.is_stranger(peer)
-        if is_stranger and not self._may_hear_stranger(len(body)):
-            return self.reject("a frame beyond the limit for strangers")
+        is_unknown = peer not in self.peers and self.is_unknown(peer)
+        if is_unknown and not self._is_within_rate_limit(len(body)):
+            return self.reject(Rejection.RATE_LIMITED)
         envelopes = self._codec.decode(body)
-        if is_stranger:
-            del envelopes[STRANGER_MESSAGES_MAX:]
+        if is_unknown:
+            del envelopes[UNKNOWN_MESSAGES_MAX:]
         self.counts["frames received"] += 1
         self.counts["messages received"] += len(envelopes)
         self._receive(peer, self._codec.verified(envelopes))
 
     def _on_closed(self, peer: NodeId) -> None:
-        if peer not in self.peers:  # a guest may never return
+        if peer not in self.peers:  # a client may never return
             self._queues.pop(peer, None)
             self._unflushed.discard(peer)
             self._codec.forget_roles()

@@ -1,13 +1,12 @@
 """The write-ahead log of one node: the durable changes of its steps, in order.
 
-A data directory holds `lock`, a segment `<number>.wal` (wal_segment.py), and a mark of how far that
-was synced (wal_marks.py). A rewrite writes a new segment under the name `new`, syncs it, renames it
-and removes the old one: the highest number counts. Its first record holds every durable field.
+A data directory holds `lock`, a segment `<number>.wal` (wal_segment.py), and a mark of how far the
+segment was synced (wal_marks.py). A rewrite compacts the log: it writes a new segment under the
+name `new`, syncs it, renames it and removes the old one. Recovery reads the segment with the
+highest number, whose first record holds every durable field.
 
-A failed write or sync is final: the kernel may have dropped the pages, and report the next sync as
-successful (Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020). The log then
-refuses everything, until a restart reads what is really on disk. A full disk is not a failure:
-`full` says that only the reserved space is left.
+After a failed write or sync, the log rejects every operation until the node restarts. A full disk
+is not such a failure: `full` says that only the reserved space is left.
 """
 
 from __future__ import annotations
@@ -31,11 +30,11 @@ from quorate.runtime.state_codec import Image, encode_image, encode_step
 from quorate.runtime.wal_marks import SyncMarks
 
 ALLOCATE_BYTES = 1 << 20
-"""The least by which a segment grows."""
+"""The minimum amount by which a segment grows."""
 SPARE_BYTES = 4 << 20
 """Space always reserved for the next record, so that a full disk is noticed before it is needed."""
 UNSYNCED_BYTES_MAX = 1 << 20
-"""The most changes of lazy fields that wait for a sync."""
+"""The maximum size of the changes to lazy fields that may wait for a sync."""
 NO_ROOM = errno.ENOSPC, errno.EDQUOT
 """The disk is full, or the user's quota is."""
 
@@ -61,7 +60,7 @@ class NoWal:
 
     def __init__(self, actor: Actor) -> None:
         if any(role.stable() or role.lazy() for role in roles_of(actor)):
-            raise UsageError(f"node {actor.me} has durable state: give it a directory")
+            raise UsageError(f"node {actor.me} has durable fields, so directory must not be None")
         self.actor = actor
 
     def append(self, effects: tuple[Effect, ...]) -> bool:
@@ -108,7 +107,7 @@ class Wal:
     Attributes:
         actor: `initial` with the durable fields that the log held when it was opened.
         recovered: Whether the log existed before.
-        note: What recovery cut off, in words, or "".
+        note: A description of the torn record that recovery truncated, or "".
         full: Whether the disk is full, so that only the reserved space is left.
         storage: Identifies the files of the log, to distinguish them from copies.
 
@@ -152,7 +151,7 @@ class Wal:
 
     @property
     def synced(self) -> tuple[Path, int]:
-        """The present file of the log, and how many of its bytes are durable."""
+        """The log's current file, and how many of its bytes are durable."""
         segment = self._segment  # read once, because a rewrite in another thread may replace it
         return self._directory / f"{segment.number:012}{_SUFFIX}", segment.end
 
@@ -173,13 +172,17 @@ class Wal:
         self._lock = -1
 
     def _guarded(self, work: Work) -> None:
-        """Do some I/O. If it fails, the log refuses everything from then on."""
+        """Perform I/O. After a failure, the log rejects every further operation."""
+        # A failed fsync must not be retried. Linux drops the dirty pages and reports the next fsync
+        # as successful, so the node would acknowledge a write that is on no disk. Only a restart,
+        # which reads what is really stored, is safe (Rebello et al., Can Applications Recover from
+        # fsync Failures?, ATC 2020).
         try:
             work()
         except OSError as error:
             self._failed = StorageError(
-                f"the log in {self._directory} failed at offset {self._segment.end}: "
-                f"{error.strerror}; this node has stopped; start it again when the disk works"
+                f"I/O error in the log in {self._directory} at offset {self._segment.end}: "
+                f"{error.strerror}; the node has stopped; restart it after repairing the disk"
             )
             raise self._failed from error
 
@@ -223,7 +226,9 @@ class Wal:
             raise self._failed
         if not self._steps:
             return partial(self._guarded, partial(self._reserve, self._segment.end))
-        # Decided now, not in the thread: the image of a rewrite that begins later has these steps.
+        # Decide now, and not in the thread, whether a rewrite needs a copy of this record. A
+        # rewrite that begins later already has these steps in its image, and a copy after the image
+        # would overwrite newer values with older ones.
         write = partial(self._write, self._buffer, self._steps, self._synced_during_rewrite)
         self._syncing_bytes = len(self._buffer)
         self._buffer = bytearray(_STEPS_AT)
@@ -232,8 +237,10 @@ class Wal:
 
     def _write(self, record: bytearray, steps: int, copies: list[bytes] | None) -> None:
         segment = self._segment
-        if not os.fstat(segment.fd).st_nlink:  # the data would vanish with this process
-            raise OSError(errno.ENOENT, "its file was removed")
+        # Writes to a deleted file succeed. If an operator has removed the data directory, the node
+        # would keep acknowledging writes that disappear when the process exits.
+        if not os.fstat(segment.fd).st_nlink:
+            raise OSError(errno.ENOENT, "the log file was deleted")
         _STEPS.pack_into(record, wal_segment.BODY_AT, _ARRAY_32, steps)
         if copies is not None:
             copies.append(bytes(record[wal_segment.BODY_AT :]))
@@ -338,7 +345,9 @@ class Wal:
         (self._directory / "new").unlink(missing_ok=True)
 
     def _switch_to(self, new: _Segment) -> None:
-        """Add the records synced meanwhile to a new segment, and use it from now on."""
+        """Append the records that were synced during the rewrite, and switch to the new segment."""
+        # The image is from the start of the rewrite, which can take seconds. Votes that the node
+        # synced and sent since then exist only in the old segment, which is about to be deleted.
         bodies = self._synced_during_rewrite or []
         self._synced_during_rewrite = None
         size = os.fstat(new.fd).st_size
@@ -353,11 +362,14 @@ class Wal:
             raise
         new.allocated = max(new.end, size)
         path = self._directory / f"{new.number:012}{_SUFFIX}"
+        # The order is: sync the content, rename, sync the directory, delete the old segment. After
+        # a crash at any point, the segment with the highest number is then complete.
         os.rename(self._directory / "new", path)
         try:
             self._disk.sync_directory(self._directory)
         except OSError as error:
-            # A restart would read the new segment, so even a full disk is final here.
+            # A restart may read the new segment, so the node cannot go back to appending to the old
+            # one, as it does after other failures on a full disk. EIO makes this failure fatal.
             raise OSError(errno.EIO, error.strerror) from error
         old = self._segment
         self._segment = new
@@ -385,7 +397,10 @@ class Wal:
             for leftover in (*paths[:-1], self._directory / "new"):  # of an interrupted rewrite
                 leftover.unlink(missing_ok=True)
         elif self._marks.was_used:
-            problem = f"{self._directory} was in use, but its log is gone: bring it back"
+            # An empty directory must not pass for a new node. Replicas A and B accept a write that
+            # C misses. If A restarts on an unmounted volume and votes, A and C are a majority that
+            # knows nothing of the acknowledged write.
+            problem = f"the log in {self._directory} is missing, although the node has run before"
             raise DataLost(problem, self._node)
         else:
             self._switch_to(self._write_segment(1, b""))  # first: a failed start leaves no mark
@@ -393,10 +408,12 @@ class Wal:
             self._mark()
 
     def _recover(self, path: Path, image: Image) -> None:
-        """Apply the records of a segment to `image`, and cut off a torn last one."""
+        """Apply the records of a segment to `image`, and truncate a torn last record."""
         segment = self._segment
         segment.fd = self._disk.open(path)
-        # Records may be only in the page cache, and must not be lost after they have been used.
+        # A process that was killed between a write and its fsync leaves the record in the page
+        # cache, where recovery reads it like any other. The node then acts on that record, so a
+        # power failure must no longer be able to take it away.
         self._disk.sync(segment.fd)
         read_all(segment.fd)
         try:
@@ -406,10 +423,13 @@ class Wal:
             raise DataLost(f"{path}, {error}: {why}", self._node) from error
         if torn:
             lost = segment.allocated - segment.end
-            self.note = f"{path}: cut a torn record at offset {segment.end} ({lost} bytes)"
+            self.note = f"{path}: truncated a torn record at offset {segment.end} ({lost} bytes)"
             self._disk.truncate(segment.fd, segment.end)
             self._disk.allocate(segment.fd, segment.end, lost)  # the disk may be full
             self._disk.sync(segment.fd)
+        # The log at this path was once longer, so the directory was restored from a copy and has
+        # forgotten its later votes. A new `storage` id lets the cluster see that it is not the
+        # disk that was admitted as a voter.
         if self._marks.outer > (segment.number, segment.end):
             self._marks.change_identity()
         self._mark()
@@ -431,15 +451,17 @@ class Wal:
             torn = wal_segment.is_torn(data, header.salt, segment.end)
         marked = self._marks.inner
         if marked > (segment.number, segment.end):
-            raise StorageError(f"offset {segment.end}: the log was longer, up to {marked[1]}")
+            raise StorageError(
+                f"offset {segment.end}: the log is truncated; it was synced up to {marked[1]}"
+            )
         return torn
 
     def _check_owner(self, header: wal_segment.SegmentHeader) -> None:
         if (header.node, header.cluster) != (self._node, self._cluster):
             raise UsageError(
-                f"{self._directory} belongs to node {header.node!r} of cluster "
-                f"{header.cluster!r}, not to {self._node!r} of {self._cluster!r}; name another, or "
-                "move it, and its .used file, away"
+                f"{self._directory} belongs to node {header.node!r} of cluster {header.cluster!r}, "
+                f"not to node {self._node!r} of cluster {self._cluster!r}; use another directory, "
+                "or move this one and its .used file away"
             )
 
 

@@ -1,11 +1,14 @@
-"""Marks of how far a write-ahead log was synced, which reveal a log that was cut off or restored.
+"""Marks of how far a write-ahead log was synced, which reveal a truncated or restored log.
 
-The *inner* mark is the file `end-…` in the data directory. A log that is shorter than it says was
-cut off, for example by an incomplete copy. The file is renamed at each start and stop, so that a
-backup copied over the directory leaves two such files, and is recognized.
+Checksums cannot reveal either fault, because a prefix of a valid log is a valid log. But a node
+on such a prefix has forgotten votes that others rely on, and can help to decide a second value.
+
+The *inner* mark is the file `end-…` in the data directory. A log that is shorter than this mark
+was truncated, for example by an incomplete copy. The file is renamed at each start and stop, so a
+backup that is copied over the directory leaves two such files, which reveals the restore.
 
 The *outer* mark is the file `<directory>.used`, which survives the loss or restore of the
-directory. A log that is shorter than it says is an older copy.
+directory. A log that is shorter than the outer mark is an older copy.
 """
 
 from __future__ import annotations
@@ -79,7 +82,7 @@ class SyncMarks:
         return _read(self._outer) if self._outer >= 0 else (0, 0)
 
     def write(self, number: int, end: int) -> None:
-        """Record how far the log is synced. This needs no sync itself: an older mark is valid."""
+        """Record how far the log is synced. Marks are lower bounds, so they need no sync."""
         mark = _POSITION.pack(number, end)
         self._disk.write(self._inner, mark, 0)
         if self._outer >= 0:

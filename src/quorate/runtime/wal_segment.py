@@ -8,12 +8,16 @@ Integers are big-endian. `check` is a CRC-32 of the segment's salt and the recor
 length. `digest` is a BLAKE2b hash, keyed by the salt, of offset, length and body. So data from
 another offset, an earlier segment or another cluster is never mistaken for a record of this one.
 
-Each record is synced before the next is written, so a crash leaves only the last record in doubt.
-That record is torn, and may be cut off, if no record follows *and* part of it was never written: it
-extends beyond the end of the file, or its end mark is zero, or its part of a 512-byte sector is.
-Any other damage is in data that was durable, and is an error: to cut it off could undo a promise
-(Alagappan et al., Protocol-Aware Recovery, FAST 2018, section 3). One case cannot be detected:
-later damage to a synced last record whose body contains a whole sector of zeros.
+Each record is synced before the next is written, so a crash can tear only the last record, and
+nothing that depended on that record has left the node. A record counts as torn, and is truncated,
+if no record follows *and* part of it was never written: it extends beyond the end of the file, or
+its end mark is zero, or its part of a 512-byte sector is zero.
+
+Any other damage is in data that was durable, and is an error. Suppose that a bit flips in the last
+record, which holds a vote that the leader has counted. Treating the bad checksum as a torn write
+would silently withdraw that vote (Alagappan et al., Protocol-Aware Recovery, FAST 2018, section 3).
+One case cannot be detected: later damage to a synced last record whose body contains a whole sector
+of zeros.
 """
 
 from __future__ import annotations
@@ -75,22 +79,22 @@ def read_header(data: Data) -> tuple[SegmentHeader, int]:
     Raises StorageError if it is damaged, UsageError if a newer version wrote it.
     """
     if len(data) < _PREFIX.size or data[: len(MAGIC)] != MAGIC:
-        raise StorageError("offset 0: not a quorate log")
+        raise StorageError("offset 0: not a Quorate log file")
     _, length, digest = _PREFIX.unpack_from(data)
     start = _PREFIX.size + length
     text = data[_PREFIX.size : start]
     if len(text) < length or _digest(b"", 0, text) != digest:
-        raise StorageError("offset 0: the header is damaged")
+        raise StorageError("offset 0: the header is corrupt")
     try:
         header = msgspec.msgpack.decode(text, type=SegmentHeader)
     except DECODE_ERRORS as error:
         raise UsageError(
-            f"another version of Quorate wrote this: start it again ({error})"
+            f"the log was written by another version of Quorate ({error}); run that version"
         ) from error
     if header.format > FORMAT:
         raise UsageError(
-            "a newer version of Quorate wrote this. Nothing is lost: start that version again (its "
-            f"format is {header.format}, and this version reads up to {FORMAT})"
+            f"the log has format {header.format}, but this version of Quorate supports only up to "
+            f"{FORMAT}; no data is lost: run the newer version that wrote the log"
         )
     return header, start
 
@@ -99,7 +103,7 @@ def seal(salt: bytes, offset: int, record: bytearray) -> None:
     """Complete a record, which has BODY_AT bytes to be filled in, followed by the body."""
     length = len(record) - BODY_AT
     if length > BODY_BYTES_MAX:
-        raise StorageError(f"a record of {length} bytes is more than a log can hold")
+        raise StorageError(f"log record is too large: {length} bytes (limit {BODY_BYTES_MAX})")
     with memoryview(record) as view:
         digest = _digest(salt, offset, view[BODY_AT:])
     _FIELDS.pack_into(record, 0, length, _check(salt, offset, length))
@@ -158,7 +162,7 @@ def is_torn(data: Data, salt: bytes, offset: int) -> bool:
         )
     if torn:
         return True
-    raise StorageError(f"offset {offset}: a record that was durable is damaged")
+    raise StorageError(f"offset {offset}: a durable record is corrupt")
 
 
 def _check(salt: bytes, offset: int, length: int) -> int:

@@ -21,6 +21,7 @@ from quorate import AsyncClient, Client, PermissionDenied, TlsError, Unavailable
 from quorate.cli import run as quorate
 from quorate.kernel import Authenticated
 from quorate.protocols.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
+from quorate.runtime.rejections import Rejection
 from quorate.service.addresses import address
 from quorate.service.admin import pbft_rekey
 from quorate.service.admin.cluster_init import replicas_on, with_keys
@@ -282,7 +283,7 @@ async def check_that_loot_is_useless(loot: Path, directory: Path, where: Connect
 
 async def refused(transport: Any) -> None:
     async with asyncio.timeout(HANG_S):
-        while not transport.counts["a node with another secret"]:
+        while not transport.counts[Rejection.WRONG_SECRET]:
             await asyncio.sleep(0.05)
 
 

@@ -35,7 +35,7 @@ def test_a_second_start_does_not_disturb_what_the_running_replica_is_fetching(
     lock = open_directory(Path(config.directory), Disk())
     fetched = Path(config.directory) / FETCHING_FILE
     fetched.touch()
-    with pytest.raises(StorageError, match="in use by another node"):
+    with pytest.raises(StorageError, match="locked"):
         asyncio.run(start())
     os.close(lock)
     assert fetched.exists()

@@ -36,7 +36,7 @@ def test_pbft_clients_leave_a_replica_the_files_that_it_needs(
     monkeypatch.setattr(replica, "raise_file_limit", lambda: 1024)
     config = load_config(prepare(tmp_path, 4, 7001, "pbft", signed=False)[0])
     server = replica.Server(config, lambda _: None)
-    clients = server.connections.limit + server.node.transport.limits.guests
+    clients = server.connections.limit + server.node.transport.limits.clients
     assert clients == 1024 - replica.RESERVED_FILES
 
 

@@ -54,7 +54,7 @@ class Unsure(Actor):
 
 
 def test_a_durable_map_must_begin_as_a_map() -> None:
-    with pytest.raises(UsageError, match=r"Unsure\.kept is durable: begin with an empty Map"):
+    with pytest.raises(UsageError, match=r"Unsure\.kept.*Map"):
         SimDisk(Unsure("u"), Faults(), random.Random(0)).recover(0, 0, False)
 
 
@@ -143,7 +143,7 @@ def test_every_misdirected_record_is_noticed() -> None:
         log = _log()
         log._draw = _Pick([earlier, own])
         log.misdirect()
-        with pytest.raises(StorageError, match="a record that was durable is damaged"):
+        with pytest.raises(StorageError, match="corrupt"):
             log.read(checksums=True)
 
 

@@ -29,7 +29,7 @@ from quorate.service.replication.statistics import Statistics
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
-GUESTS_MAX = 8
+NON_MEMBERS_MAX = 8
 """The maximum number of connections from members that this replica does not know yet."""
 SLOW_FSYNC_S = 0.5
 """An fsync that takes longer than this is logged as a warning."""
@@ -166,7 +166,7 @@ class Replicator(abc.ABC):
     def security(config: Config) -> NodeSecurity:
         """How the node authenticates itself. By default, by a secret that all replicas share."""
         cluster = Cluster(config.cluster, config.secret.encode())
-        return NodeSecurity(cluster, None, Limits(guests=GUESTS_MAX))
+        return NodeSecurity(cluster, None, Limits(clients=NON_MEMBERS_MAX))
 
     @abc.abstractmethod
     def load(self) -> None:

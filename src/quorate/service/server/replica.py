@@ -90,7 +90,7 @@ class Server:
         security = backend_class(config).security(config)
         files = raise_file_limit()
         spare_files = files - min(RESERVED_FILES, files // 2)
-        guests = min(security.limits.guests, spare_files // 2)  # each needs a file descriptor
+        clients = min(security.limits.clients, spare_files // 2)  # each needs a file descriptor
 
         def make_node(backend: Replicator) -> Node:
             actor = backend.initial_state(config)
@@ -99,7 +99,7 @@ class Server:
                 directory=Path(config.directory),
                 cluster=security.cluster,
                 authenticator=security.authenticator,
-                limits=msgspec.structs.replace(security.limits, guests=guests),
+                limits=msgspec.structs.replace(security.limits, clients=clients),
                 peers={
                     name: address(replica.peer)
                     for name, replica in config.replicas.items()
@@ -127,7 +127,7 @@ class Server:
             self.keys = pbft_keys.ReplicaKeys(config, self.node, self.backend.events, on_stop)
         self.handler = Handler(self.backend, self.report)
         self.connections = Connections(
-            min(config.limits.connections, spare_files - guests),
+            min(config.limits.connections, spare_files - clients),
             config.limits.buffered_bytes,
             self.backend.events,
         )

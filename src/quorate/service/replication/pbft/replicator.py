@@ -69,13 +69,13 @@ class PbftReplicator(Replicator):
     @staticmethod
     def security(config: Config) -> NodeSecurity:
         cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
-        return NodeSecurity(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+        return NodeSecurity(cluster, authenticator, Limits(clients=CLIENTS_MAX))
 
     def load(self) -> None:
         self.checkpoints.load()
 
     def start(self) -> None:
-        self.node.transport.is_stranger = self.access.is_unauthenticated
+        self.node.transport.is_unknown = self.access.is_unauthenticated
 
     async def stop(self) -> None:
         self.ticker.stop()
