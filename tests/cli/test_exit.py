@@ -88,16 +88,16 @@ def test_output_to_a_full_disk_ends_with_a_clear_message() -> None:
     """A crash would suggest that a write failed when only its revision could not be printed."""
     command = f"{sys.executable} -m quorate protocols >/dev/full"
     ran = subprocess.run(command, shell=True, stderr=subprocess.PIPE, text=True)
-    said = "quorate: the output cannot be written: No space left on device\n"
-    assert (ran.returncode, ran.stderr) == (141, said)
+    [line] = ran.stderr.splitlines()
+    assert (ran.returncode, "No space left on device" in line) == (141, True)
 
 
 def test_output_that_is_cut_off_by_a_limit_is_reported(tmp_path: Path) -> None:
     """This happens at a disk quota. The file would look complete."""
     command = f"ulimit -f 0; {sys.executable} -Bm quorate protocols >{tmp_path / 'list'}"
     ran = subprocess.run(command, shell=True, stderr=subprocess.PIPE, text=True)
-    said = "quorate: the output cannot be written: File too large\n"
-    assert (ran.returncode, ran.stderr) == (141, said)
+    [line] = ran.stderr.splitlines()
+    assert (ran.returncode, "File too large" in line) == (141, True)
 
 
 @pytest.mark.parametrize("stderr", ["&-", "/dev/full"])

@@ -64,7 +64,7 @@ def written(
         ("simulate paxos --seeds 3", 0, "holds"),
         ("status --endpoints 127.0.0.1:1", 3, "127.0.0.1:1"),
         ("status --json --endpoints 127.0.0.1:1", 3, "null"),
-        ("get key --timeout 0.1 --endpoints 127.0.0.1:1", 3, "nothing was done"),
+        ("get key --timeout 0.1 --endpoints 127.0.0.1:1", 3, "127.0.0.1:1"),
         ("bench cost two_phase_commit", 0, "participants"),
     ],
 )

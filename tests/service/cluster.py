@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Mapping
 from functools import partial
 from pathlib import Path
 
-from quorate.cli.service.serve import as_traitor
+from quorate.cli.service.serve import as_byzantine
 from quorate.kernel import NodeId
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
@@ -41,7 +41,7 @@ async def replicas(
         wrap_actor = None
         if config.node in (traitors or {}):
             names = tuple(sorted(config.replicas))
-            wrap_actor = partial(as_traitor, name=(traitors or {})[config.node], replicas=names)
+            wrap_actor = partial(as_byzantine, name=(traitors or {})[config.node], replicas=names)
         record = path.with_suffix(".trace") if recorded else None
         servers[config.node] = Server(config, lambda _: None, record, wrap_actor)
     for server in servers.values():

@@ -52,5 +52,5 @@ def test_a_string_in_bytes_is_refused_without_its_token() -> None:
 def test_a_token_on_the_command_line_gets_a_warning(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["get", "key", "--endpoints", TEXT, "--timeout", "0.1"]) == 3
     errors = capsys.readouterr().err
-    assert "other users can see" in errors
+    assert "QUORATE" in errors
     assert "s3cret" not in errors

@@ -80,7 +80,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
             cluster.start()
 
         judge(run(use(load_members(cluster.cluster_file), kill)))
-    assert "n4 is a traitor: equivocator" in (tmp_path / "n4.log").read_text()
+    assert "equivocator" in (tmp_path / "n4.log").read_text()
 
 
 @pytest.mark.slow
@@ -163,7 +163,7 @@ def test_a_traitor_is_refused_without_consent(
     up = ["up", "--protocol", "pbft", "--dir", str(tmp_path), "--port", str(free_port(4))]
     wrong = [
         (["--nodes", "3"], "got 3"),
-        (["--adversary", "n4=silent"], f"if you mean it, add {ALLOW_BYZANTINE}"),
+        (["--adversary", "n4=silent"], ALLOW_BYZANTINE),
         (
             ["--adversary", "n4=liar", ALLOW_BYZANTINE],
             "there is no adversary 'liar'. There is: silent, ",

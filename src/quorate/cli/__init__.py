@@ -1,7 +1,13 @@
-"""The command line. Data goes to stdout, progress to stderr.
+"""The `quorate` command. Data goes to stdout; progress and errors go to stderr.
 
-Exit codes: 0 holds, 1 violated, 2 unknown (a limit was reached, or no answer came), 3 no leader was
-reached, 254 bad arguments, 255 crash, 130 interrupted, 141 the output cannot be written.
+`commands` is the table of all commands, from which `help` and `completion` are generated. A
+command's module, in `service/` or `workbench/`, is imported only when that command runs. This
+module dispatches the command line, and turns exceptions into error messages and exit codes.
+
+Exit codes: 0 success (the properties hold), 1 not found (a property is violated), 2 unknown (no
+response arrived, or a limit was reached), 3 no leader was reached, 254 invalid arguments, 255
+crash, 130 interrupted, 141 cannot write to stdout. Scripts treat 0 and 1 as results, so a failure
+of the command itself must never exit with either.
 """
 
 from __future__ import annotations
@@ -53,15 +59,15 @@ def run(arguments: Sequence[str]) -> int:
     except UsageError as error:
         return _fail(f"{error}{_user_location(error.__cause__ or error)}", BAD_ARGUMENTS)
     except UnicodeEncodeError as error:  # mostly from an argument
-        text = f"{error.object!r} is not text that can be sent or written: {error.reason}"
+        text = f"cannot encode {error.object!r} as {error.encoding}: {error.reason}"
         return _fail(f"{text}{_user_location(error)}", BAD_ARGUMENTS)
     except KeyboardInterrupt:
         return _fail("interrupted", INTERRUPTED)
     except BrokenPipeError as error:
-        # The reader has gone. Python must not flush anything more to it when it shuts down.
+        # The reader closed the pipe. Redirect stdout, or Python's flush at exit would fail again.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         if error.errno not in (errno.EPIPE, errno.EINVAL):  # Windows reports EINVAL
-            return _fail(f"the output cannot be written: {error.strerror}", CLOSED_PIPE)
+            return _fail(f"cannot write to stdout: {error.strerror}", CLOSED_PIPE)
         return CLOSED_PIPE
     except (Exception, SystemExit) as error:  # the user's own file may call sys.exit
         return _report_unexpected(error, debug)
@@ -83,9 +89,7 @@ def _dispatch(words: list[str]) -> int:
 
         print_candidates(words[-1])
     elif name.startswith("-"):
-        raise UsageError(
-            f"No such option before a command: {name}. Put a command's options after it"
-        )
+        raise UsageError(f"No such option: {name}. A command's options must follow the command")
     else:
         similar = difflib.get_close_matches(name, all_commands(), 1, cutoff=0.7)
         hint = f"Did you mean '{similar[0]}'?" if similar else "See: quorate --help"
@@ -98,14 +102,14 @@ def _invoke(name: str, arguments: list[str]) -> int:
     has_separator = "--" in arguments
     ours = arguments[: arguments.index("--")] if has_separator else arguments
     if _runs_a_program(command) and not has_separator:
-        _check_no_options_are_taken(command, arguments)
+        _check_no_options_are_consumed(command, arguments)
     if set(HELP_FLAGS) & set(ours):  # Typer would write UTF-8 even to an ASCII terminal
         print(command.get_help(command.make_context(f"quorate {name}", [], resilient_parsing=True)))
         return 0
     if any(re.search(r"quorate://[^@/]+@", word) for word in ours):
         terminal.warn(
-            "quorate: other users can see a token on the command line: put the connection string "
-            "into QUORATE, or into a file"
+            "quorate: a token on the command line is visible to other users; put the connection "
+            "string in the QUORATE environment variable or in a file"
         )
     arguments = [*map(_expand_home, ours), *arguments[len(ours) :]]
     try:
@@ -123,19 +127,19 @@ def _runs_a_program(command: Any) -> bool:
     return any(parameter.name == "command" for parameter in command.params)
 
 
-def _check_no_options_are_taken(command: Any, arguments: list[str]) -> None:
-    """Raise UsageError if Quorate would take options of the program to run for its own.
+def _check_no_options_are_consumed(command: Any, arguments: list[str]) -> None:
+    """Raise UsageError if Quorate would consume options that are meant for the program to run.
 
     For example, `quorate lock backup pg_dump -h db` would print a help text and do nothing.
     """
     others = [word for word in arguments if word not in HELP_FLAGS]
     words = command.make_context("quorate", others, resilient_parsing=True).params["command"]
     if words and [*words] != arguments[-len(words) :]:
-        raise UsageError(f"Put -- before the command, so that it gets its options: -- {words[0]} …")
+        raise UsageError(f"Put -- before the command to pass options to it: -- {words[0]} …")
 
 
 def _with_advice(message: str, command: Any, has_separator: bool) -> str:
-    """Add the likely fix to an error of Typer's parser, whose classes of errors are private."""
+    """Append the likely fix to a parser error. Typer's error classes are private, so match text."""
     is_unknown_option = "No such option" in message
     if is_unknown_option and not has_separator:
         what = (
@@ -144,13 +148,13 @@ def _with_advice(message: str, command: Any, has_separator: bool) -> str:
         message = f"{message.rstrip('.')}. Put -- before {what}."
     takes_settings = any("--set" in parameter.opts for parameter in command.params)
     if takes_settings and (is_unknown_option or "unexpected extra" in message):
-        advice = "Settings are --set NAME=VALUE, without spaces around the ="
+        advice = "Use --set NAME=VALUE for settings, without spaces around the ="
         message = f"{message.rstrip('.')}. {advice}"
     return message
 
 
 def _expand_home(word: str) -> str:
-    """Expand the ~ in --dir=~/data. Shells leave it, so a directory named ~ would appear."""
+    """Expand the ~ in --dir=~/data. Shells do not, so a directory named ~ would be created."""
     name, _, value = word.partition("=")
     if word.startswith("--") and value.startswith("~/"):
         return f"{name}={os.path.expanduser(value)}"
@@ -162,10 +166,10 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
         package = (error.name or "").partition(".")[0]
         if package in EXTRAS:
             install = f"pip install 'quorate[{EXTRAS[package]}]'"
-            return _fail(f"this needs {package}: {install}", BAD_ARGUMENTS)
+            return _fail(f"this command requires {package}: {install}", BAD_ARGUMENTS)
         if package == "fcntl":
-            clients = "clients of a cluster work here, too: see --endpoints"
-            return _fail(f"Windows cannot run replicas or use folders; {clients}", BAD_ARGUMENTS)
+            message = "replicas and folders are not supported on Windows"
+            return _fail(f"{message}; connect to a cluster with --endpoints", BAD_ARGUMENTS)
     if debug:
         import traceback
 
@@ -191,10 +195,10 @@ def _user_location(error: BaseException) -> str:
 
 
 def _exit_by_sigint() -> None:
-    """Die of SIGINT, as other programs do after Ctrl-C.
+    """Terminate by SIGINT, as other programs do after Ctrl-C.
 
-    Shells show this as 130, too, but also stop the script that ran the command. The first process
-    of a container cannot end this way, so the function may return.
+    Shells report this as exit code 130, and also abort the script that ran the command. PID 1 of
+    a container ignores the signal, so this function may return.
     """
     with contextlib.suppress(OSError):
         sys.stdout.flush()

@@ -15,7 +15,7 @@ class Command(NamedTuple):
     Attributes:
         function: The function that runs the command, as module:function.
         summary: One sentence for the list of commands.
-        examples: Command lines for its help. The first one also appears in the help of its group.
+        examples: Command lines for --help. The first one also appears in the help of the group.
     """
 
     function: str
@@ -137,7 +137,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "limits": Command(
             f"{SERVICE}.limits:limits_command",
-            "Show or set the quota and the history.",
+            "Show or set the quota and the history limits.",
             ["quorate limits", "quorate limits --quota 2GiB --history-changes 50000"],
         ),
         "compact": Command(
@@ -214,7 +214,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "recover": Command(
             f"{SERVICE}.recover:recover_command",
-            "Give a replica of a Byzantine cluster new keys.",
+            "Replace the keys of a PBFT replica.",
             ["quorate recover n2", "quorate recover n2 --dir quorate-data"],
         ),
     },
@@ -304,11 +304,13 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "cert sign": Command(
             f"{SERVICE}.recover:sign_command",
-            "Sign the edited settings of a Byzantine cluster.",
+            "Sign the edited configuration of a PBFT cluster.",
             ["quorate cert sign"],
         ),
         "whoami": Command(
-            f"{SERVICE}.users:whoami_command", "Show your user and its rights.", ["quorate whoami"]
+            f"{SERVICE}.users:whoami_command",
+            "Show the current user and permissions.",
+            ["quorate whoami"],
         ),
     },
     "Workbench": {

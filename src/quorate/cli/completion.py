@@ -96,7 +96,7 @@ def _argument_candidates(command: Any, arguments: list[str], incomplete: str) ->
 
 
 def _parameter_at_cursor(command: Any, context: Any, arguments: list[str]) -> Any:
-    """Return the option that waits for its value, or else the first argument without one."""
+    """Return the option that expects a value next, or else the first argument without a value."""
     for parameter in command.params:
         takes_value = parameter.param_type_name == "option" and not parameter.is_flag
         if takes_value and arguments and arguments[-1] in parameter.opts:

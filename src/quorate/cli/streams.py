@@ -21,7 +21,7 @@ ASCII_FALLBACKS = dict(
 
 
 def prepare() -> None:
-    """Replace the standard streams by ones whose failures lead to the right exit code."""
+    """Wrap the standard streams, so that an I/O error on them produces the right exit code."""
     _open_closed_streams()
     stdout = sys.stdout
     sys.stdout = _Stdout(
@@ -52,13 +52,13 @@ def use_ascii_fallbacks() -> None:
 def _open_closed_streams() -> None:
     """Open the null device for each standard stream that the caller has closed.
 
-    Otherwise the next file or connection would get the stream's descriptor, and its output.
+    Otherwise the next file or socket would reuse the stream's descriptor, and receive its output.
     """
     for name, mode in (("stdin", "r"), ("stdout", "w"), ("stderr", "w")):
         if getattr(sys, name) is None:
             file = os.fdopen(os.open(os.devnull, os.O_RDWR), mode)
             setattr(sys, name, file)
-            setattr(sys, f"__{name}__", file)  # this keeps it open
+            setattr(sys, f"__{name}__", file)  # this reference keeps the file open
 
 
 @contextlib.contextmanager
@@ -70,7 +70,7 @@ def _as_broken_pipe() -> Iterator[None]:
 
 
 class _Stdout(io.TextIOWrapper):
-    """Raises BrokenPipeError for any failure, so that it is not taken for one of the command."""
+    """Raises BrokenPipeError for any OSError, to distinguish it from the command's own errors."""
 
     def write(self, text: str) -> int:
         with _as_broken_pipe():

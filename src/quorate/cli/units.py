@@ -1,4 +1,4 @@
-"""Options that take a time, such as 90s, or a size, such as 2GiB."""
+"""Options that take a duration, such as 90s, or a size, such as 2GiB."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ def time_option(help: str, *, least_s: float = 0.0, show_default: bool | str = T
     """Declare an option whose value is a float of seconds."""
 
     def parse(text: object) -> float:
-        time_s = _parse(text, SECONDS, "a time is a number of seconds, or like 30m, 12h or 90d")
+        time_s = _parse(text, SECONDS, "expected seconds, or a duration such as 30m, 12h or 90d")
         if time_s < least_s:
-            raise typer.BadParameter(f"it is at least {least_s:g} seconds, not {text!r}")
+            raise typer.BadParameter(f"must be at least {least_s:g} seconds, got {text!r}")
         return time_s
 
     return typer.Option(parser=parse, metavar="TIME", help=help, show_default=show_default)
@@ -37,14 +37,14 @@ def size_option(help: str, *, show_default: bool | str = True) -> Any:
     """Declare an option whose value is an int of bytes."""
 
     def parse(text: object) -> int:
-        return int(_parse(text, BYTES, "a size is a number of bytes, or like 500MB or 2GiB"))
+        return int(_parse(text, BYTES, "expected bytes, or a size such as 500MB or 2GiB"))
 
     return typer.Option(parser=parse, metavar="SIZE", help=help, show_default=show_default)
 
 
 def _parse(text: object, units: Mapping[str, float], rule: str) -> float:
-    """`text` may also be the default of the option, which is a number."""
+    """Parse a number with a unit. Typer also passes the option's default, which is not a str."""
     match = re.fullmatch(r"(\d{1,18}(?:\.\d+)?|\.\d+) ?([a-z]*)", str(text).lower())
     if match is None or match[2] not in units:
-        raise typer.BadParameter(f"{rule}, not {text!r}")
+        raise typer.BadParameter(f"{rule}, got {text!r}")
     return float(match[1]) * units[match[2]]

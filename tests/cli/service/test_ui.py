@@ -62,5 +62,5 @@ def test_up_and_ui_serve_the_dashboard_and_keep_its_secret(tmp_path: Path) -> No
 
 def test_ui_creates_no_store(quorate: Quorate, tmp_path: Path) -> None:
     code, _, error = quorate("ui", "--endpoints", str(tmp_path / "typo"))
-    assert (code, "there is no" in error) == (254, True)
+    assert (code, "--endpoints" in error) == (254, True)
     assert not (tmp_path / "typo").exists()

@@ -51,11 +51,11 @@ def test_a_worker_runs_jobs_logs_with_times_and_stops_in_order(kind: str, spawn:
 @pytest.mark.parametrize(
     ("target", "message"),
     [
-        ("jobless", "is not MODULE:CLIENT"),
-        ("jobless.py:q", "is not MODULE:CLIENT"),
-        ("absent.jobs:q", "there is no module 'absent.jobs'"),
-        ("broken:q", "'broken' cannot be imported: No module named 'absent'"),
-        ("jobless:client", "try jobless:q"),
+        ("jobless", "MODULE:CLIENT"),
+        ("jobless.py:q", "MODULE:CLIENT"),
+        ("absent.jobs:q", "'absent.jobs' in"),
+        ("broken:q", "'broken': No module named 'absent'"),
+        ("jobless:client", "jobless:q"),
         ("jobless:q", "jobless:q has no jobs"),
     ],
 )

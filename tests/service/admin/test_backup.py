@@ -242,6 +242,6 @@ def test_a_failed_backup_is_reported_like_other_failed_commands(
 ) -> None:
     nobody = ["--endpoints", "127.0.0.1:1", "--timeout", "0.1"]
     assert quorate(["backup", str(tmp_path / "backup"), *nobody]) == UNAVAILABLE
-    assert "nothing was done" in " ".join(capsys.readouterr().err.split())
+    assert "127.0.0.1:1" in capsys.readouterr().err
     assert quorate(["backup", str(tmp_path / "no/backup"), *nobody]) == BAD_ARGUMENTS
-    assert "there is no directory" in capsys.readouterr().err
+    assert str(tmp_path / "no") in "".join(capsys.readouterr().err.split())

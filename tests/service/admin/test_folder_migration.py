@@ -84,7 +84,7 @@ def test_a_folder_that_was_grown_for_the_wrong_hosts_can_be_grown_again(
         assert quorate(["grow", str(folder), "host2", "host1"]) == 0
         assert quorate(["grow", str(folder), "host1", "host2"]) == BAD_ARGUMENTS
         out, err = capsys.readouterr()
-        assert "With three, one may fail" in out
+        assert "two replicas" in out
         assert "cluster.toml" in " ".join(err.split())
         for file in folder.glob("*.toml"):
             file.unlink()

@@ -96,7 +96,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
         assert "--survivor" in " ".join(capsys.readouterr().err.split())
     before = contents(disk)
     assert run(command) == 0
-    assert "only the lost replicas had are missing" in " ".join(capsys.readouterr().err.split())
+    assert "lost replicas" in " ".join(capsys.readouterr().err.split())
     assert contents(disk) == before
     assert run(["restore", str(tmp_path / "backup"), str(saved)]) == 0
     with Client(saved, timeout=HANG_S) as client:

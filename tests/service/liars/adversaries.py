@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec.structs import asdict
 
-from quorate.cli.service.serve import as_traitor
+from quorate.cli.service.serve import as_byzantine
 from quorate.kernel import Effect, Event, Send
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
@@ -17,7 +17,7 @@ from service.liars.forgery import instead
 def follows(strategy: str, server: Server) -> None:
     """Follow a strategy, as with `quorate serve --adversary`."""
     correct = type(server.node.actor)
-    traitor = as_traitor(server.node.actor, strategy, tuple(sorted(server.config.replicas)))
+    traitor = as_byzantine(server.node.actor, strategy, tuple(sorted(server.config.replicas)))
     has_lied = False
 
     class Noted(type(traitor)):  # type: ignore[misc]

@@ -27,32 +27,32 @@ from quorate.service.client.core import ClientCore
 from quorate.service.config import DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
 
-BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup.")]
+BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup file.")]
 
 
 def backup_command(
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="The new file.")],
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="The backup file to create.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
     survivor: Annotated[
         list[Path] | None,
         typer.Option(
             metavar="DIRECTORY",
-            help="Save the data on this disk instead, from a replica that is not running. Use it "
-            "if most disks are lost for good. Repeatable.",
+            help="Read the data directory of a stopped replica instead of a running store. Use "
+            "this if a majority of the disks is permanently lost. Can be repeated.",
         ),
     ] = None,
     timeout: Timeout = 60.0,
     json: terminal.Json = False,
 ) -> None:
-    """Save a store, as it is at one revision, in a file with a checksum.
+    """Save a consistent snapshot of a store to a checksummed file.
 
-    The store keeps serving meanwhile. The file appears only when it is complete, and only you can
-    read it. `quorate restore` makes a folder or a cluster from it.
+    The store keeps serving requests during the backup. The file is created atomically, and is
+    readable only by its owner. Use `quorate restore` to create a folder or a cluster from it.
     """
     if file.exists():
-        raise UsageError(f"{file} exists already: name a new file")
+        raise UsageError(f"{file} already exists; choose another file name")
     if not file.parent.is_dir():
-        raise UsageError(f"there is no directory {file.parent}")
+        raise UsageError(f"no such directory: {file.parent}")
     if survivor:
         info = _salvage(survivor, file)
     else:
@@ -63,7 +63,7 @@ def backup_command(
 
 
 def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
-    """Check a backup's checksum, and load it as a restore would. Exit code 1 if that fails."""
+    """Verify a backup's checksum and load it as a restore would. Exits with 1 if it is corrupt."""
     try:
         with progress_on_stderr() as on_progress:
             info, _ = read_backup(file, on_progress=on_progress)
@@ -83,24 +83,24 @@ def restore_command(
         list[str] | None,
         typer.Argument(
             metavar="HOST…",
-            help="Make a cluster with a replica on each host, this machine first.",
+            help="Create a cluster with one replica per host. List this machine first.",
             show_default=False,
         ),
     ] = None,
     protocol: Annotated[
-        Protocol, typer.Option(help="That of the new cluster. pbft needs four hosts or more.")
+        Protocol, typer.Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
     ] = "multi_paxos",
     insecure: Insecure = False,
 ) -> None:
-    """Make a new folder from a backup; with hosts, a new cluster, as `quorate grow` does.
+    """Restore a backup to a new folder or, with hosts, to a new cluster as `quorate grow` does.
 
-    Locks and members of groups are not restored. Stop the former cluster first: the new one does
-    not know who holds its locks.
+    Locks and group memberships are not restored. Stop the old cluster first: the new cluster does
+    not know which locks the old one has granted.
     """
     endpoints = split_endpoints(" ".join(hosts)) if hosts else []
     if protocol == "pbft":
         return _restore_pbft(file, folder, endpoints, insecure)
-    replicas_on(endpoints)  # fails before anything is made
+    replicas_on(endpoints)  # validates the hosts before anything is created
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
     _print(f"{folder} has", info)
@@ -125,10 +125,10 @@ def raise_tokens_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Make all later fencing tokens higher than TOKEN, by a margin of a billion.
+    """Make all future fencing tokens higher than TOKEN, by a margin of one billion.
 
-    Use this if fences refuse every new holder after a restore. Present holders keep their tokens
-    until they acquire their locks again. Tokens never fall, so it is safe to repeat this.
+    Use this if fences reject every new lock holder after a restore. Current holders keep their
+    tokens until they reacquire their locks. Tokens never decrease, so the command is safe to retry.
     """
 
     async def write() -> None:
@@ -138,7 +138,7 @@ def raise_tokens_command(
     require_store(endpoints)
     with exit_on_service_error(endpoints):
         asyncio.run(write())
-    print(f"from now on, tokens are higher than {token}")
+    print(f"new fencing tokens will be higher than {token}")
 
 
 def _print(subject: str, info: BackupInfo, json: bool = False) -> None:
@@ -151,17 +151,17 @@ def _print(subject: str, info: BackupInfo, json: bool = False) -> None:
 
 
 def _salvage(directories: list[Path], file: Path) -> BackupInfo:
-    """Save the data on the last disks, and warn of what it may lack."""
+    """Back up the surviving data directories, and warn about data that may be missing."""
     found = salvage(directories, file.with_name(f".{file.name}.{secrets.token_hex(4)}.logs"))
     terminal.warn(
-        "Later writes that only the lost replicas had are missing. Writes that were never "
+        "Recent writes that reached only the lost replicas are missing. Writes that were never "
         "acknowledged may be included."
     )
     for problem in found.damage:
-        terminal.warn(f"{problem}. The backup has everything that could be read.")
+        terminal.warn(f"{problem}. The backup contains everything that could be read.")
     if found.missing:
         terminal.warn(
-            f"{found.missing:,} entries within the log are also missing, and with them some later "
-            "changes: another disk may have them."
+            f"{found.missing:,} entries are also missing from the middle of the log, so some later "
+            "changes are lost. Another replica's disk may have them."
         )
     return save_store(found.store, found.cluster, file)

@@ -16,14 +16,14 @@ from quorate.service.api.errors import Unsupported
 from quorate.service.config import CLUSTER_FILE, load_config, load_members
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
 
-Directory = Annotated[Path, typer.Option("--dir", help="The directory that `quorate init` wrote.")]
-Days = Annotated[int, typer.Option(min=1, max=3650, help="How many days it is valid.")]
+Directory = Annotated[Path, typer.Option("--dir", help="The directory created by `quorate init`.")]
+Days = Annotated[int, typer.Option(min=1, max=3650, help="Days until the certificate expires.")]
 
 
 def renew_command(
     nodes: Annotated[
         list[str] | None,
-        typer.Argument(metavar="NODE…", help="The replicas; none: all.", show_default=False),
+        typer.Argument(metavar="NODE…", help="The replicas (default: all).", show_default=False),
     ] = None,
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 730,
@@ -31,7 +31,7 @@ def renew_command(
 ) -> None:
     """Issue new keys and certificates for replicas. Copy each file over the old one on its host.
 
-    A running replica loads the new file within seconds, and keeps its connections.
+    A running replica reloads the file within seconds, without dropping its connections.
     """
     from quorate.service.admin.certificates import Authority  # --help needs no extra
 
@@ -54,14 +54,14 @@ def renew_command(
 
 def issue_command(
     user: Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")],
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="The new PEM file.")],
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="The PEM file to create.")],
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 365,
     json: terminal.Json = False,
 ) -> None:
-    """Issue a client certificate, with which programs act as a user without a token.
+    """Issue a client certificate, which authenticates a user without a token.
 
-    This prints their connection string. The file also has the private key.
+    Prints a connection string that uses the certificate. The file also contains the private key.
     """
     from quorate.service.admin.certificates import Authority
 

@@ -12,7 +12,7 @@ from quorate.service.client.sync_client import Client
 
 @contextlib.contextmanager
 def connect(endpoints: str, timeout: float, *, may_create: bool = False) -> Iterator[Client]:
-    """Yield a client, and end the command with the right exit code if the service fails.
+    """Yield a client. If a request fails, exit with the matching exit code.
 
     With `may_create`, `endpoints` may be a folder that has no store yet.
     """

@@ -1,4 +1,4 @@
-"""`quorate doctor`: finds out what is wrong with a cluster, and what to do."""
+"""`quorate doctor`: diagnoses the problems of a cluster, and suggests fixes."""
 
 from __future__ import annotations
 
@@ -29,32 +29,30 @@ Url = Annotated[
 def doctor_command(
     url: Url = None, endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False
 ) -> int:
-    """Check each replica, and say what is wrong and what to do. Exit code 1 if anything is wrong.
+    """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 
-    This finds missing replicas, a missing leader and its cause, broken links, replicas whose data
-    or versions differ, full disks, clocks that disagree, certificates that expire soon, and a limit
-    on open files that is too low. It also makes each replica read its files again, and repair
-    damaged ones.
+    Detects unreachable replicas, a missing leader and its cause, broken links between replicas,
+    diverged data, mismatched versions, full disks, clock skew, certificates that expire soon, and
+    a low limit on open files. Each replica also verifies its files and repairs corrupt ones.
 
-    In a Byzantine cluster, it names each replica whose answers or checkpoints differ from the
-    others'.
+    In a PBFT cluster, reports each replica whose responses or checkpoints differ from the others'.
 
-    It names each job that keeps failing, hangs, or has no worker.
+    Reports each job that keeps failing, hangs, or has no worker.
 
-    With the URL of a database, it checks only whether that can take part in atomic commit, and
-    names each setting to change.
+    Given a database URL, checks only whether that database supports two-phase commit, and lists
+    the settings to change.
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    findings, answers = asyncio.run(require_store(endpoints).examine())
-    if any(report.leads for report in answers):
+    findings, responses = asyncio.run(require_store(endpoints).examine())
+    if any(report.leads for report in responses):
         findings += asyncio.run(examine_jobs(endpoints))
     if json:
         terminal.print_json(findings)
     elif findings:
         _print_findings(findings)
     else:
-        reports = {report.node: report for report in answers}
+        reports = {report.node: report for report in responses}
         leader = next((node for node, report in reports.items() if report.leads), "none")
         who = (
             f"{len(reports)} replicas respond, {leader} leads"

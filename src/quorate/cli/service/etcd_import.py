@@ -29,26 +29,26 @@ def import_command(
         str,
         typer.Argument(metavar="etcd://HOST,…", help="The etcd cluster, or a file with its URL."),
     ],
-    prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
+    prefix: Annotated[str, typer.Argument(help="The key prefix (default: all keys).")] = "",
     overwrite: Annotated[
-        bool, typer.Option("--overwrite", help="Replace keys that exist with another value.")
+        bool, typer.Option("--overwrite", help="Replace existing keys that have a different value.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 60.0,
 ) -> int:
-    """Copy keys from a running etcd, as they are at one revision. etcd is only read.
+    """Copy keys from a running etcd, as of a single revision. etcd is not modified.
 
-    Keys with a lease, and those below quorate/, are left out: their owners create them again.
-    Nothing is deleted, so it is safe to repeat the command.
+    Keys with a lease and keys under quorate/ are skipped, because their owners recreate them.
+    Nothing is deleted, so the command is safe to retry.
 
-    Exit code 1: a key is too large, or exists with another value; each is named, and all others are
-    copied. 3: the import has stopped, perhaps after some of the keys.
+    Exit codes: 1 if a key is too large or exists with a different value (these keys are listed,
+    and all others are copied); 3 if the import was interrupted, possibly after copying some keys.
     """
     etcd = None if source.startswith(("http://", "https://")) else find_target(source)
     if not isinstance(etcd, EtcdCluster):
-        raise UsageError("the source is an etcd cluster, as in etcd://host1,host2,host3")
+        raise UsageError("the source must be an etcd cluster, such as etcd://host1,host2,host3")
     if set(require_store(endpoints, may_create=True).endpoints) & set(etcd.endpoints):
-        raise UsageError("that etcd is also the target: name another store with --endpoints")
+        raise UsageError("the source and the target must differ; set the target with --endpoints")
     etcd.check_client()
     from quorate.service.admin.etcd_import import EtcdImport  # needs the extra
 
@@ -64,24 +64,22 @@ def import_command(
         asyncio.run(run())
     except ServiceError as error:
         count = _keys(copy.report.copied)
-        return fail(
-            f"the import has stopped after {count}, and can be repeated: {error}", UNAVAILABLE
-        )
+        return fail(f"the import stopped after {count}, and is safe to retry: {error}", UNAVAILABLE)
     _print(copy.report)
     return INCOMPLETE if copy.report.conflicts or copy.report.too_large else 0
 
 
 def _print(report: ImportReport) -> None:
     print(f"copied {_keys(report.copied)}, as of revision {report.revision}")
-    for count, fate in (
+    for count, reason in (
         (report.unchanged, "with the same value here"),
         (report.leased, "with a lease"),
-        (report.reserved, "below quorate/"),
+        (report.reserved, "under quorate/"),
     ):
         if count:
-            print(f"left out {_keys(count)} {fate}")
+            print(f"skipped {_keys(count)} {reason}")
     for keys, problem in (
-        (report.conflicts, "exists with another value; --overwrite replaces it"),
+        (report.conflicts, "exists with a different value; use --overwrite to replace it"),
         (report.too_large, "is too large: the limits are 4 KiB for a key and 512 KiB for a value"),
     ):
         for key in sorted(keys):

@@ -13,9 +13,9 @@ from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.targets.kinds import find_target
 
 NOT_FOUND = 1
-UNKNOWN = 2  # the write may have happened
-UNAVAILABLE = 3  # nothing was done
-MISSED = 4  # a watch cannot go on, because changes are gone
+UNKNOWN = 2  # the write may or may not have been applied
+UNAVAILABLE = 3  # the request had no effect
+MISSED = 4  # a watch cannot continue, because the changes it needs were compacted
 
 
 def fail(message: str, code: int) -> int:
@@ -26,15 +26,15 @@ def fail(message: str, code: int) -> int:
 
 @contextlib.contextmanager
 def exit_on_service_error(endpoints: str) -> Iterator[None]:
-    """End the command if the service fails, and say whether the write may have happened."""
+    """Exit if a request fails, and report whether the write may have been applied."""
     try:
         yield
     except UsageError:
         raise
     except OutcomeUnknown as error:
-        raise typer.Exit(fail(f"{error}; it may have happened", UNKNOWN)) from error
+        raise typer.Exit(fail(f"{error}; the write may have been applied", UNKNOWN)) from error
     except ServiceError as error:
-        message = f"{error}; nothing was done"
+        message = f"{error}; nothing was changed"
         with contextlib.suppress(UsageError):  # the file that named the store may be gone by now
             hint = find_target(endpoints).unavailable_hint()
             if isinstance(error, Unavailable) and hint:

@@ -24,16 +24,16 @@ def grow_command(
         list[str] | None,
         typer.Argument(
             metavar="HOST…",
-            help="The host of each replica, this machine first; none: three replicas here.",
+            help="One host per replica, this machine first (default: three local replicas).",
             show_default=False,
         ),
     ] = None,
     insecure: Insecure = False,
 ) -> None:
-    """Turn a folder into a cluster with the same data. A new folder makes an empty cluster.
+    """Migrate a folder to a cluster with the same data. A new folder gives an empty cluster.
 
-    Clients of the folder wait until the cluster has started, and then use it. Unless all
-    hosts are loopback, it gets TLS and a first token, as with `quorate init`.
+    Clients of the folder wait until the cluster has started, and then switch to it. Unless all
+    hosts are loopback addresses, the cluster gets TLS and a root token, as with `quorate init`.
 
     Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
     PORT and PORT + 100.
@@ -44,7 +44,7 @@ def grow_command(
             grow(folder, split_endpoints(" ".join(hosts or LOCAL_HOSTS)), insecure=insecure)
         )
     if is_new:
-        print(f"{folder} is new, so the cluster begins empty.")
+        print(f"{folder} is new, so the cluster starts empty.")
     if hosts:
         steps = "n1 has the data: start it in this folder. Copy the others' files to their hosts:"
         print_next_steps(folder, connection, steps)

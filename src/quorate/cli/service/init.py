@@ -23,23 +23,21 @@ from quorate.service.location import split_endpoints
 DEFAULT_DIRECTORY = Path("cluster")
 COPY_FILES = "Copy each replica's files to its host, and start it there:"
 Insecure = Annotated[
-    bool, typer.Option("--insecure", help="No TLS and no tokens: trust the whole network.")
+    bool, typer.Option("--insecure", help="Disable TLS and authentication: trust the network.")
 ]
 Etcd = Annotated[
-    bool, typer.Option("--etcd", help="Serve etcd's API, too, 300 ports above the client port.")
+    bool, typer.Option("--etcd", help="Also serve the etcd API, on the client port + 300.")
 ]
 
 
 def init_command(
     hosts: Annotated[list[str], typer.Argument(metavar="HOST…", help="The host of each replica.")],
     directory: Annotated[
-        Path, typer.Option("--dir", help="The new directory for the files.")
+        Path, typer.Option("--dir", help="The directory to create for the files.")
     ] = DEFAULT_DIRECTORY,
-    name: Annotated[
-        str, typer.Option(help="The name of the cluster.", show_default="a random one")
-    ] = "",
+    name: Annotated[str, typer.Option(help="The name of the cluster.", show_default="random")] = "",
     protocol: Annotated[
-        Protocol, typer.Option(help="With pbft, one replica in four may lie.")
+        Protocol, typer.Option(help="pbft tolerates one Byzantine replica in four.")
     ] = "multi_paxos",
     insecure: Insecure = False,
     etcd: Etcd = False,
@@ -71,7 +69,7 @@ def print_next_steps(
 ) -> None:
     """Print the files and the command of each replica, and the connection string.
 
-    `on_hosts` says how the files get to their hosts. Replicas on this machine do not need it.
+    `on_hosts` tells the user how to distribute the files. It is omitted if all replicas are local.
     """
     members = load_members(directory / CLUSTER_FILE)
     if is_local(members.replicas):
@@ -84,11 +82,11 @@ def print_next_steps(
         files = f"{shlex.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
         print(f"  {endpoint}  {files}  quorate serve --config {node}.toml")
     if len(replicas) == 2:
-        print("With two replicas, nothing works while one is down. With three, one may fail.")
-    print("Programs and commands find the cluster with:")
+        print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
+    print("To connect programs and commands to the cluster:")
     print(f"  export QUORATE={shlex.quote(connection.reveal())}")
     if is_secure:
         print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
         print(f"Keep {directory} private: its ca.key issues and renews certificates.")
     if connection.credentials.operator:
-        print(f"Keep it off the replicas' hosts: its {OPERATOR_KEY_FILE} replaces their keys.")
+        print(f"Do not copy it to the replicas: its {OPERATOR_KEY_FILE} can replace their keys.")

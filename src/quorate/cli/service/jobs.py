@@ -1,4 +1,4 @@
-"""`quorate jobs` and its subcommands: see and steer singletons and scheduled jobs."""
+"""`quorate jobs` and its subcommands: inspect and control singletons and scheduled jobs."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ Name = Annotated[str, typer.Argument(help="The name of the job.")]
 def jobs_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """List singletons and scheduled jobs, with their state, next time and last result.
+    """List singletons and scheduled jobs, with their state, next run and last result.
 
-    A job is listed once a worker has had it. Its times are in the time zone of its schedule. Errors
-    follow below the table.
+    A job is listed once a worker has registered it. Times are in the time zone of the job's
+    schedule. Errors are printed below the table.
 
-    For one job, there are the subcommands show, trigger, pause, resume and forget.
+    The subcommands show, trigger, pause, resume and forget act on a single job.
     """
     with connect(endpoints, timeout) as client:
         jobs = client.jobs.list()
@@ -34,7 +34,7 @@ def jobs_command(
         terminal.print_json([_job_fields(job) for job in jobs])
         return
     if not jobs:
-        terminal.say("There are no jobs: no worker has used this store yet.")
+        terminal.say("No jobs: no worker has registered any in this store.")
         return
     terminal.table(("job", "schedule", "state", "next", "last run"), map(_job_row, jobs))
     for job in jobs:
@@ -44,15 +44,15 @@ def jobs_command(
 
 def show_command(
     name: Name,
-    limit: Annotated[int, typer.Option(min=1, help="How many records; 100 are kept.")] = 20,
+    limit: Annotated[int, typer.Option(min=1, help="Records to show; the last 100 are kept.")] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Show a job and its recent runs, newest first.
 
-    Each scheduled time is done, has failed or was skipped. Times that were skipped together share
-    one line.
+    The outcome of each scheduled run is done, failed or skipped. Runs that were skipped together
+    share one line.
     """
     with connect(endpoints, timeout) as client:
         runs = client.jobs.runs(name)[:limit]
@@ -85,15 +85,15 @@ def trigger_command(
 ) -> None:
     """Ask a worker to run a job now. This does not wait for the run.
 
-    A scheduled job gets an extra run, even while it is paused. A singleton starts again if it has
-    returned, or is waiting after a failure.
+    A scheduled job gets an extra run, even while it is paused. A singleton restarts if it has
+    returned, or is backing off after a failure.
     """
     with connect(endpoints, timeout) as client:
         has_no_worker = any(job.name == name and not job.workers for job in client.jobs.list())
         client.jobs.trigger(name)
     _confirm(name, "triggered", json)
     if has_no_worker:
-        terminal.warn("It has no worker, and will run when one starts.")
+        terminal.warn("The job has no worker, and will run when one starts.")
 
 
 def pause_command(
@@ -104,8 +104,8 @@ def pause_command(
 ) -> None:
     """Pause a job in all workers until it is resumed, even across deployments.
 
-    A scheduled job finishes the attempt that is in progress, and its times are then recorded as
-    skipped. A singleton is told to stop.
+    A scheduled job finishes the attempt in progress, and its later runs are recorded as skipped.
+    A singleton is asked to stop.
     """
     with connect(endpoints, timeout) as client:
         client.jobs.pause(name)
@@ -118,7 +118,7 @@ def resume_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Let a paused job run again. The times that passed meanwhile are not made up for."""
+    """Resume a paused job. Runs that were skipped while it was paused are not backfilled."""
     with connect(endpoints, timeout) as client:
         client.jobs.resume(name)
     _confirm(name, "resumed", json)
@@ -132,7 +132,7 @@ def forget_command(
 ) -> None:
     """Delete the state and the records of a job that has been removed from the program.
 
-    This is refused while the job has a worker.
+    Fails if the job still has a worker.
     """
     with connect(endpoints, timeout) as client:
         client.jobs.forget(name)
@@ -147,7 +147,7 @@ def _confirm(name: str, action: str, json: bool) -> None:
 
 
 def _job_fields(job: JobStatus) -> dict[str, object]:
-    """If a RunRecord were encoded as it is, fields that have their default would be left out."""
+    """Return a job's JSON fields. Encoding a RunRecord directly would omit default values."""
     return asdict(job) | {"last_run": job.last_run and asdict(job.last_run)}
 
 

@@ -34,13 +34,13 @@ from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
 Key = Annotated[str, typer.Argument(help="The key.")]
-Prefix = Annotated[bool, typer.Option("--prefix", help="Take all keys that begin with the key.")]
+Prefix = Annotated[bool, typer.Option("--prefix", help="Treat the key as a prefix.")]
 Revision = Annotated[
     int | None, typer.Option(min=0, help="Read the store as it was at this revision.")
 ]
 Count = Annotated[bool, typer.Option("--count", help="Print only the number of keys.")]
 Previous = Annotated[
-    bool, typer.Option("--previous", help="Also print each key and value that was there before.")
+    bool, typer.Option("--previous", help="Also print the previous keys and values.")
 ]
 
 
@@ -48,7 +48,7 @@ def put_command(
     key: Key,
     value: Annotated[str, typer.Argument(help="The value as text; - reads it from stdin.")],
     ttl: Annotated[
-        float | None, time_option("Delete the key after this time.", least_s=0.001)
+        float | None, time_option("Let the key expire after this time.", least_s=0.001)
     ] = None,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
@@ -56,7 +56,7 @@ def put_command(
 ) -> None:
     """Set a key to a value, and print the new revision.
 
-    Exit code 2: the write may have happened, or not; 3: it did not happen.
+    Exit codes: 2 if the write may or may not have been applied; 3 if it was not applied.
     """
     data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
     put = operations.Key(_to_bytes(key)).put(data, ttl=ttl, previous=previous)
@@ -75,15 +75,15 @@ def get_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
     raw: Annotated[
-        bool, typer.Option("--raw", help="Print the value without a line end after it.")
+        bool, typer.Option("--raw", help="Print the value without a trailing newline.")
     ] = False,
 ) -> int:
-    """Print the value of a key; exit code 1 if there is no such key.
+    """Print the value of a key. Exits with 1 if the key does not exist.
 
     With --prefix, print keys and values as `quorate range` does.
     """
     if raw and (prefix or count):
-        raise UsageError("--raw prints one value: leave out --prefix and --count")
+        raise UsageError("--raw cannot be combined with --prefix or --count")
     if prefix or count:
         end = "" if prefix else f"{key}\0"
         range_command(
@@ -93,7 +93,7 @@ def get_command(
     with connect(endpoints, timeout) as client:
         item = client.get(_to_bytes(key), revision=revision)
     if item is None:
-        return fail(f"there is no key {key!r}", NOT_FOUND)
+        return fail(f"key not found: {key!r}", NOT_FOUND)
     if json:
         terminal.print_json(item_to_json(item))
     else:
@@ -105,16 +105,16 @@ def del_command(
     key: Key,
     prefix: Prefix = False,
     limit: Annotated[
-        int, typer.Option(min=0, help="With --prefix: the most keys to remove; 0: all.")
+        int, typer.Option(min=0, help="With --prefix, delete at most N keys (0: no limit).")
     ] = 0,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Remove a key, and print the new revision; exit code 1 if there was no such key.
+    """Delete a key, and print the new revision. Exits with 1 if the key does not exist.
 
-    With --prefix, up to 10,000 keys are removed together. For more, repeat the command with
-    --limit 10000 until its exit code is 1.
+    With --prefix, up to 10,000 keys are deleted atomically. To delete more, repeat the command
+    with --limit 10000 until it exits with 1.
     """
     if prefix:
         delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
@@ -123,19 +123,19 @@ def del_command(
     with connect(endpoints, timeout) as client:
         result = _apply(client, delete)
     if not result.succeeded:
-        missing = f"key that begins with {key!r}" if prefix else f"key {key!r}"
-        return fail(f"there is no {missing}", NOT_FOUND)
+        problem = "no keys found with prefix" if prefix else "key not found:"
+        return fail(f"{problem} {key!r}", NOT_FOUND)
     write_bytes(b"%d\n" % result.revision)
     _print_items(result.previous)
     return 0
 
 
 def _apply(client: Client, operation: Operation) -> WriteResult:
-    """The result of a put or delete. Warns if it lacks some of the previous items."""
+    """Apply a put or delete, and return its result. Warn if previous values were truncated."""
     try:
         outer = client.txn(then=[operation])
     except ResultTruncated as error:
-        terminal.warn("The change was made, but not all previous values can be shown.")
+        terminal.warn("The write was applied, but the list of previous values is truncated.")
         outer = error.result
     result = outer.results[0] if outer.results else outer
     assert isinstance(result, WriteResult)
@@ -144,12 +144,12 @@ def _apply(client: Client, operation: Operation) -> WriteResult:
 
 def range_command(
     start: Annotated[str, typer.Argument(help="The first key.")] = "",
-    end: Annotated[str, typer.Argument(help="The key before which to stop; none: no end.")] = "",
+    end: Annotated[str, typer.Argument(help="The end key, exclusive (default: no end).")] = "",
     prefix: Prefix = False,
     revision: Revision = None,
     count: Count = False,
-    limit: Annotated[int, typer.Option(min=0, help="The most keys to print; 0: all.")] = 0,
-    reverse: Annotated[bool, typer.Option("--reverse", help="Begin with the last key.")] = False,
+    limit: Annotated[int, typer.Option(min=0, help="Print at most N keys (0: no limit).")] = 0,
+    reverse: Annotated[bool, typer.Option("--reverse", help="Sort in descending order.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
@@ -159,7 +159,7 @@ def range_command(
     If values contain line breaks, use --json.
     """
     if prefix and end:
-        raise UsageError("--prefix takes one key, and no end")
+        raise UsageError("--prefix cannot be combined with an end key")
     first = _to_bytes(start)
     after = prefix_end(first) if prefix else _to_bytes(end)
     with connect(endpoints, timeout) as client:
@@ -179,29 +179,29 @@ def _print_items(items: Iterable[Item]) -> None:
 
 
 def watch_command(
-    prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
+    prefix: Annotated[str, typer.Argument(help="The key prefix (default: all keys).")] = "",
     since: Annotated[
         int | None,
-        typer.Option(min=0, help="Begin after this revision, not with the present keys."),
+        typer.Option(min=0, help="Start after this revision, instead of with the current keys."),
     ] = None,
     resync: Annotated[
-        bool, typer.Option("--resync", help="If changes are gone, warn and print the differences.")
+        bool, typer.Option("--resync", help="After missed changes, warn and print the differences.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
-    """Print the present keys, and then each change, one line each, until Ctrl-C.
+    """Print the current keys and then each change, one per line, until Ctrl-C.
 
-    A line has the revision, the key, and the value, separated by tabs. If there is no value, the
-    key was removed. The lines of one revision are printed together; with --json, `last` marks the
-    last of them.
+    Each line contains the revision, the key and the value, separated by tabs. A line without a
+    value means that the key was deleted. The lines of one revision are printed together; with
+    --json, `last` marks the last of them.
 
-    No change is left out or repeated when the leader changes. If changes are gone, because the
-    watch has fallen behind the store's history or the store was replaced, the exit code is 4.
+    No change is lost or duplicated when the leader changes. Exits with 4 if changes were missed,
+    because the history that the watch needs was compacted or the store was replaced.
     """
     if resync and since is not None:
-        raise UsageError("--resync needs the present keys to find differences: omit --since")
+        raise UsageError("--resync cannot be combined with --since: it needs the current keys")
     require_store(endpoints)
     client = AsyncClient(endpoints, timeout=timeout)
     changes = client.watch(_to_bytes(prefix), since=since, resync=resync)
@@ -209,12 +209,12 @@ def watch_command(
         try:
             asyncio.run(_print_changes(client, changes, json))
         except Compacted as error:
-            return fail(f"changes were missed: {error}; watch again from the present keys", MISSED)
+            return fail(f"changes were missed: {error}; restart the watch without --since", MISSED)
     return 0
 
 
 class Update(NamedTuple):
-    """One line of `quorate watch`. `item` is None if the key was removed."""
+    """One line of `quorate watch`. `item` is None if the key was deleted."""
 
     key: bytes
     item: Item | None
@@ -222,10 +222,10 @@ class Update(NamedTuple):
 
 
 class UpdateFilter:
-    """Turns the changes of a watch, which may repeat the whole range, into what is new."""
+    """Filters out what was already printed when a watch resends a snapshot of the whole range."""
 
     def __init__(self) -> None:
-        # Revisions cannot be compared instead, because a new store numbers them anew.
+        # Compare hashes, not revisions: a store that was replaced may reuse revision numbers.
         self._hashes: dict[bytes, int] = {}
 
     def updates(self, change: Change) -> Iterator[Update]:
@@ -266,9 +266,9 @@ async def _print_changes(client: AsyncClient, changes: AsyncChangeStream, json: 
 
 @contextlib.contextmanager
 def _until_stdout_closes() -> Iterator[None]:
-    """Raise BrokenPipeError when the reader of stdout has gone, as after `| head -1`.
+    """Raise BrokenPipeError as soon as the reader closes stdout, as `| head -1` does.
 
-    Otherwise this would show only at the next change, which may never come.
+    Otherwise the command would notice only when it prints the next change, which may never come.
     """
     loop = asyncio.get_running_loop()
     task = asyncio.current_task()
@@ -288,7 +288,7 @@ def _until_stdout_closes() -> Iterator[None]:
         yield
     except asyncio.CancelledError:
         if closed.is_set():
-            raise BrokenPipeError(errno.EPIPE, "nobody reads this") from None
+            raise BrokenPipeError(errno.EPIPE, "Broken pipe") from None
         raise
 
 

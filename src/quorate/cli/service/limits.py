@@ -17,19 +17,19 @@ from quorate.service.config import DEFAULT_FOLDER
 
 def limits_command(
     quota: Annotated[
-        int | None, size_option("Set the memory for keys, values and leases, as 2GiB.")
+        int | None, size_option("Set the memory quota for keys, values and leases, such as 2GiB.")
     ] = None,
     history_changes: Annotated[
-        int | None, typer.Option(min=0, help="Set the most changes that the history keeps.")
+        int | None, typer.Option(min=0, help="Set the maximum number of changes in the history.")
     ] = None,
     history_size: Annotated[
-        int | None, size_option("Set the memory for the history, as 64MiB.")
+        int | None, size_option("Set the memory limit of the history, such as 64MiB.")
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Print the size and the limits of the store, after changing those that are given.
+    """Print the size and the limits of the store, after applying any changes to the limits.
 
     The limits are part of the store: they apply to all replicas, and survive restarts.
     """
@@ -55,6 +55,6 @@ def compact_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Forget the history before a revision. The store also does so when its history is full."""
+    """Discard the history before a revision. A full history is also compacted automatically."""
     with connect(endpoints, timeout) as client:
         client.compact(revision)

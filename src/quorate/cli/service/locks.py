@@ -43,9 +43,9 @@ FORWARDED_SIGNALS = [
 
 def lock_command(
     name: Annotated[str, typer.Argument(help="The name of the lock.")],
-    command: Annotated[list[str], typer.Argument(metavar="-- COMMAND", help="What to run.")],
+    command: Annotated[list[str], typer.Argument(metavar="-- COMMAND", help="The command to run.")],
     ttl: Annotated[
-        float, time_option("The time until others get the lock if this host fails.", least_s=0.1)
+        float, time_option("The lock expires after this time if this host fails.", least_s=0.1)
     ] = 10.0,
     wait: Annotated[
         float | None,
@@ -57,18 +57,18 @@ def lock_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Run a command while holding a lock, which only one process in the cluster can hold at a time.
+    """Run a command while holding a lock that only one process in the cluster can hold at a time.
 
-    The environment variable QUORATE_FENCING_TOKEN has the token of the lock. It rises from holder
-    to holder, so a database can refuse late writes by former holders. Signals are passed on to the
-    command, and its exit code is returned. If the lock is lost or this process is killed, the
-    command is stopped.
+    The command receives the lock's fencing token in the environment variable QUORATE_FENCING_TOKEN.
+    The token increases with each holder, so a database can reject late writes from former holders.
+    Signals are forwarded to the command, and its exit code is returned. If the lock is lost or this
+    process is killed, the command is terminated.
 
-    Other exit codes: 75, the lock was not free within --wait; 76, it was lost; 69, no cluster
-    answers; 126 and 127, the command cannot be run.
+    Other exit codes: 75 if --wait timed out; 76 if the lock was lost; 69 if the store is
+    unavailable; 126 if the command is not executable; 127 if it was not found.
     """
     if not hasattr(signal, "pthread_sigmask"):
-        raise UsageError("Windows cannot run this; a program in Python can hold the lock there")
+        raise UsageError("`quorate lock` is not supported on Windows; use Client.lock() in Python")
     require_store(endpoints, may_create=True)
     client = AsyncClient(endpoints, timeout=timeout)
     return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
@@ -77,19 +77,19 @@ def lock_command(
 def locks_command(
     to_break: Annotated[
         str | None,
-        typer.Option("--break", metavar="NAME", help="Take this lock away from its holder."),
+        typer.Option("--break", metavar="NAME", help="Revoke this lock from its holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
-    """List the processes that hold a lock or wait for one, in the order of the queue.
+    """List the processes that hold or are waiting for a lock, in queue order.
 
-    `since` is when a process asked for the lock, on its own clock. Several processes can hold a
-    semaphore.
+    `since` is when a process requested the lock, by its own clock. A semaphore can have several
+    holders.
 
-    With --break, the next waiter gets the lock at once, while the former holder may still be at
-    work: only a fence makes this safe. The exit code is 1 if nobody held the lock.
+    With --break, the next waiter acquires the lock immediately, although the former holder may
+    still be running: this is safe only with fencing. Exits with 1 if the lock was not held.
     """
     with connect(endpoints, timeout) as client:
         if to_break is not None:
@@ -107,8 +107,8 @@ def _break(client: Client, name: str, json: bool) -> int:
     if json:
         terminal.print_json({"lock": name, "broken": was_held})
     elif was_held:
-        print(f"Lock {name!r} was taken away from its holder.")
-    return 0 if was_held else fail(f"nobody holds lock {name!r}", 1)
+        print(f"Lock {name!r} was revoked from its holder.")
+    return 0 if was_held else fail(f"lock {name!r} is not held", 1)
 
 
 def _row(entry: QueueEntry) -> tuple[str, ...]:
@@ -154,7 +154,7 @@ class _LockedCommand:
             return fail(f"{error}; the command was not run", NO_SERVICE)
 
     def _forward(self, number: int, task: asyncio.Task[int]) -> None:
-        """Pass a signal on to the command; if it was not started yet, stop waiting for the lock."""
+        """Forward a signal to the command or, before it has started, stop waiting for the lock."""
         self._last_signal = number
         got_it_from_terminal = number == signal.SIGINT and not self._joins_watchdog
         if self._process is None:
@@ -190,11 +190,17 @@ class _LockedCommand:
 
 
 class _Watchdog:
-    """A process that stops the command when the lock may be lost, even if this one is paused."""
+    """A process that terminates the command when the lock may have expired.
+
+    This process cannot be relied on to do that. Suppose it is suspended or killed at 0 s while the
+    command keeps running. Nothing renews the lease, so it expires at 10 s, and another host
+    acquires the lock and starts a second copy of the command. The watchdog prevents this: it sends
+    SIGTERM at the last deadline that it was given, unless this process keeps extending it.
+    """
 
     def __init__(self, lock: AsyncLock, grace_s: float) -> None:
         self._lock = lock
-        # It inherits the mask, and so survives the signals that are sent to the command's group.
+        # The watchdog inherits this mask, so it survives signals sent to the command's group.
         mask = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED_SIGNALS)
         try:
             self._process = subprocess.Popen(
@@ -217,15 +223,15 @@ class _Watchdog:
             self.set_deadline(watchdog.OWN_GROUP, watchdog.NEVER)
 
     async def feed(self, pid: int, interval_s: float) -> None:
-        """Keep moving the deadline to the time until which the lock is certainly held."""
+        """Keep extending the deadline to the time until which the lock is certainly held."""
         while True:
             self.set_deadline(pid, self._lease_end())
             await asyncio.sleep(interval_s)
 
     def set_deadline(self, pid: int, deadline: float) -> None:
-        """Have a process stopped at a time on the monotonic clock."""
+        """Tell the watchdog to terminate `pid` at `deadline`, a time on the monotonic clock."""
         assert self._process.stdin is not None
-        with contextlib.suppress(BrokenPipeError):  # it has stopped the command already
+        with contextlib.suppress(BrokenPipeError):  # the watchdog has already fired and exited
             self._process.stdin.write(watchdog.MESSAGE.pack(pid, deadline))
 
     def _lease_end(self) -> float:
@@ -235,7 +241,7 @@ class _Watchdog:
 def _in_foreground() -> bool:
     """Return whether this process may read from a terminal, even if its stdin is something else.
 
-    A command may ask for a password there.
+    A command may prompt for a password on that terminal.
     """
     try:
         tty = os.open("/dev/tty", os.O_RDWR)

@@ -28,11 +28,11 @@ Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the membe
 
 
 def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
-    """List the members, and whether each one votes and answers."""
+    """List the members, and whether each one votes and responds."""
     reports = _reports(endpoints)
     leader = _leader(reports)
     if leader is None:
-        terminal.warn(f"quorate: there is no leader at {redact(endpoints)}")
+        terminal.warn(f"quorate: no leader found at {redact(endpoints)}")
         return UNAVAILABLE
     rows = [
         {
@@ -52,14 +52,14 @@ def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = Fa
 
 def add_command(
     node: Name,
-    peer: Annotated[str, typer.Option(metavar="HOST:PORT", help="Its address for the others.")],
-    client: Annotated[str, typer.Option(metavar="HOST:PORT", help="Its address for clients.")],
+    peer: Annotated[str, typer.Option(metavar="HOST:PORT", help="The address for other replicas.")],
+    client: Annotated[str, typer.Option(metavar="HOST:PORT", help="The address for clients.")],
     like: Annotated[
         Path | None,
         typer.Option(
             metavar="FILE",
-            help="The TOML file of another member. The file of the new one is written next to it, "
-            "with a certificate, and the other files there are updated.",
+            help="The TOML file of an existing member, as a template. The new member's file and "
+            "certificate are written to the same directory, and the other files there are updated.",
         ),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
@@ -68,7 +68,7 @@ def add_command(
     from quorate.service.admin.cluster_init import checked_name
     from quorate.service.admin.member_configs import authority_beside, create_config_file
 
-    # These fail before anything is changed.
+    # Validate the arguments before changing the membership.
     template = None if like is None else load_config(like)
     authority = None if like is None else authority_beside(like)
     if authority is not None:
@@ -83,8 +83,8 @@ def add_command(
         )
         if authority is None and template.tls is not None:
             terminal.warn(
-                f"quorate: there is no ca.key beside {like}, so {node} has no certificate yet: "
-                f"put it and its key into {node}.pem"
+                f"quorate: cannot issue a certificate for {node}: ca.key not found next to {like}; "
+                f"put a certificate and its private key in {node}.pem"
             )
     return code
 
@@ -92,32 +92,32 @@ def add_command(
 def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
     """Remove a member, even the leader. Stop its process afterwards.
 
-    This is refused if too few of the other members answer to form a majority.
+    Fails if too few of the remaining members respond to form a majority.
     """
     return _change(endpoints, Reconfigure(MemberAction.REMOVE, node))
 
 
 def lead_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
-    """Let a member take over as leader, for example before maintenance of the present one."""
+    """Transfer leadership to a member, for example before maintenance on the current leader."""
     return _change(endpoints, Reconfigure(MemberAction.LEAD, node))
 
 
 def replace_command(
     node: Name,
     directory: Annotated[
-        Path, typer.Option("--dir", help="The directory with its TOML file.")
+        Path, typer.Option("--dir", help="The directory that contains the member's TOML file.")
     ] = Path("quorate-data"),
     endpoints: Annotated[
         str,
         typer.Option(metavar="HOST,…", help="Other members, if those in its file no longer exist."),
     ] = "",
 ) -> int:
-    """Prepare a member whose data is damaged or lost to start again. Run this on its host.
+    """Prepare a member whose data is corrupt or lost to rejoin. Run this on the member's host.
 
-    The old data is moved aside. When the node starts again, it copies the state of the others, and
-    votes once they have let it in.
+    The old data is moved aside. When the member restarts, it copies the state from the other
+    members, and votes again once they have readmitted it.
     """
-    # Imported here, as in `add`: it loads the runtime, and the other commands start faster without.
+    # Imported lazily, because loading the runtime would slow down the other commands' startup.
     from quorate.runtime.disk import used_mark
     from quorate.service.admin.member_configs import (
         add_replicas,
@@ -135,7 +135,7 @@ def replace_command(
         credentials = target.connection_string().credentials
         if config.tls is not None and not credentials.uses_tls:
             raise UsageError(
-                "this cluster has TLS: set QUORATE to its connection string. Nothing was changed"
+                "this cluster uses TLS: set QUORATE to its connection string. Nothing was changed"
             )
     with exit_on_service_error(endpoints or str(file)):
         survivor = _check_replaceable(node, config, more_endpoints, credentials)
@@ -148,19 +148,19 @@ def replace_command(
         used_mark(data).unlink(missing_ok=True)
     except OSError as error:
         raise UsageError(
-            f"cannot change {data}: {error.strerror}; fix this, and run the command again"
+            f"cannot modify {data}: {error.strerror}; fix this and run the command again"
         ) from error
-    print(f"start {node} again: it will vote when it has caught up")
+    print(f"restart {node}: it will vote once it has caught up")
     return 0
 
 
 def _change(endpoints: str, request: Reconfigure) -> int:
-    """Make a change, and return the exit code. Raises UsageError if the leader refuses."""
+    """Change the membership and return the exit code. Raises UsageError if it is rejected."""
     target = require_store(endpoints).connection_string()
     if not all(port for _, port in map(client_address, target.endpoints)):
         raise UsageError(
-            f"{endpoints} is a folder, which has no members: `quorate grow "
-            f"{shlex.quote(target.endpoints[0])}` turns it into a cluster"
+            f"{endpoints} is a folder, not a cluster; migrate it with `quorate grow "
+            f"{shlex.quote(target.endpoints[0])}`"
         )
     try:
         asyncio.run(reconfigure(target, request))
@@ -182,21 +182,26 @@ def _reports(endpoints: str) -> dict[str, Report]:
 def _check_replaceable(
     node: str, config: Config, more_endpoints: Sequence[str], credentials: Credentials
 ) -> Report:
-    """Return the status of another member. Raises UsageError if the others need the node's data."""
+    """Return the status of another member. Raises UsageError if the others need the node's data.
+
+    Suppose a write was committed on n1 and n3 only, and n1 is now down. If n3's data were
+    discarded, no running member would have that write. A leader elected without n3 has learned
+    every committed write, so the replacement is safe once the other members have a leader.
+    """
     others = [endpoint for name, endpoint in config.clients().items() if name != node]
     target = ConnectionString((*others, *more_endpoints), config.cluster, credentials)
     reports = asyncio.run(reports_by_node(target))
     own = reports.pop(node, None)
     if own is not None and own.leads:
-        raise UsageError(f"{node} is running, and leads: stop it first. Nothing was changed")
+        raise UsageError(f"{node} is the running leader: stop it first. Nothing was changed")
     survivor = _leader(reports)
     if survivor is None and _all_wait_for(node, reports):
         survivor = next(iter(reports.values()), None)
     if survivor is None:
         raise UsageError(
             f"the members other than {node} have no leader, so they may lack data that {node} has: "
-            "start them first, or name new ones with --endpoints. If most disks are lost for good, "
-            "see --survivor in `quorate backup --help`. Nothing was changed"
+            "start them first, or specify others with --endpoints. If a majority of the disks is "
+            "permanently lost, see --survivor in `quorate backup --help`. Nothing was changed"
         )
     if node not in survivor.members:
         raise UsageError(f"{node} is no longer a member: add it again with `quorate member add`")
@@ -206,8 +211,9 @@ def _check_replaceable(
 def _all_wait_for(node: str, reports: Mapping[str, Report]) -> bool:
     """Return whether all other members run, and have no leader only because `node` is missing.
 
-    Replicas on copies of their disks wait so, because the original of one may still be in use. With
-    PBFT, a primary that has exited is replaced only when there is a request.
+    Replicas that were started on copies of their disks wait in this state, because one of the
+    originals may still be in use. With PBFT, a failed primary is replaced only when a request is
+    pending.
     """
     return all(
         report.role in (ReplicaRole.JOINING, ReplicaRole.BACKUP)
@@ -218,9 +224,9 @@ def _all_wait_for(node: str, reports: Mapping[str, Report]) -> bool:
 
 
 def _report_old_data(aside: Path) -> None:
-    message = f"its old data is in {aside}"
+    message = f"moved the old data to {aside}"
     if shutil.disk_usage(aside).free < sum(file.stat().st_size for file in aside.iterdir()):
-        message += ". The disk has no room for as much again: delete this first"
+        message += ". The disk has no space for a second copy: delete the old data first"
     print(message)
 
 
@@ -229,5 +235,5 @@ def _leader(reports: Mapping[str, Report]) -> Report | None:
 
 
 def _replicas(report: Report) -> dict[str, Replica]:
-    """Return the addresses of the present members, as one of them reports them."""
+    """Return the addresses of the current members, according to one member's report."""
     return {node: Replica(peer, report.endpoints[node]) for node, peer in report.peers.items()}

@@ -1,4 +1,4 @@
-"""The options that all client commands share: where the store is, and how long to try."""
+"""The options that all client commands share: --endpoints and --timeout."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ Endpoints = Annotated[
     typer.Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
-        help="Where the store is: a connection string or a file that has it, addresses, a folder, "
-        "or etcd://HOST. With NAME@HOST, only the cluster of that name is used.",
+        help="The store: a connection string, a file that contains one, replica addresses, a "
+        "folder, or etcd://HOST. With NAME@HOST, the cluster must have that name.",
     ),
 ]
-Timeout = Annotated[float, time_option("How long to try.", least_s=0.1)]
+Timeout = Annotated[float, time_option("The timeout of a request, with retries.", least_s=0.1)]
 
 
 def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
@@ -34,12 +34,12 @@ def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
     if endpoints == DEFAULT_FOLDER:
         default_location()  # rejects an empty $QUORATE, which typer treats as unset
     if not endpoints.strip(STRAY_CHARACTERS):  # such as from a shell variable that is unset
-        raise UsageError("--endpoints is empty: name a folder, or a replica such as host1:7001")
+        raise UsageError("--endpoints must not be empty: pass a folder or an address (host1:7001)")
     target = find_target(endpoints)
     if not target.exists(may_create=may_create):
-        missing = f"store in {endpoints}" if os.path.exists(target.name) else endpoints
+        problem = "no store found in" if os.path.exists(target.name) else "no such folder:"
         raise UsageError(
-            f"there is no {missing}: go to the directory in which your programs run, or say "
-            "where the store is, with --endpoints or the environment variable QUORATE"
+            f"{problem} {endpoints}; change to the directory in which your programs run, or "
+            "specify the store with --endpoints or the QUORATE environment variable"
         )
     return target

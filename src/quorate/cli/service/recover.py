@@ -1,4 +1,4 @@
-"""Commands that need the operator's key of a Byzantine cluster: `recover` and `cert sign`."""
+"""Commands that require the operator key of a PBFT cluster: `recover` and `cert sign`."""
 
 from __future__ import annotations
 
@@ -27,11 +27,12 @@ def recover_command(
     timeout: Annotated[float, time_option("How long to wait for the replica.", least_s=1)] = 600.0,
     json: terminal.Json = False,
 ) -> int:
-    """Give a replica of a Byzantine cluster new keys, and have its state checked.
+    """Replace the keys of a PBFT replica, and verify its state.
 
-    Its old keys are refused at once. The command then waits until you have copied the new files to
-    the replica's host and restarted it, and until it has the same checkpoint as the others. Recover
-    one replica at a time. The exit code is 1 if another replica has not learned the new keys.
+    The other replicas reject the old keys immediately. The command then waits until you have copied
+    the new files to the replica's host and restarted it, and until it has the same checkpoint as
+    the others. Recover one replica at a time. Exits with 1 if another replica has not received the
+    new keys.
     """
     from quorate.service.admin import pbft_rekey
 
@@ -58,14 +59,14 @@ async def _recover(
     """Return the checkpoint that was checked, and the replicas that may lack the new keys."""
     unaware = sorted(await steps.announce())
     if unaware:
-        terminal.warn(f"{', '.join(unaware)} did not answer, and may still accept the old key.")
+        terminal.warn(f"{', '.join(unaware)} did not respond, and may still accept the old key.")
     else:
-        terminal.warn(f"All other replicas refuse the old key of {node}.")
+        terminal.warn(f"All other replicas reject the old key of {node}.")
     files = _files_of(directory, node)
     terminal.warn(f"Unless `quorate up` runs it, copy {files} to its host, and restart it there.")
     deadline = time.monotonic() + timeout_s
     await steps.wait_until_back(timeout_s)
-    terminal.warn(f"{node} runs with its new key. Checking its state, with a thousand requests.")
+    terminal.warn(f"{node} is running with its new key. Verifying its state with 1,000 requests.")
     checkpoint = await steps.pass_recovery_point(deadline - time.monotonic())
     if unaware:
         unaware = sorted(await steps.announce())
@@ -73,7 +74,7 @@ async def _recover(
 
 
 def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
-    """Sign the cluster.toml of a Byzantine cluster after you have edited its settings.
+    """Sign the cluster.toml of a PBFT cluster after you have edited its settings.
 
     This also writes the settings into each replica's file. Copy each to its host, and restart all
     replicas.

@@ -42,13 +42,13 @@ def up_command(
     nodes: Annotated[
         int | None,
         typer.Option(
-            min=1, max=10, help="How many replicas; 3, or 4 with pbft.", show_default=False
+            min=1, max=10, help="The number of replicas: 3, or 4 with pbft.", show_default=False
         ),
     ] = None,
     protocol: Annotated[
         Protocol | None,
         typer.Option(
-            help="Which protocol to use: multi_paxos, or pbft, which tolerates traitors.",
+            help="The replication protocol. pbft tolerates Byzantine replicas.",
             show_default="multi_paxos",
         ),
     ] = None,
@@ -56,7 +56,7 @@ def up_command(
         bool, typer.Option("--signed", help="With pbft: use signatures instead of MACs.")
     ] = False,
     directory: Annotated[
-        Path, typer.Option("--dir", help="The directory that keeps their data.")
+        Path, typer.Option("--dir", help="The directory for the replicas' data and logs.")
     ] = Path("quorate-data"),
     port: Annotated[
         int | None,
@@ -67,7 +67,7 @@ def up_command(
     etcd: Etcd = False,
     adversary: Annotated[
         list[str] | None,
-        typer.Option(metavar="NODE=NAME", help="Make a replica a traitor: n4=equivocator."),
+        typer.Option(metavar="NODE=NAME", help="Make a replica Byzantine, as in n4=equivocator."),
     ] = None,
     allow_byzantine: AllowByzantine = False,
 ) -> None:
@@ -77,7 +77,7 @@ def up_command(
     for setting in adversary or []:
         node, _, strategy = map(str.strip, setting.partition("="))
         if not node or not strategy:
-            raise UsageError(f"--adversary takes NODE=NAME, not {setting!r}")
+            raise UsageError(f"--adversary must be NODE=NAME, got {setting!r}")
         _check_adversary(strategy, allow_byzantine)
         options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
     directory = Path(os.path.expanduser(directory)).absolute()
@@ -100,48 +100,48 @@ def serve_command(
     ] = None,
     log_format: Annotated[
         LogFormat | None,
-        typer.Option(help="How to write the log.", show_default="as in the file, or text"),
+        typer.Option(help="The log format.", show_default="as in the file, or text"),
     ] = None,
     record: Annotated[
         Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")
     ] = None,
     adversary: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="Act as a traitor for exercises: silent, equivocator, …"),
+        typer.Option(metavar="NAME", help="Be Byzantine, for exercises: silent, equivocator, …"),
     ] = None,
     allow_byzantine: AllowByzantine = False,
     with_parent: Annotated[
-        bool, typer.Option("--with-parent", help="Exit when stdin is closed, too.", hidden=True)
+        bool, typer.Option("--with-parent", help="Also exit when stdin is closed.", hidden=True)
     ] = False,
 ) -> None:
     """Run one replica until SIGTERM or Ctrl-C.
 
     Environment variables override the file: QUORATE_DIRECTORY for `directory`, QUORATE_TLS_CERT for
-    `cert` in the table `tls`, and so on. If they have all settings, no file is needed.
+    `cert` in the table `tls`, and so on. If they provide all settings, no file is needed.
     """
     if config is None and "QUORATE_NODE" not in os.environ:
-        raise UsageError("name the replica's file with --config; `quorate init` writes one")
+        raise UsageError("--config is required; `quorate init` creates the configuration files")
     if not adversary:
         run_replica(config, record, with_parent=with_parent, log_format=log_format)
         return
     loaded = load_config(config, os.environ)
     _check_adversary(adversary, allow_byzantine)
-    print(f"{loaded.node} is a traitor: {adversary}", file=sys.stderr)
-    wrap = partial(as_traitor, name=adversary, replicas=tuple(sorted(loaded.replicas)))
+    print(f"{loaded.node} is Byzantine: {adversary}", file=sys.stderr)
+    wrap = partial(as_byzantine, name=adversary, replicas=tuple(sorted(loaded.replicas)))
     run_replica(config, record, wrap, with_parent, log_format)
 
 
-def as_traitor(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
+def as_byzantine(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
     """Return a replica that follows the attack strategy of that name."""
     from quorate.protocols import pbft
     from quorate.workbench.adversary import strategy_of, with_strategy
 
-    traitor: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True, alike=replicas)
-    if isinstance(traitor.twin, pbft.Replica):
+    faulty: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True, alike=replicas)
+    if isinstance(faulty.twin, pbft.Replica):
         # A twin has no store behind it, so it counts operations instead of executing them.
-        group = msgspec.structs.replace(traitor.twin.group, served=False)
-        traitor.twin = msgspec.structs.replace(traitor.twin, group=group)
-    return traitor  # type: ignore[no-any-return]
+        group = msgspec.structs.replace(faulty.twin.group, served=False)
+        faulty.twin = msgspec.structs.replace(faulty.twin, group=group)
+    return faulty  # type: ignore[no-any-return]
 
 
 def _check_adversary(strategy: str, allowed: bool) -> None:
@@ -150,7 +150,7 @@ def _check_adversary(strategy: str, allowed: bool) -> None:
     strategy_of(strategy)  # raises UsageError if there is none of that name
     if not allowed:
         raise UsageError(
-            f"a traitor is only good for exercises; if you mean it, add {ALLOW_BYZANTINE}"
+            f"--adversary makes a replica faulty on purpose; add {ALLOW_BYZANTINE} to confirm"
         )
 
 
@@ -167,7 +167,7 @@ def _stop_signal() -> threading.Event:
 
 @contextlib.contextmanager
 def _dashboard(directory: Path) -> Iterator[str]:
-    """Serve the dashboard during a `with` block. Yields its address, or how to get it."""
+    """Serve the dashboard during a `with` block. Yields its URL, or how to install it."""
     if importlib.util.find_spec("aiohttp") is None:
         yield "not installed; pip install 'quorate[server]' adds it"
         return
@@ -182,7 +182,7 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
     count = len(supervisor.processes) - len(supervisor.exited())
     print(f"{count} replicas are up; their data and logs are in {supervisor.directory}/")
     for node, process in supervisor.processes.items():
-        note = "  a traitor" if node in supervisor.options else ""
+        note = "  Byzantine" if node in supervisor.options else ""
         print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
     _announce_metrics(supervisor.configs[0])
     if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
@@ -199,7 +199,7 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
     if urls := supervisor.configs[0].etcd_urls():
         print(f"  export ETCDCTL_ENDPOINTS={shlex.quote(','.join(urls))}")
         print("  etcdctl get colour")
-    print("Ctrl-C stops it; the same command resumes it.", flush=True)
+    print("Press Ctrl-C to stop the cluster. Run the same command to resume it.", flush=True)
 
 
 def _announce_metrics(config: Config) -> None:

@@ -17,7 +17,7 @@ from quorate.service.config import DEFAULT_FOLDER
 def ui_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     port: Annotated[
-        int, typer.Option(min=0, max=65535, metavar="N", help="The page's port; 0: a free one.")
+        int, typer.Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
     ] = 0,
     no_browser: Annotated[bool, typer.Option("--no-browser", help="Only print the URL.")] = False,
     timeout: Timeout = 5.0,
@@ -25,8 +25,8 @@ def ui_command(
 ) -> None:
     """Open a live dashboard: replicas, throughput, latency, jobs, locks, keys and events.
 
-    The page is served to this machine only, until Ctrl-C. It has your rights, so keep its address
-    to yourself.
+    The dashboard listens on loopback only, until Ctrl-C. Anyone on this machine who knows its URL
+    can act with your permissions, so keep the URL secret.
     """
     from quorate.service.dashboard.server import DashboardServer  # --help needs no aiohttp
 
@@ -40,7 +40,7 @@ def ui_command(
             terminal.print_json({"url": server.url})
         else:
             print(server.url)
-            terminal.warn("The dashboard is open at this address. Ctrl-C ends it.")
+            terminal.warn("The dashboard is running at this URL. Press Ctrl-C to stop it.")
         sys.stdout.flush()
         if not no_browser:
             redirect = cleanup.enter_context(local_page.private_redirect(server.url))

@@ -1,4 +1,4 @@
-"""Commands on who may do what: `quorate user`, `role`, `token` and `whoami`."""
+"""Commands for access control: `quorate user`, `role`, `token` and `whoami`."""
 
 from __future__ import annotations
 
@@ -24,19 +24,19 @@ RoleName = Annotated[str, typer.Argument(metavar="ROLE", help="The name of the r
 def whoami_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """Print the user of this connection string, and its rights."""
+    """Print the authenticated user and its permissions."""
     with connect(endpoints, timeout) as client:
         me = client.users.whoami()
     if json:
-        terminal.print_json({"user": me.user, "admin": me.admin, **_rights(me)})
+        terminal.print_json({"user": me.user, "admin": me.admin, **_permissions(me)})
     elif not me.user:
-        print("authentication is off: anybody may do anything")
+        print("authentication is disabled: every client has all permissions")
     elif me.admin:
         print(f"user: {me.user}, an administrator")
     else:
         print(f"user: {me.user}")
-        for right, prefixes in _rights(me).items():
-            print(f"{right}: {_patterns(prefixes)}")
+        for permission, prefixes in _permissions(me).items():
+            print(f"{permission}: {_patterns(prefixes)}")
 
 
 # Roles.
@@ -58,10 +58,10 @@ def set_role_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Create a role, or replace all its rights.
+    """Create a role, or replace all its permissions.
 
-    Each option may be repeated. The empty prefix, '', stands for everything. The right to write
-    does not include the right to read.
+    Each option can be repeated. The empty prefix, '', matches everything. Write permission does
+    not imply read permission.
     """
     with connect(endpoints, timeout) as client:
         client.users.set_role(name, read=read or (), write=write or (), lock=lock or ())
@@ -70,21 +70,21 @@ def set_role_command(
 def remove_role_command(
     name: RoleName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
-    """Remove a role, and take it away from its users; exit code 1 if there is none."""
+    """Remove a role, and revoke it from its users. Exits with 1 if the role does not exist."""
     with connect(endpoints, timeout) as client:
-        return 0 if client.users.remove_role(name) else fail(f"there is no role {name}", NOT_FOUND)
+        return 0 if client.users.remove_role(name) else fail(f"role not found: {name}", NOT_FOUND)
 
 
 def list_roles_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """List the roles with their rights. The built-in role admin, not listed, may do anything."""
+    """List the roles and their permissions. The built-in role admin, not listed, has them all."""
     with connect(endpoints, timeout) as client:
         roles = client.users.roles()
     if json:
-        terminal.print_json([{"name": role.name, **_rights(role)} for role in roles])
+        terminal.print_json([{"name": role.name, **_permissions(role)} for role in roles])
     else:
-        rows = [(role.name, *map(_patterns, _rights(role).values())) for role in roles]
+        rows = [(role.name, *map(_patterns, _permissions(role).values())) for role in roles]
         terminal.table(("role", "read", "write", "lock"), rows)
 
 
@@ -95,7 +95,7 @@ def set_user_command(
     name: UserName,
     role: Annotated[
         list[str] | None,
-        typer.Option("--role", metavar="ROLE", help="One of its roles; admin may do anything."),
+        typer.Option("--role", metavar="ROLE", help="A role to grant, such as admin. Repeatable."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -108,9 +108,9 @@ def set_user_command(
 def remove_user_command(
     name: UserName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
-    """Remove a user and its tokens, and end its connections; exit code 1 if there is none."""
+    """Remove a user and its tokens, and close its connections. Exits with 1 if not found."""
     with connect(endpoints, timeout) as client:
-        return 0 if client.users.remove(name) else fail(f"there is no user {name}", NOT_FOUND)
+        return 0 if client.users.remove(name) else fail(f"user not found: {name}", NOT_FOUND)
 
 
 def list_users_command(
@@ -130,14 +130,14 @@ def list_users_command(
 
 def create_token_command(
     user: UserName,
-    ttl: Annotated[float | None, time_option("Let it expire, as after 90d, 12h or 30m.")] = None,
+    ttl: Annotated[float | None, time_option("Expire after this time, such as 90d or 12h.")] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Create a token for a user, and print a connection string that has it.
+    """Create a token for a user, and print a connection string that contains it.
 
-    The cluster keeps only a hash, so the token cannot be shown again.
+    The cluster stores only a hash, so the token cannot be shown again.
     """
     with connect(endpoints, timeout) as client:
         token = client.users.create_token(user, ttl=ttl)
@@ -152,22 +152,22 @@ def create_token_command(
 
 
 def revoke_token_command(
-    id: Annotated[str, typer.Argument(metavar="ID", help="Its id, as in `quorate token list`.")],
+    id: Annotated[str, typer.Argument(metavar="ID", help="The ID from `quorate token list`.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Revoke a token, and end its connections and watches; exit code 1 if there is none."""
+    """Revoke a token, and close its connections and watches. Exits with 1 if not found."""
     with connect(endpoints, timeout) as client:
         if client.users.revoke_token(id):
             return 0
-    # The argument is not repeated: it may be the token itself.
-    return fail("there is no token with this id: see `quorate token list`", NOT_FOUND)
+    # Do not echo the argument: the user may have passed the secret token instead of its ID.
+    return fail("token not found; see `quorate token list` for the IDs", NOT_FOUND)
 
 
 def list_tokens_command(
     endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
-    """List the ids of the tokens, each user's oldest first."""
+    """List the IDs of the tokens, grouped by user, oldest first."""
     with connect(endpoints, timeout) as client:
         tokens = client.users.tokens()
     if json:
@@ -177,7 +177,7 @@ def list_tokens_command(
         terminal.table(("id", "user", "expires"), rows)
 
 
-def _rights(holder: Role | Identity) -> dict[str, list[str]]:
+def _permissions(holder: Role | Identity) -> dict[str, list[str]]:
     return {
         "read": [prefix.decode(errors="backslashreplace") for prefix in holder.read],
         "write": [prefix.decode(errors="backslashreplace") for prefix in holder.write],

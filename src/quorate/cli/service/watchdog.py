@@ -1,8 +1,9 @@
-"""Stops a command unless the process that started it keeps extending its time.
+"""Terminates a command unless the process that started it keeps extending the deadline.
 
-`quorate lock` runs this file as a separate program, because its own process may be paused or
-killed, and could not stop the command then. The program does not import Quorate, so that it starts
-at once. The command is in its process group, so that it never runs unwatched.
+`quorate lock` runs this file as a separate program, because its own process may be suspended or
+killed, and could then not terminate the command. The program does not import Quorate, so that it
+starts quickly. A command without a terminal joins the watchdog's process group, so that it is
+covered from the moment it starts.
 """
 
 from __future__ import annotations
@@ -50,8 +51,10 @@ def _stop(processes: list[int], grace_s: float) -> None:
 
 
 def _send(processes: list[int], number: int) -> bool:
-    """Send a signal to the processes that still exist. Processes of other users, such as sudo, are
-    skipped. Returns whether any was found."""
+    """Send a signal to the processes, and return whether any of them received it.
+
+    Processes that have exited or belong to another user, such as sudo, are skipped.
+    """
     found = False
     for each in processes:
         with contextlib.suppress(ProcessLookupError, PermissionError):
@@ -61,18 +64,18 @@ def _send(processes: list[int], number: int) -> bool:
 
 
 def _process_tree(process: int) -> list[int]:
-    """A process and all its descendants."""
+    """Return a process and all its descendants."""
     children: dict[int, list[int]] = {}
     for child, parent in _parents():
         children.setdefault(parent, []).append(child)
     found = [process]
-    for each in found:  # the list grows meanwhile
+    for each in found:  # the list grows during the iteration
         found += children.get(each, [])
     return found
 
 
 def _parents() -> Iterator[tuple[int, int]]:
-    """Each process id with that of its parent."""
+    """Yield (pid, parent pid) for every process."""
     if not os.path.exists("/proc/self/stat"):  # as on macOS
         for line in os.popen("ps -A -o pid=,ppid="):
             child, parent = line.split()

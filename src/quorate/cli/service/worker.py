@@ -21,32 +21,32 @@ from quorate.service.client.jobs.shutdown import GRACE_S
 from quorate.service.client.sync_client import Client, async_client_of
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
-EXAMPLE = "for `client = quorate.Client()` in app.py, that is app:client"
+EXAMPLE = "for `client = quorate.Client()` in app.py, use app:client"
 
 
 def worker_command(
     target: Annotated[
-        str, typer.Argument(metavar="MODULE:CLIENT", help="The client that has the jobs.")
+        str, typer.Argument(metavar="MODULE:CLIENT", help="The client that defines the jobs.")
     ],
     grace: Annotated[
-        float, time_option("The time that running jobs get to finish after a signal.")
+        float, time_option("How long running jobs may take to finish after a signal.")
     ] = GRACE_S,
     log_level: Annotated[
-        Literal["debug", "info", "warning", "error"], typer.Option(help="The least that is logged.")
+        Literal["debug", "info", "warning", "error"], typer.Option(help="The minimum log level.")
     ] = "info",
 ) -> int:
     """Run the singletons and scheduled jobs of a Client or AsyncClient, until SIGTERM or Ctrl-C.
 
-    The module is looked for in the current directory first. Its client decides which store is
-    used. Start as many workers as you like: each job runs in one of them at a time.
+    The module is imported from the current directory first. Its client determines which store is
+    used. You can start any number of workers: each job runs in one of them at a time.
 
-    Starts, ends and failures are logged on stderr, unless the module sets up logging itself.
+    Job starts, completions and failures are logged to stderr, unless the module configures logging.
     """
     client = _import_client(target)
     if runner_of(async_client_of(client)).is_empty:
         raise UsageError(
             f"{target} has no jobs: decorate a function with its `singleton`, `cron` or `every`, "
-            "or name the module that does"
+            "or specify the module that does"
         )
     logging.basicConfig(level=log_level.upper(), format=LOG_FORMAT)
     try:
@@ -68,11 +68,11 @@ async def _run(client: AsyncClient, grace_s: float) -> None:
 
 
 def _import_client(target: str) -> Client | AsyncClient:
-    """Return the client that MODULE:NAME stands for. Raises UsageError."""
+    """Import and return the client that MODULE:NAME refers to. Raises UsageError."""
     module_name, _, name = target.partition(":")
     words = [*module_name.split("."), name]
     if module_name.endswith(".py") or not all(word.isidentifier() for word in words):
-        raise UsageError(f"{target!r} is not MODULE:CLIENT; {EXAMPLE}")
+        raise UsageError(f"expected MODULE:CLIENT, got {target!r}; {EXAMPLE}")
     sys.path.insert(0, os.getcwd())
     try:
         module = importlib.import_module(module_name)
@@ -80,15 +80,15 @@ def _import_client(target: str) -> Client | AsyncClient:
         missing = error.name if isinstance(error, ModuleNotFoundError) else None
         if f"{module_name}.".startswith(f"{missing}."):
             raise UsageError(
-                f"there is no module {module_name!r} in {os.getcwd()} or among the installed "
+                f"no module named {module_name!r} in {os.getcwd()} or among the installed "
                 "packages: start the worker in the directory of your project"
             ) from None
         traceback.print_exception(error)  # the mistake is in the user's code
-        raise UsageError(f"{module_name!r} cannot be imported: {error}") from None
+        raise UsageError(f"cannot import {module_name!r}: {error}") from None
     clients = {
         each: value
         for each, value in vars(module).items()
-        if issubclass(type(value), Client | AsyncClient)  # isinstance would wake lazy proxies
+        if issubclass(type(value), Client | AsyncClient)  # isinstance would evaluate lazy proxies
     }
     if name not in clients:
         found = " or ".join(f"{module_name}:{each}" for each in clients)

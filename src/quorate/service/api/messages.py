@@ -60,9 +60,9 @@ LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
-LANES_PREFIX = b"quorate/lanes/"
-"""The prefix of the decisions of transactions across databases."""
-NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/", STATUS_PREFIX, LANES_PREFIX
+DECISION_LOG_PREFIX = b"quorate/lanes/"
+"""The prefix of the decision log of two-phase commit. The spelling is part of the stored format."""
+NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/", STATUS_PREFIX, DECISION_LOG_PREFIX
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""

@@ -17,7 +17,7 @@ from quorate.service.client.jobs.signals import StopSignals
 from quorate.service.client.loop_thread import LoopFuture, LoopThread
 
 
-class _Running(NamedTuple):
+class _BackgroundRun(NamedTuple):
     lifecycle: GracefulShutdown
     call: LoopFuture[None]
 
@@ -28,16 +28,16 @@ class BackgroundJobs:
     def __init__(self, loop: LoopThread, client: AsyncClient) -> None:
         self._loop = loop
         self._client = client
-        self._started = PerProcess[_Running]()
+        self._started = PerProcess[_BackgroundRun]()
 
-    def start(self, grace: Duration) -> _Running:
+    def start(self, grace: Duration) -> _BackgroundRun:
         """Start the jobs, unless they are already running in this process."""
         lifecycle = GracefulShutdown(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if (running := self._running()) is not None:
                 return running
-            running = _Running(lifecycle, self._loop.submit(lifecycle.run()))
+            running = _BackgroundRun(lifecycle, self._loop.submit(lifecycle.run()))
             self._started.set(running)
         atexit.register(self._stop_at_exit)
         self._loop.call(asyncio.sleep(0))  # from here on, a late decorator gets its error
@@ -73,6 +73,6 @@ class BackgroundJobs:
         with contextlib.suppress(KeyboardInterrupt, SystemExit):
             self.stop()
 
-    def _running(self) -> _Running | None:
+    def _running(self) -> _BackgroundRun | None:
         running = self._started.get()
         return None if running is None or running.call.has_ended else running

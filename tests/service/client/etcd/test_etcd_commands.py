@@ -57,16 +57,16 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         assert cli.run(command) == 1
         out, err = capsys.readouterr()
         assert out.splitlines()[1:] == [
-            "left out 1 key with the same value here",
-            "left out 1 key with a lease",
-            "left out 1 key below quorate/",
+            "skipped 1 key with the same value here",
+            "skipped 1 key with a lease",
+            "skipped 1 key under quorate/",
         ]
         assert [line.split()[1] for line in err.splitlines()] == ["'other'", "'large'"]
         values = {item.key: item.value for item in target.range()}
         assert values == {b"new": b"1", b"same": b"1", b"other": b"2"}
 
         assert cli.run(["import", etcd.url, "--endpoints", etcd.url]) != 0
-        assert "also the target" in capsys.readouterr().err
+        assert "--endpoints" in capsys.readouterr().err
 
         assert cli.run([*command, "ot", "--overwrite"]) == 0
         assert [item.value for item in target.range()] == [b"1"] * 3
