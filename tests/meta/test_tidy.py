@@ -1,13 +1,15 @@
-"""Docstrings and forbidden words."""
+"""Docstrings, class names and forbidden words."""
 
 from __future__ import annotations
 
+import ast
 import importlib
 import inspect
 import re
+from collections import defaultdict
 from pathlib import Path
 
-from meta.source import PACKAGE, ROOT, files, label, module, tracked
+from meta.source import PACKAGE, ROOT, files, label, module, tracked, tree
 
 CATALOGUE = PACKAGE / "protocols"
 
@@ -86,3 +88,15 @@ def test_no_file_mentions_a_machine_or_unfinished_business() -> None:
 
 def test_the_package_tells_type_checkers_that_it_is_typed() -> None:
     assert (PACKAGE / "py.typed").exists()
+
+
+def test_a_class_name_occurs_once_in_the_service() -> None:
+    """A search for a name, or a name in a traceback, then leads to one place."""
+    places = defaultdict(list)
+    for path in files():
+        if label(path).startswith("service/"):
+            for node in ast.walk(tree(path)):
+                if isinstance(node, ast.ClassDef):
+                    places[node.name].append(label(path))
+    assert places
+    assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
