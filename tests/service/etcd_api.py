@@ -19,7 +19,7 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.api import EtcdApi
-from quorate.service.server.etcd.calls import CallCredentials
+from quorate.service.server.etcd.interfaces import CallCredentials
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed
 from service.simulated import ENDPOINTS, NAMES

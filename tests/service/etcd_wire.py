@@ -20,7 +20,7 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.connection_limits import Connections
-from quorate.service.server.etcd.calls import CallCredentials, Stream
+from quorate.service.server.etcd.interfaces import CallCredentials, Stream
 from quorate.service.server.etcd.listener import EtcdListener
 from quorate.testing import World, simulate
 

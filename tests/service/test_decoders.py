@@ -59,7 +59,7 @@ from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.replication.statistics import Statistics
 from quorate.service.server import native
-from quorate.service.server.etcd import dispatch, json_messages
+from quorate.service.server.etcd import call_dispatch, json_messages
 from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls
 from quorate.service.store.log_entry import Entry, decode_entry
@@ -189,7 +189,7 @@ def etcd_request_up_to_the_api(data: bytes, _: Path) -> None:
         await listener.stop()
         on_error.assert_not_called()
 
-    with mock.patch.object(dispatch, "log") as log:
+    with mock.patch.object(call_dispatch, "log") as log:
         asyncio.run(main())
     log.exception.assert_not_called()
 

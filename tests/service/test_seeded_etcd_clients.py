@@ -12,7 +12,7 @@ import pytest
 from quorate import Change, Item
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
-from quorate.service.server.etcd import ranges, watch
+from quorate.service.server.etcd import range_reader, watch
 from quorate.service.server.etcd.api import EtcdApi
 from quorate.testing import run_seed, simulate
 from service.seeded_faults import scenario
@@ -43,7 +43,7 @@ def first_broken_promise(faulty: Callable[..., Any]) -> str:
 
 
 def test_a_replica_that_reads_its_own_store_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    answer = EtcdApi._answer
+    answer = EtcdApi._respond
 
     async def without_the_leader(self: EtcdApi, method: Method, request: Any, caller: Any) -> Any:
         if method is not Method.RANGE or request.range_end:
@@ -51,10 +51,10 @@ def test_a_replica_that_reads_its_own_store_is_caught(monkeypatch: pytest.Monkey
         found = schema.KeyValue()
         if (stored := self._backend.machine.keyspace.get(request.key)) is None:
             return schema.RangeResponse()
-        ranges.fill(found, Item(request.key, *stored))
+        range_reader.fill(found, Item(request.key, *stored))
         return schema.RangeResponse(kvs=[found])
 
-    monkeypatch.setattr(EtcdApi, "_answer", without_the_leader)
+    monkeypatch.setattr(EtcdApi, "_respond", without_the_leader)
     assert first_broken_promise(partial(both_kinds, kinds=["cut off"], think_s=0.1)) == "history"
 
 

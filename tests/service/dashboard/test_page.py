@@ -163,7 +163,7 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
         root.users.revoke_token(token.id)
         expect(page.locator("#jobs")).to_contain_text("Not authenticated")
         assert page.locator("[data-job]").count() == 0
-        expect(page.locator("#health")).to_have_text("Refused")
+        expect(page.locator("#health")).to_have_text("Rejected")
 
 
 def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
@@ -180,7 +180,7 @@ def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
         expect(leader.locator("h2")).to_have_text([old])
         try:
             cluster.crash(old)
-            expect(page.locator(f"[data-node={old}] .badge")).to_have_text("no answer")
+            expect(page.locator(f"[data-node={old}] .badge")).to_have_text("no response")
             expect(health).to_have_text("Degraded")
             new = cluster.leader()
             expect(leader.locator("h2")).to_have_text([new])

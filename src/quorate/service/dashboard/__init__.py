@@ -1,1 +1,7 @@
-"""The dashboard: a page in the browser, served by a client of the service."""
+"""The dashboard: a web page that is served by an ordinary client of the service.
+
+`server` runs the HTTP server, and `app` has its routes and access checks. `cluster_view` reads the
+replicas' status, which needs no leader; `views` reads the store. The page itself is in `static/`.
+
+The dashboard has only its client's permissions, and the client's token never reaches the browser.
+"""

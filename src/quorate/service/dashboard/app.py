@@ -34,7 +34,7 @@ class _JobRequest(msgspec.Struct):
 
 
 def create_app(where: Where, client: AsyncClient, secret: str) -> web.Application:
-    """An application that serves the dashboard below /SECRET/, with the rights of `client`."""
+    """Return an application that serves the dashboard under /SECRET/, acting as `client`."""
     cluster = ClusterView(where, client)
 
     @web.middleware
@@ -64,13 +64,13 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
 
 
 def _check(request: web.Request, secret: str) -> None:
-    """Refuse a request from another site, or from another user of this machine."""
+    """Reject a request from another site, or from another user of this machine."""
     given = request.raw_path.removeprefix("/").partition("/")[0]
     if not hmac.compare_digest(given.encode(errors="replace"), secret.encode()):
-        raise web.HTTPForbidden(text="Use the whole address that quorate has printed.")
+        raise web.HTTPForbidden(text="Use the complete URL that quorate printed.")
     host = request.headers.get("Host", "")
     if not local_page.is_same_origin(host, request.headers.get("Origin")):
-        raise web.HTTPForbidden(text="The dashboard answers only its own page, on loopback.")
+        raise web.HTTPForbidden(text="Only same-origin requests on loopback are allowed.")
     # Browsers let other sites post forms and plain text, but not JSON.
     if request.method == "POST" and request.content_type != JSON:
         raise web.HTTPUnsupportedMediaType
@@ -85,7 +85,8 @@ async def _explain_errors(request: web.Request, handler: Handler) -> web.StreamR
     except (UsageError, BadMessage) as error:
         return _error(HTTPStatus.BAD_REQUEST, Code.INVALID_ARGUMENT, str(error))
     except OutcomeUnknown as error:
-        return _error(HTTPStatus.GATEWAY_TIMEOUT, error.code, f"{error}; it may have happened")
+        message = f"{error}; the write may have been applied"
+        return _error(HTTPStatus.GATEWAY_TIMEOUT, error.code, message)
     except ServiceError as error:
         return _error(HTTPStatus.SERVICE_UNAVAILABLE, error.code, str(error))
 

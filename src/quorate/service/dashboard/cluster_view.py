@@ -17,7 +17,7 @@ EVENTS_SHOWN = 100
 
 
 class ClusterView:
-    """Asks all replicas for their status. It remembers their names for when they do not answer."""
+    """Polls all replicas for their status, and remembers the names of unresponsive ones."""
 
     def __init__(self, where: Where, client: AsyncClient) -> None:
         self._where = where
@@ -28,40 +28,40 @@ class ClusterView:
         """The replicas, their leader, and their warnings and events."""
         target = find_target(self._where)  # each time, because a folder may grow into a cluster
         await target.start(self._timeout_s)
-        answers = await target.replicas()
-        reports = reports_in(answers)
+        statuses = await target.replicas()
+        reports = reports_in(statuses)
         for report in reports:
             self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
-        faults_max = max((answer.faults_max for answer in answers), default=0)
+        faults_max = max((status.faults_max for status in statuses), default=0)
         newest = reached_by_a_correct_one([report.applied for report in reports], faults_max)
-        replicas = [_replica(answer, self._names, newest) for answer in answers]
-        refusals = (answer.rejection for answer in answers if answer.rejection)
+        replicas = [_replica(status, self._names, newest) for status in statuses]
+        rejections = (status.rejection for status in statuses if status.rejection)
         return {
             "name": target.title(next((report.cluster for report in reports), "")),
             "leader": _leader(reports),
             "replicas": sorted(replicas, key=lambda replica: replica["node"]),
-            "refusal": next(refusals, ""),
+            "rejection": next(rejections, ""),
             "warnings": sorted({report.warning for report in reports if report.warning}),
             "events": _events(reports),
         }
 
 
 def _leader(reports: Sequence[Report]) -> str:
-    """The leader, or "". One that is cut off may not know yet that most others follow another."""
+    """Return the leader, or "". A partitioned leader may not know yet that it was replaced."""
     followers = Counter(report.leader for report in reports)
     claimants = [report.node for report in reports if report.leads]
     return max(claimants, key=followers.__getitem__, default="")
 
 
-def _replica(answer: ReplicaStatus, names: Mapping[str, str], newest: int) -> dict[str, Any]:
-    report = answer.report
+def _replica(status: ReplicaStatus, names: Mapping[str, str], newest: int) -> dict[str, Any]:
+    report = status.report
     if report is None:
-        node = names.get(answer.endpoint, "")
-        return {"node": node, "endpoint": answer.endpoint, "error": str(answer.error)}
+        node = names.get(status.endpoint, "")
+        return {"node": node, "endpoint": status.endpoint, "error": str(status.error)}
     is_learner = report.members.get(report.node) is MemberRole.LEARNER
     return {
         "node": report.node,
-        "endpoint": answer.endpoint,
+        "endpoint": status.endpoint,
         "role": MemberRole.LEARNER if is_learner else report.role,
         "lag": max(newest - report.applied, 0),
         "revision": report.revision,

@@ -24,11 +24,11 @@ SHUTDOWN_TIMEOUT_S = 0.1
 class DashboardServer:
     """Serves the dashboard of a cluster or folder during a `with` block.
 
-    It is an ordinary client, with the credentials that `where` has, and sends no request unless a
-    page is open. Port 0 picks a free one. `timeout` is the client's, in seconds.
+    The dashboard is an ordinary client with the credentials in `where`, and sends requests only
+    while a page is open. Port 0 picks a free port. `timeout` is the request timeout, in seconds.
 
     Attributes:
-        url: The address of the page. It contains a secret, which gives the client's rights.
+        url: The URL of the page. It contains a secret that grants the client's permissions.
     """
 
     def __init__(self, where: Where, *, port: int = 0, timeout: float = 5.0) -> None:
@@ -53,7 +53,7 @@ class DashboardServer:
         self._thread.join()
 
     async def _serve(self) -> None:
-        # An access log would have the secret.
+        # Disable the access log, which would contain the secret.
         runner = web.AppRunner(self._app, access_log=None, shutdown_timeout=SHUTDOWN_TIMEOUT_S)
         await runner.setup()
         try:

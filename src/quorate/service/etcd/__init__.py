@@ -1,6 +1,6 @@
 """etcd's protocol: what the client for etcd and the etcd front end of a replica share.
 
-`schema` has the messages and the methods, `grpc` their framing and statuses, and `refusals` the
+`schema` has the messages and the methods, `grpc` their framing and statuses, and `errors` etcd's
 errors. The modules need the extra ``quorate[etcd]``, so call `require_extra` before importing them.
 """
 
@@ -18,5 +18,5 @@ def require_extra() -> None:
     for name in ("h11", "h2", "google", "google.protobuf"):
         if find_spec(name) is None:
             raise UsageError(
-                "etcd's protocol needs h11, h2 and protobuf: pip install 'quorate[etcd]'"
+                "etcd support requires h11, h2 and protobuf: pip install 'quorate[etcd]'"
             )

@@ -1,4 +1,4 @@
-"""etcd's errors. Its clients tell them apart by their texts, so these are etcd's to the letter."""
+"""etcd's errors. etcd clients identify errors by their text, so these must match etcd's exactly."""
 
 from __future__ import annotations
 
@@ -53,20 +53,20 @@ class EtcdError(enum.Enum):
     TOO_DEEP = StatusCode.INVALID_ARGUMENT, "quorate: transactions are nested too deeply"
     RESERVED_KEY = (
         StatusCode.PERMISSION_DENIED,
-        "quorate: the keys below quorate/ belong to locks and jobs, and can only be read",
+        "quorate: the keys under quorate/ are reserved for locks and jobs, and are read-only",
     )
     RESERVED_LEASE = StatusCode.PERMISSION_DENIED, "quorate: the lease belongs to a lock or a job"
     TOO_MANY_KEYS = (
         StatusCode.RESOURCE_EXHAUSTED,
-        "quorate: the call concerns too many keys or leases: work in smaller parts",
+        "quorate: the request affects too many keys or leases; split it into smaller requests",
     )
-    ANSWER_TOO_LARGE = (
+    RESPONSE_TOO_LARGE = (
         StatusCode.RESOURCE_EXHAUSTED,
-        "quorate: the answer would be too large: read the range in parts, with a limit",
+        "quorate: the response is too large; read the range in pages, with a limit",
     )
     INCOMPLETE = (
         StatusCode.DATA_LOSS,
-        "quorate: the call was carried out, but not all keys for its answer could be read",
+        "quorate: the request was applied, but not all keys for its response could be read",
     )
 
     @property
@@ -80,7 +80,7 @@ class EtcdError(enum.Enum):
 
     @classmethod
     def of(cls, error: GrpcError) -> EtcdError | None:
-        """The refusal whose text an error has. Statuses and prefixes vary with etcd's version."""
+        """Identify an error by its text. The status and the prefix vary with etcd's version."""
         return next((it for it in cls if it.text.removeprefix(PREFIX) in error.message), None)
 
 

@@ -88,7 +88,7 @@ class PermissionType(enum.IntEnum):
 
 
 class ServingStatus(enum.IntEnum):
-    """The answer of a health check."""
+    """The response to a health check."""
 
     UNKNOWN = 0
     SERVING = 1
@@ -97,7 +97,7 @@ class ServingStatus(enum.IntEnum):
 
 
 class ResponseHeader(Message):
-    """The member that answered, and the revision of its store."""
+    """The member that responded, and the revision of its store."""
 
     cluster_id: int = field(1, unsigned=True)
     member_id: int = field(2, unsigned=True)

@@ -14,7 +14,7 @@ from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.server import native
 from quorate.service.server.connection_limits import HANDSHAKE_S
-from quorate.service.server.etcd.connection import TURN_STEPS
+from quorate.service.server.etcd.connection import SLICE_STEPS
 from quorate.service.server.etcd.http2 import PREFACE
 from quorate.testing import World, simulate
 from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host, post
@@ -49,7 +49,7 @@ def test_floods_share_one_turn_in_each_round_and_other_clients_do_not_queue(floo
         for _ in range(4):
             to_floods.clear()
             await asyncio.sleep(0)
-            assert 0 < to_floods.count(answer) <= TURN_STEPS
+            assert 0 < to_floods.count(answer) <= SLICE_STEPS
         assert to_client.startswith(b"HTTP/1.1 200")
         for transport in flooders:
             transport.pause_reading.assert_called_once()

@@ -13,7 +13,7 @@ import pytest
 import uvloop
 
 from quorate.service.api.items import Change, KeyEvent
-from quorate.service.server.etcd import commands, watch
+from quorate.service.server.etcd import kv_commands, watch
 from quorate.service.store.transaction import TxnExecution
 from service.differential.comparison import Mismatch, comparison
 
@@ -44,7 +44,7 @@ def without_previous_items(change: Change) -> Iterator[KeyEvent]:
 BUGS: dict[str, tuple[Any, str, Any, str]] = {
     "events": (watch, "_with_items_before", without_previous_items, "etcd: .*prev_kv"),
     "answers": (TxnExecution, "_holds", lambda *_: True, r"txn\(compare"),
-    "errors": (commands, "_WriteSet", lambda _: None, "etcd: .*duplicate key"),
+    "errors": (kv_commands, "_WriteSet", lambda _: None, "etcd: .*duplicate key"),
 }
 """An attribute, its faulty replacement, and a part of the report."""
 

@@ -17,8 +17,8 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd import http2
-from quorate.service.server.etcd.calls import CallCredentials
-from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX, REQUEST_S
+from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX, REQUEST_S
+from quorate.service.server.etcd.interfaces import CallCredentials
 from service.etcd_wire import EVENT_BYTES, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
@@ -60,7 +60,7 @@ def test_errors_have_a_status_and_a_text() -> None:
         assert reply.status is StatusCode.INTERNAL
         assert "private" not in reply.text
 
-    with mock.patch("quorate.service.server.etcd.dispatch.log") as log:
+    with mock.patch("quorate.service.server.etcd.call_dispatch.log") as log:
         on_simulated_host(test)
     log.exception.assert_called_once()
 
@@ -234,7 +234,7 @@ ATTACKS: dict[str, tuple[Callable[[GrpcClient], bytes], ErrorCodes]] = {
 
 @pytest.fixture
 def low_limits(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(http2.Allowance, "FRAMES_MAX", 100)
+    monkeypatch.setattr(http2.FrameLimiter, "FRAMES_MAX", 100)
     monkeypatch.setattr(http2, "STREAMS_MAX", 20)
 
 
@@ -253,7 +253,7 @@ def test_an_attack_ends_its_connection_and_no_other(attack: str) -> None:
                 answer += data
         goaway = answer[answer.rindex(b"\7" + bytes(5)) + 6 :]
         assert int.from_bytes(goaway[4:8]) == code
-        assert "was disconnected" in front.warnings()
+        assert "disconnected" in front.warnings()
         assert front.api.callers == []
         assert (await bystander.call(Method.PUT, PUT)).status is StatusCode.OK
 
@@ -262,7 +262,7 @@ def test_an_attack_ends_its_connection_and_no_other(attack: str) -> None:
 
 @pytest.mark.usefixtures("low_limits")
 def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(http2.Allowance, "FRAMES_PER_S", 0)
+    monkeypatch.setattr(http2.FrameLimiter, "FRAMES_PER_S", 0)
 
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()

@@ -13,7 +13,7 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import CompareTarget, Method, SortOrder, SortTarget
-from quorate.service.server.etcd import commands, ranges, sessions
+from quorate.service.server.etcd import kv_commands, proxy_sessions, range_reader
 from quorate.service.store import keyspace
 from quorate.service.store.leases import Leases
 from service.etcd_api import (
@@ -92,7 +92,10 @@ async def test_a_large_answer_is_whole_or_an_error(etcd: Etcd) -> None:
     keys = [b"a", b"b", b"c", b"d"]
     for key in keys:
         await etcd.put(key, bytes(100))
-    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 1000), refused(EtcdError.ANSWER_TOO_LARGE):
+    with (
+        mock.patch.object(range_reader, "RESPONSE_BYTES_MAX", 1000),
+        refused(EtcdError.RESPONSE_TOO_LARGE),
+    ):
         await etcd.keys()
     with mock.patch.object(messages, "PAGE_BYTES", 150):
         steps = [range_op(**EVERYTHING), put_op(b"d", prev_kv=True), range_op(**EVERYTHING)]
@@ -114,7 +117,7 @@ async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd)
         await etcd.put(key, bytes(100))
     with (
         mock.patch.object(keyspace, "PAGE_MAX", 2),
-        mock.patch.object(sessions, "HELD_BYTES_MAX", 3000),
+        mock.patch.object(proxy_sessions, "HELD_BYTES_MAX", 3000),
     ):
         reads = [etcd.keys() for _ in range(30)]
         *large, small = await asyncio.gather(
@@ -129,7 +132,7 @@ async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd)
 
 @simulated()
 async def test_a_write_whose_answer_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
-    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 10), refused(EtcdError.INCOMPLETE):
+    with mock.patch.object(range_reader, "RESPONSE_BYTES_MAX", 10), refused(EtcdError.INCOMPLETE):
         await etcd.call(Method.TXN, success=[put_op(b"a"), range_op(**EVERYTHING)])
     assert await etcd.keys() == [b"a"]
 
@@ -212,7 +215,7 @@ def test_the_keys_and_leases_of_locks_cannot_be_changed() -> None:
 @pytest.mark.parametrize(
     "removal",
     [
-        mock.patch.multiple(commands, _RESERVED_START=b"\xfe", _RESERVED_END=b"\xff"),
+        mock.patch.multiple(kv_commands, _RESERVED_START=b"\xfe", _RESERVED_END=b"\xff"),
         mock.patch.object(Leases, "is_reserved", return_value=False),
     ],
     ids=["keys", "leases"],

@@ -14,8 +14,8 @@ from quorate.service.client.rpc.connection import ReplicaConnection
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
 from quorate.service.server.auth import Principal
-from quorate.service.server.etcd import sessions
-from quorate.service.server.etcd.cluster import number_of
+from quorate.service.server.etcd import proxy_sessions
+from quorate.service.server.etcd.cluster_status import number_of
 from service.etcd_api import Etcd, refused, run, simulated
 from service.simulated import NAMES
 
@@ -106,7 +106,7 @@ async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
 async def test_sessions_are_few_and_are_closed_when_idle(root: Etcd) -> None:
     app = root.as_caller(token=await add_user(root))
     connections = root.servers[root.leader].connections
-    with mock.patch.multiple(sessions, SESSIONS_MAX=1, IDLE_S=1):
+    with mock.patch.multiple(proxy_sessions, SESSIONS_MAX=1, IDLE_S=1):
         await app.put(b"app/a")
         async with root.stream() as stream:
             await stream.create(key=b"a")

@@ -2,7 +2,7 @@
 
 const DISCONNECTED = {
   code: "DISCONNECTED",
-  message: "The dashboard's server does not answer. Run quorate ui again, and use its new address.",
+  message: "The dashboard's server does not respond. Run quorate ui again, and use its new address.",
 };
 
 /** Resolves to {data} or to {error: {code, message}}. */
@@ -21,7 +21,7 @@ export const post = (action, body) =>
     body: JSON.stringify(body),
   });
 
-/** Asks for a view again and again while the page is visible, and passes on each answer. */
+/** Polls a view while the page is visible, and passes on each response. */
 export class Poller {
   #timer;
   #round = 0;
@@ -31,14 +31,14 @@ export class Poller {
     document.addEventListener("visibilitychange", () => this.refresh());
   }
 
-  /** Asks now. An answer to an earlier question is dropped. */
+  /** Polls now. The response to an earlier request is dropped. */
   async refresh() {
     clearTimeout(this.#timer);
     if (document.hidden) return;
     const round = ++this.#round;
-    const answer = await call(`${this.view}?${new URLSearchParams(this.parameters())}`);
+    const response = await call(`${this.view}?${new URLSearchParams(this.parameters())}`);
     if (round !== this.#round) return;
     this.#timer = setTimeout(() => this.refresh(), this.intervalMs);
-    this.show(answer);
+    this.show(response);
   }
 }

@@ -10,7 +10,7 @@ const INTERVAL_MS = 1000;
 
 export class Cluster {
   #traffic = new Traffic();
-  #poller = new Poller("cluster", INTERVAL_MS, (answer) => this.#show(answer));
+  #poller = new Poller("cluster", INTERVAL_MS, (response) => this.#show(response));
 
   refresh() {
     return this.#poller.refresh();
@@ -34,18 +34,18 @@ const alert = (text, tone) => html("p", { class: `alert ${tone}` }, text);
 
 const disconnection = ({ message }) => ({ word: "Disconnected", tone: "bad", problem: message });
 
-function healthOf({ replicas, leader, refusal }) {
-  const answering = replicas.filter((replica) => replica.role).length;
-  const share = `${answering} of ${format.plural(replicas.length, "replica")} ${answering === 1 ? "answers" : "answer"}`;
-  if (!answering && refusal) return { word: "Refused", tone: "bad", problem: refusal };
-  if (!answering) {
-    return { word: "Unreachable", tone: "bad", problem: "No replica answers. Is the cluster running?" };
+function healthOf({ replicas, leader, rejection }) {
+  const responding = replicas.filter((replica) => replica.role).length;
+  const share = `${responding} of ${format.plural(replicas.length, "replica")} ${responding === 1 ? "responds" : "respond"}`;
+  if (!responding && rejection) return { word: "Rejected", tone: "bad", problem: rejection };
+  if (!responding) {
+    return { word: "Unreachable", tone: "bad", problem: "No replica responds. Is the cluster running?" };
   }
   if (!leader) {
     const problem = `The cluster has no leader: ${share}. Reads and writes wait until a majority elects one.`;
     return { word: "No leader", tone: "bad", problem };
   }
-  if (answering < replicas.length) {
+  if (responding < replicas.length) {
     return { word: "Degraded", tone: "warn", problem: `Only ${share}. The cluster works, and ${leader} leads.` };
   }
   return { word: "Healthy", tone: "good" };
@@ -64,7 +64,7 @@ function replicaCard(replica, { leader }) {
   return html(
     "article",
     { class: `card replica ${tone}`, "data-node": node },
-    html("div", { class: "heading" }, html("h2", {}, node || "?"), code(endpoint), badge(role || "no answer", tone)),
+    html("div", { class: "heading" }, html("h2", {}, node || "?"), code(endpoint), badge(role || "no response", tone)),
     role ? html("dl", {}, Object.entries(facts).map(fact)) : note(replica.error),
   );
 }

@@ -50,7 +50,7 @@ export class Jobs extends Panel {
     const button = (label, action, confirmation) =>
       html("button", {
         disabled: !mayControl,
-        title: !mayControl && "This needs the lock right for the name of the job.",
+        title: !mayControl && "This needs the lock permission for the name of the job.",
         onclick: () => this.act(action, { job: name }, confirmation),
       }, label);
     const isStopped = kind === "singleton" && paused;

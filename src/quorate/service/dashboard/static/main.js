@@ -14,8 +14,8 @@ const panels = [new Jobs(), new Locks(), new Transactions(), new Keys()];
 
 const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
-  const rights = data.admin ? "administrator" : "sees only what its roles allow";
-  render($("#user"), data.name ? [html("b", {}, data.name), ` · ${rights}`] : "Authentication is off");
+  const access = data.admin ? "administrator" : "sees only what its roles allow";
+  render($("#user"), data.name ? [html("b", {}, data.name), ` · ${access}`] : "Authentication is off");
   for (const panel of panels) panel.setUser(data);
 });
 

@@ -6,9 +6,9 @@ import { empty, heading } from "./widgets.js";
 
 const INTERVAL_MS = 2000;
 const TOAST_MS = 6000;
-const REFUSALS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED: "Not authenticated" };
+const ACCESS_ERRORS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED: "Not authenticated" };
 
-const explain = ({ code, message }) => (code in REFUSALS ? `${REFUSALS[code]}: ${message}` : message);
+const explain = ({ code, message }) => (code in ACCESS_ERRORS ? `${ACCESS_ERRORS[code]}: ${message}` : message);
 
 /**
  * A subclass names its view, which is also the id of its section, and implements `content(data)`.
@@ -22,7 +22,7 @@ export class Panel {
   constructor(view, title) {
     this.title = title;
     this.element = $(`#${view}`);
-    this.poller = new Poller(view, INTERVAL_MS, (answer) => this.#show(answer), () => this.parameters());
+    this.poller = new Poller(view, INTERVAL_MS, (response) => this.#show(response), () => this.parameters());
   }
 
   parameters() {
@@ -43,10 +43,10 @@ export class Panel {
     this.draw();
   }
 
-  /** What to show in place of an empty list of things that need the lock right. */
+  /** What to show in place of an empty list of things that need the lock permission. */
   none(things, ...hint) {
     if (this.user.admin) return empty(`There are no ${things}. `, hint);
-    return empty(`There are no ${things} that ${this.user.name} may see. They need the lock right for their names.`);
+    return empty(`There are no ${things} that ${this.user.name} may see. They need the lock permission for their names.`);
   }
 
   draw() {
@@ -69,8 +69,8 @@ export class Panel {
   }
 
   #show({ data, error }) {
-    // During an outage the last answer is still useful. After a refusal it must go.
-    if (!error || error.code in REFUSALS) this.#data = data;
+    // During an outage the last response is still useful. After a rejection it must go.
+    if (!error || error.code in ACCESS_ERRORS) this.#data = data;
     this.#error = error;
     this.draw();
   }

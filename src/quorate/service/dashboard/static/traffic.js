@@ -51,7 +51,7 @@ export class Traffic {
   }
 }
 
-/** The sum over the replicas that answered twice and did not restart; null if there is none. */
+/** The sum over the replicas that responded twice and did not restart; null if there is none. */
 function growthOf(kind, before, after) {
   let sum = null;
   for (const replica of after) {

@@ -1,5 +1,19 @@
-"""etcd's v3 API on a replica: a second adapter in front of the handler.
+"""etcd's v3 API, served by a replica as a second adapter in front of the request handler.
 
-`calls` is the seam. On one side of it, the listener speaks gRPC and JSON and knows nothing of keys.
-On the other, the API answers calls and knows nothing of HTTP.
+`interfaces` separates two halves. The transport half knows nothing about keys: `listener` accepts
+connections, `connection` buffers and schedules them, `http2` speaks gRPC, `json_gateway` and
+`json_messages` speak JSON, and `call_dispatch` runs each call.
+
+The API half knows nothing about HTTP: `api` routes each call to one of etcd's services (`kv`,
+`watch`, `lease`, `lock`, `auth`, `cluster_status`). `kv_commands` translates requests to the
+store's commands, and `range_reader` pages through ranges. `proxy_sessions` and `leader_proxy` send
+the resulting native requests to the leader.
+
+Invariants:
+
+- Every request reaches the leader under the caller's own principal, so the leader checks
+  permissions exactly as it does for native clients.
+- A write is applied at most once, even if the proxy session retries it with a new leader.
+- etcd clients cannot modify the keys under quorate/, or the leases of Quorate's locks and jobs.
+- A response is never silently truncated: the call fails instead.
 """

@@ -1,8 +1,8 @@
-"""etcd's v3 API: a second adapter in front of the handler, on any replica.
+"""Routes the calls of etcd's v3 API to its services. Any replica can serve them.
 
-Each call becomes native requests in a session of its caller's principal, which go to the leader's
-handler. So users and rights apply, a write counts once although it is sent again to a new leader,
-and a watch goes on where it was.
+Each call is translated to native requests, which a session of the caller's principal sends to the
+leader. As a result, users and permissions apply, a write is applied at most once even if it is
+retried with a new leader, and a watch resumes where it left off.
 """
 
 from __future__ import annotations
@@ -20,10 +20,10 @@ from quorate.service.etcd.schema import Method
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.etcd import kv, lease, lock
 from quorate.service.server.etcd.auth import Logins
-from quorate.service.server.etcd.calls import CallCredentials, Stream
-from quorate.service.server.etcd.cluster import VERSION, ClusterService
+from quorate.service.server.etcd.cluster_status import VERSION, ClusterService
+from quorate.service.server.etcd.interfaces import CallCredentials, Stream
 from quorate.service.server.etcd.leader_proxy import LeaderProxy
-from quorate.service.server.etcd.sessions import ProxySession, ProxySessions
+from quorate.service.server.etcd.proxy_sessions import ProxySession, ProxySessions
 from quorate.service.server.etcd.watch import WatchStream
 from quorate.service.server.handler import Handler
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 LEADER_CHECK_S = 1.0
 LEADERLESS_CHECKS = 3
-"""A stream that requires a leader ends after so many checks in a row have found none."""
+"""A stream that requires a leader fails after this many consecutive checks have found none."""
 
 _STREAMS: dict[Method, type[WatchStream | lease.KeepAliveStream]] = {
     Method.WATCH: WatchStream,
@@ -41,12 +41,12 @@ _STREAMS: dict[Method, type[WatchStream | lease.KeepAliveStream]] = {
 
 
 class EtcdApi:
-    """Answers the calls of etcd's clients on one replica; see `calls.Api`.
+    """Serves the calls of etcd clients on one replica. Implements `interfaces.Api`.
 
     Args:
-        handler: The replica's handler.
-        backend: Its backend, which says who leads and who the members are.
-        tls: Its certificate, for connections to the leader.
+        handler: The replica's request handler.
+        backend: The replicator, which knows the leader and the members.
+        tls: The replica's certificate, for connections to the leader.
     """
 
     version = VERSION
@@ -79,20 +79,20 @@ class EtcdApi:
         """Return the response to a request, or raise `GrpcError`."""
         self._check_leader(caller)
         try:
-            response = await self._answer(method, request, caller)
+            response = await self._respond(method, request, caller)
         except ServiceError as error:
             raise translate(error) from None
         self._cluster.fill_header(response.header)
         return response
 
-    async def _answer(self, method: Method, request: Any, caller: CallCredentials) -> Any:
+    async def _respond(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         if method is Method.AUTHENTICATE:
             return await self._logins.authenticate(request)
-        if (answer := self._calls.get(method)) is None:
+        if (serve := self._calls.get(method)) is None:
             raise GrpcError(StatusCode.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
         with self._sessions.of(await self._logins.principal_of(caller)) as session:
             await self._leave_revision_zero(session)
-            return await answer(session, request)
+            return await serve(session, request)
 
     async def stream(self, method: Method, stream: Stream, caller: CallCredentials) -> None:
         """Serve a stream until it ends, or raise `GrpcError`."""

@@ -1,4 +1,4 @@
-"""The users behind etcd's clients: a certificate names one, and so does one of Quorate's tokens."""
+"""Authenticates etcd clients, by client certificate or by one of Quorate's tokens."""
 
 from __future__ import annotations
 
@@ -14,17 +14,19 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.auth import ANONYMOUS, Principal
-from quorate.service.server.etcd.calls import CallCredentials
-from quorate.service.server.etcd.sessions import ProxySessions
+from quorate.service.server.etcd.interfaces import CallCredentials
+from quorate.service.server.etcd.proxy_sessions import ProxySessions
 from quorate.service.server.handler import Handler
 
 CATCH_UP_S = 0.5
-"""How long this replica is given to learn of a credential that was made a moment ago."""
+"""How long to wait for a newly created credential to be replicated to this replica."""
 
 
 class Logins:
-    """Admits callers whose credentials this replica knows, so that others cost the leader nothing.
-    The leader's handler still checks each request."""
+    """Checks credentials locally, so that unauthenticated callers put no load on the leader.
+
+    This replica's copy of the users may be stale, so the leader still checks each request.
+    """
 
     def __init__(self, handler: Handler, backend: Replicator, sessions: ProxySessions) -> None:
         self._handler = handler
@@ -32,7 +34,7 @@ class Logins:
         self._sessions = sessions
 
     async def principal_of(self, caller: CallCredentials) -> Principal:
-        """The principal of a caller. Raises GrpcError if its credentials are not valid."""
+        """Return the caller's principal. Raises GrpcError if the credentials are invalid."""
         if self._backend.config.auth is None:
             return ANONYMOUS
         if not (caller.token or caller.common_name):
@@ -45,8 +47,11 @@ class Logins:
     async def authenticate(
         self, request: schema.AuthenticateRequest
     ) -> schema.AuthenticateResponse:
-        """Answer Authenticate. The password is a token of the user, and is also the token for later
-        calls, so that it is valid on every replica and until it is revoked."""
+        """Handle Authenticate.
+
+        The password is one of the user's tokens. The same token is returned for later calls, so it
+        is valid on every replica until it expires or is revoked.
+        """
         if self._backend.config.auth is None:
             raise EtcdError.AUTHENTICATION_OFF.error()
         principal = await self._admit(Principal.of(token=request.password), EtcdError.LOGIN_FAILED)
@@ -56,20 +61,20 @@ class Logins:
             except Unauthenticated:
                 raise EtcdError.LOGIN_FAILED.error() from None
         if identity.user != request.name:
-            raise self._refused(EtcdError.LOGIN_FAILED)
+            raise self._reject(EtcdError.LOGIN_FAILED)
         response = schema.AuthenticateResponse(token=request.password)
         response.header.revision = self._backend.machine.revision
         return response
 
-    async def _admit(self, principal: Principal, refusal: EtcdError) -> Principal:
+    async def _admit(self, principal: Principal, rejection: EtcdError) -> Principal:
         if not self._handler.knows(principal):
             await asyncio.sleep(CATCH_UP_S)
             if not self._handler.knows(principal):
                 is_current = self._backend.unready_reason() is None
-                raise self._refused(refusal) if is_current else EtcdError.NO_LEADER.error()
+                raise self._reject(rejection) if is_current else EtcdError.NO_LEADER.error()
         return principal
 
-    def _refused(self, refusal: EtcdError) -> GrpcError:
-        text = "rejected a login from a client of etcd's API: its credentials are not valid"
+    def _reject(self, rejection: EtcdError) -> GrpcError:
+        text = "rejected a login from an etcd client: invalid credentials"
         self._backend.events.warn(messages.EventKind.LOGIN, text)
-        return refusal.error()
+        return rejection.error()

@@ -1,9 +1,10 @@
-"""A connection to the port for etcd's API: its buffers, and its turns on the event loop.
+"""A connection from an etcd client: its buffers, and its fair share of the event loop.
 
-HTTP in Python is slow, and one read from a socket can hold thousands of frames. So a connection
-works on its input in turns of a few steps. One that needs more than a turn stops reading and queues
-for the next, and the whole queue gets one turn's work in each round of the event loop. Clients that
-flood therefore wait for each other, and the replica and the other clients get the rest of the time.
+Parsing HTTP in Python is slow, and one socket read can contain thousands of frames. A connection
+therefore processes its input in time slices of a few steps. If it needs more than one slice, it
+stops reading and joins a run queue, and the whole queue gets one slice of work per iteration of
+the event loop. Clients that flood the port thus only delay each other; without this, they could
+delay the replica's heartbeats and cause an election.
 """
 
 from __future__ import annotations
@@ -16,14 +17,14 @@ from typing import Protocol, cast
 from quorate._util.net import set_keepalive
 from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import HANDSHAKE_S, Connections, common_name
-from quorate.service.server.etcd.calls import CallCredentials
+from quorate.service.server.etcd.interfaces import CallCredentials
 
-TURN_STEPS = 64
-"""The work of one turn. A step is about as much work as a small frame of HTTP/2."""
+SLICE_STEPS = 64
+"""The work in one time slice. A step is about the work of parsing a small HTTP/2 frame."""
 UNREAD_BYTES_MAX = 64 << 10
-"""With more input than this that its session cannot use yet, a connection stops reading."""
+"""A connection stops reading when it has buffered more unprocessed input than this."""
 WRITE_BYTES = 64 << 10
-"""Output is collected until the next round of the event loop, or until there is this much."""
+"""Output is buffered until the next iteration of the event loop, or until it reaches this size."""
 
 
 class HttpSession(Protocol):
@@ -31,11 +32,13 @@ class HttpSession(Protocol):
 
     @property
     def buffered_bytes(self) -> int:
-        """The memory of its calls."""
+        """The memory used by the session's calls, in bytes."""
 
     def step(self, received: bytearray) -> int:
-        """Do a little work, and remove the input that it used. Returns the number of steps that
-        this is worth, or 0 if there is nothing to do."""
+        """Do a little work, and remove the consumed input from `received`.
+
+        Returns the cost of the work in steps, or 0 if there is nothing to do.
+        """
 
     def on_writable(self) -> None:
         """Note that the connection is no longer congested."""
@@ -47,16 +50,16 @@ class HttpSession(Protocol):
         """Cancel all calls."""
 
 
-class Turns:
-    """A queue of connections that have more to do."""
+class RunQueue:
+    """A round-robin queue of connections that have pending work."""
 
     def __init__(self) -> None:
         self._waiting: deque[Callable[[], int]] = deque()
         self._is_scheduled = False
 
-    def request(self, turn: Callable[[], int]) -> None:
-        """Call `turn` after those that are already waiting. It returns the steps that it took."""
-        self._waiting.append(turn)
+    def request(self, run_slice: Callable[[], int]) -> None:
+        """Queue a call of `run_slice`, which returns the number of steps that it took."""
+        self._waiting.append(run_slice)
         self._schedule()
 
     def _schedule(self) -> None:
@@ -67,7 +70,7 @@ class Turns:
     def _serve(self) -> None:
         steps = 0
         try:
-            while self._waiting and steps < TURN_STEPS:
+            while self._waiting and steps < SLICE_STEPS:
                 steps += 1 + self._waiting.popleft()()
         finally:
             self._is_scheduled = False
@@ -75,15 +78,15 @@ class Turns:
 
 
 class Port:
-    """The things that all connections to the port share.
+    """The state that all connections to the port share.
 
     Attributes:
-        connections: The limits of the replica, which count its native clients, too.
+        connections: The replica's connection limits, which also count its native clients.
         knows: Returns whether credentials are valid, or none are needed.
-        open_session: Returns the session for a connection, given its first bytes, or None if they
-            are too few to tell.
-        client_turns: The queue of the connections that have logged in.
-        stranger_turns: The queue of the others.
+        open_session: Returns the session for a connection, given its first bytes, or None if more
+            bytes are needed to detect the HTTP version.
+        authenticated_queue: The run queue of the connections that have logged in.
+        unauthenticated_queue: The run queue of the other connections.
     """
 
     def __init__(
@@ -95,8 +98,8 @@ class Port:
         self.connections = connections
         self.knows = knows
         self.open_session = open_session
-        self.client_turns = Turns()
-        self.stranger_turns = Turns()
+        self.authenticated_queue = RunQueue()
+        self.unauthenticated_queue = RunQueue()
 
 
 class EtcdClientConnection(asyncio.Protocol):
@@ -117,7 +120,7 @@ class EtcdClientConnection(asyncio.Protocol):
         self._received = bytearray()
         self._unsent = bytearray()
         self._common_name = ""
-        self._is_stranger = True
+        self._is_authenticated = False
         self._is_queued = False
         self._is_reading = True
 
@@ -128,7 +131,7 @@ class EtcdClientConnection(asyncio.Protocol):
         peer = transport.get_extra_info("peername")
         self.host = peer[0] if isinstance(peer, tuple) else ""
         if self.host:
-            set_keepalive(transport)  # or the watches of a host that has vanished would stay
+            set_keepalive(transport)  # otherwise the watches of a vanished host would leak
         self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
         self._connections.add(self)
 
@@ -154,7 +157,7 @@ class EtcdClientConnection(asyncio.Protocol):
         if self._is_queued:
             self._update_reading()
         else:
-            self._take_turn()
+            self._run_slice()
 
     def pause_writing(self) -> None:
         self.congested = True
@@ -166,11 +169,11 @@ class EtcdClientConnection(asyncio.Protocol):
         if self._session is not None:
             self._session.on_writable()
 
-    def _take_turn(self) -> int:
+    def _run_slice(self) -> int:
         self._is_queued = False
         steps = 0
         while self._session is not None and self._is_open and not self.congested:
-            if steps >= TURN_STEPS:
+            if steps >= SLICE_STEPS:
                 self.wake()
                 break
             if not (done := self._session.step(self._received)):
@@ -195,11 +198,14 @@ class EtcdClientConnection(asyncio.Protocol):
     # For the session.
 
     def wake(self) -> None:
-        """Queue for a turn, because the session has more to do."""
+        """Join the run queue, because the session has more work to do."""
         if not self._is_queued:
             self._is_queued = True
-            turns = self._port.stranger_turns if self._is_stranger else self._port.client_turns
-            turns.request(self._take_turn)
+            port = self._port
+            queue = (
+                port.authenticated_queue if self._is_authenticated else port.unauthenticated_queue
+            )
+            queue.request(self._run_slice)
 
     def identify(self, headers: Mapping[bytes, bytes]) -> CallCredentials:
         """Return the sender of a call with this metadata. Valid credentials log the client in."""
@@ -210,10 +216,10 @@ class EtcdClientConnection(asyncio.Protocol):
             requires_leader=headers.get(b"hasleader") == b"true",
             address=self.host,
         )
-        if self._is_stranger and self._port.knows(
+        if not self._is_authenticated and self._port.knows(
             Principal.of(token=caller.token, common_name=caller.common_name)
         ):
-            self._is_stranger = False
+            self._is_authenticated = True
             self._connections.admit(self)
         return caller
 
@@ -222,7 +228,7 @@ class EtcdClientConnection(asyncio.Protocol):
         self._connections.count_traffic(size)
 
     def write(self, data: bytes) -> None:
-        """Send bytes, unless the client has gone."""
+        """Send bytes, unless the client has disconnected."""
         if not data or not self._is_open:
             return
         if not self._unsent:
@@ -231,9 +237,9 @@ class EtcdClientConnection(asyncio.Protocol):
         if len(self._unsent) >= WRITE_BYTES:
             self._flush()
 
-    def reject(self, offence: str) -> None:
-        """Close the connection to a client that has broken the rules."""
-        self._connections.warn(f"a client of etcd's API {offence}, and was disconnected")
+    def reject(self, violation: str) -> None:
+        """Close the connection of a client that has violated the protocol or a limit."""
+        self._connections.warn(f"disconnected an etcd client that {violation}")
         self.hang_up()
 
     def hang_up(self) -> None:
@@ -262,7 +268,7 @@ class EtcdClientConnection(asyncio.Protocol):
         return own + (0 if self._session is None else self._session.buffered_bytes)
 
     def close(self) -> None:
-        """End the calls with an error, and close the connection, because the replica stops."""
+        """Fail all calls and close the connection, because the replica is shutting down."""
         if self._session is not None and self._is_open:
             self._session.stop()
         self.hang_up()

@@ -19,8 +19,7 @@ from hpack import NeverIndexedHeaderTuple
 
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
-from quorate.service.server.etcd.connection import EtcdClientConnection
-from quorate.service.server.etcd.dispatch import (
+from quorate.service.server.etcd.call_dispatch import (
     CALL_BYTES,
     MESSAGE_BYTES,
     REQUEST_BYTES_MAX,
@@ -28,10 +27,11 @@ from quorate.service.server.etcd.dispatch import (
     CallDispatcher,
     GrpcCall,
 )
+from quorate.service.server.etcd.connection import EtcdClientConnection
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 STREAMS_MAX = 1024
-"""The most open calls on a connection. Clients are told, and make further calls wait."""
+"""The maximum number of open calls per connection. Clients are told, and queue further calls."""
 HEADER_BYTES_MAX = 16 << 10
 STREAM_WINDOW_BYTES = 256 << 10
 """How far a client may run ahead of the API on one stream."""
@@ -50,16 +50,16 @@ _UNESCAPED = "".join(chr(code) for code in range(0x20, 0x7F) if chr(code) != "%"
 _STATUS_CHARACTERS_MAX = 1000
 
 
-class Allowance:
-    """Tells a flood from a busy client: frames must lead to answers, or be rare.
+class FrameLimiter:
+    """A token bucket that distinguishes a flood of frames from a busy client.
 
-    One rule covers floods of pings, settings, priorities, empty frames, and calls that are reset at
-    once. Each frame is charged, and answers, payload and the passing of time pay it back.
+    One rule covers floods of pings, settings, priorities, empty frames, and calls that are reset
+    immediately. Each frame costs one token. Responses, payload and elapsed time refill the bucket.
     """
 
     FRAMES_MAX = 4 * STREAMS_MAX  # enough to open all streams, and to reset them again
     FRAMES_PER_S = 200
-    FRAMES_PER_ANSWER = 8
+    FRAMES_PER_RESPONSE = 8
     PAYLOAD_BYTES_PER_FRAME = 256
 
     def __init__(self) -> None:
@@ -75,9 +75,9 @@ class Allowance:
         self._frames = min(self._frames + earned, self.FRAMES_MAX) - frames
         return self._frames >= 0
 
-    def credit(self, *, answers: int = 0, payload_bytes: int = 0) -> None:
+    def credit(self, *, responses: int = 0, payload_bytes: int = 0) -> None:
         """Note useful traffic in either direction."""
-        self._frames += answers * self.FRAMES_PER_ANSWER
+        self._frames += responses * self.FRAMES_PER_RESPONSE
         self._frames += payload_bytes / self.PAYLOAD_BYTES_PER_FRAME
 
 
@@ -111,7 +111,7 @@ class _StateMachine(H2Connection):
     def open_inbound_streams(self) -> int:
         """An upper bound, which is exact at the limit.
 
-        h2 asks at each new stream, and then visits all streams to drop those that are closed. Doing
+        h2 reads this for each new stream, and then visits all streams to drop closed ones. Doing
         that only when their number has doubled keeps open watches from slowing down other calls.
         """
         if len(self.streams) < self._recount_at:
@@ -122,18 +122,18 @@ class _StateMachine(H2Connection):
 
 
 class GrpcSession:
-    """The calls on one HTTP/2 connection. It is made once the client's preface has arrived.
+    """The calls on one HTTP/2 connection. Created once the client's preface has arrived.
 
     Attributes:
-        connection: The connection below.
-        h2: The state of the protocol.
-        allowance: The frames that the client may still send.
+        connection: The underlying connection.
+        h2: The HTTP/2 protocol state.
+        frame_limiter: Limits the rate of the client's frames.
     """
 
     def __init__(self, connection: EtcdClientConnection, dispatcher: CallDispatcher) -> None:
         self.connection = connection
         self.h2 = _StateMachine()
-        self.allowance = Allowance()
+        self.frame_limiter = FrameLimiter()
         self._dispatcher = dispatcher
         self._streams: dict[int, _Stream] = {}
         self._blocked: dict[_Stream, None] = {}  # those with output, the longest waiting first
@@ -146,7 +146,7 @@ class GrpcSession:
 
     @property
     def buffered_bytes(self) -> int:
-        """The memory of its calls."""
+        """The memory used by the session's calls, in bytes."""
         return sum(stream.buffered_bytes for stream in self._streams.values())
 
     def step(self, received: bytearray) -> int:
@@ -163,7 +163,7 @@ class GrpcSession:
         kind = received[3]
         header_bytes = length + (self._header_bytes if kind == _CONTINUATION else 0)
         if length > self.h2.max_inbound_frame_size:
-            return self._reject(ErrorCodes.FRAME_SIZE_ERROR, "sent too large a frame")
+            return self._reject(ErrorCodes.FRAME_SIZE_ERROR, "sent an oversized frame")
         if kind in (_HEADERS, _CONTINUATION) and header_bytes > HEADER_BYTES_MAX:
             return self._reject(ErrorCodes.ENHANCE_YOUR_CALM, "sent too many headers")
         end = _FRAME_HEADER_BYTES + length
@@ -171,7 +171,7 @@ class GrpcSession:
             return 0
         self._header_bytes = header_bytes
 
-        if not self.allowance.charge(1):
+        if not self.frame_limiter.charge(1):
             return self._reject(ErrorCodes.ENHANCE_YOUR_CALM, "sent a flood of frames")
         data = bytes(received[:end])
         del received[:end]
@@ -215,7 +215,7 @@ class GrpcSession:
             case events.RequestReceived():
                 self._open(event.stream_id, dict(event.headers), event.stream_ended is not None)
             case events.DataReceived():
-                self.allowance.credit(payload_bytes=len(event.data))
+                self.frame_limiter.credit(payload_bytes=len(event.data))
                 self._reopen_window()
                 if stream is not None:
                     requests = stream.on_data(event.data, event.stream_ended is not None)
@@ -249,10 +249,10 @@ class GrpcSession:
         if used > CONNECTION_WINDOW_BYTES // 2:
             self.h2.increment_flow_control_window(used)
 
-    def _reject(self, code: ErrorCodes, offence: str) -> int:
-        self.h2.close_connection(code, f"the client {offence}".encode())
+    def _reject(self, code: ErrorCodes, violation: str) -> int:
+        self.h2.close_connection(code, f"the client {violation}".encode())
         self.flush()
-        self.connection.reject(offence)
+        self.connection.reject(violation)
         return 0
 
     def _drop(self, stream: _Stream) -> None:
@@ -352,7 +352,7 @@ class _Stream:
         if not self._output:
             self._drained.set()
         sent_bytes = size_before - len(self._output)
-        self._session.allowance.credit(payload_bytes=sent_bytes)
+        self._session.frame_limiter.credit(payload_bytes=sent_bytes)
         return sent_bytes > 0
 
     def send_status(self) -> bool:
@@ -400,7 +400,7 @@ class _Stream:
         data = frame(response)
         self._output += data
         self._drained.clear()
-        self._session.allowance.credit(answers=1)
+        self._session.frame_limiter.credit(responses=1)
         self._session.pump(self)
         self._session.connection.count(min(len(data), len(self._output)))
 
@@ -415,7 +415,7 @@ class _Stream:
             text = quote(error.message[:_STATUS_CHARACTERS_MAX], _UNESCAPED, errors="replace")
             # The client chooses the size of the table of indexed headers.
             self._trailers.append(NeverIndexedHeaderTuple(b"grpc-message", text.encode()))
-        self._session.allowance.credit(answers=1)
+        self._session.frame_limiter.credit(responses=1)
         self._session.pump(self)
 
 

@@ -13,15 +13,15 @@ from google.protobuf.message import Message
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.service.etcd.grpc import GrpcError, StatusCode
-from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX
+from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX
 
 OBJECT_BYTES_MAX = REQUEST_BYTES_MAX * 3 // 2
 """Keys and values are a third longer in base64."""
 PUNCTUATION_MAX = 16_384
-"""The most brackets and commas in a request. Decoding takes time for each, and cannot pause."""
+"""The maximum number of brackets and commas in a request. Decoding blocks the event loop."""
 DEPTH_MAX = 100
-TURN_BYTES = 8 << 10
-"""How much of a large response is converted before other tasks get a turn."""
+SLICE_BYTES = 8 << 10
+"""How much of a large response is converted before yielding to the event loop."""
 
 _SIGNIFICANT = re.compile(rb'[][{},"\\]')
 _BASE64 = re.compile(r"[\w+/\r\n-]*+=*[\r\n]*", re.ASCII)
@@ -29,12 +29,12 @@ _NOT_BLANK = re.compile(rb"\S")
 
 
 class Splitter:
-    """Splits a body into its JSON objects, and refuses those that would be costly to decode.
+    """Splits a body into its JSON objects, and rejects those that would be costly to decode.
 
     The requests of a stream follow each other without a separator, and may arrive in any pieces.
 
     Attributes:
-        scanned: How many significant characters it has looked at, as a measure of its work.
+        scanned: The number of significant characters scanned so far, as a measure of work.
     """
 
     def __init__(self) -> None:
@@ -61,7 +61,8 @@ class Splitter:
             self._punctuation = 0
         if len(self._buffer) > OBJECT_BYTES_MAX:
             raise GrpcError(
-                StatusCode.RESOURCE_EXHAUSTED, f"the request has more than {OBJECT_BYTES_MAX} bytes"
+                StatusCode.RESOURCE_EXHAUSTED,
+                f"request is too large (limit {OBJECT_BYTES_MAX} bytes)",
             )
         return objects
 
@@ -87,7 +88,8 @@ class Splitter:
                 self._depth += (character in b"{[") - (character in b"]}")
                 if self._depth > DEPTH_MAX or self._punctuation > PUNCTUATION_MAX:
                     raise GrpcError(
-                        StatusCode.INVALID_ARGUMENT, "the request has too many parts or levels"
+                        StatusCode.INVALID_ARGUMENT,
+                        "request has too many elements or is nested too deeply",
                     )
                 if self._depth == 0:
                     return True
@@ -107,8 +109,8 @@ def decode(raw: bytes, kind: type[Message]) -> Message:
 def _known(value: Any, descriptor: Any) -> Any:
     """Return a value without its unknown fields, and check its base64.
 
-    protobuf can ignore unknown fields, but then takes a mistyped enum for the default. It also
-    skips characters that are not base64, and so would write to another key than was meant.
+    protobuf can ignore unknown fields, but then treats a misspelled enum as the default value. It
+    also skips characters that are not base64, and so would write to a different key than intended.
     """
     if isinstance(value, list):
         return [_known(each, descriptor) for each in value]
@@ -120,9 +122,9 @@ def _known(value: Any, descriptor: Any) -> Any:
         if field is None:
             continue
         if field.type == field.TYPE_BYTES and isinstance(each, str) and not _BASE64.fullmatch(each):
-            raise json_format.ParseError(f"{name} is not base64")
+            raise json_format.ParseError(f"{name} must be base64")
         if field.type == field.TYPE_ENUM and isinstance(each, bool):  # protobuf only warns
-            raise json_format.ParseError(f"{name} is not a name or a number")
+            raise json_format.ParseError(f"{name} must be an enum name or number, got a boolean")
         known[field.name] = _known(each, field.message_type)
     return known
 
@@ -132,28 +134,28 @@ def fields_of(message: Message) -> dict[str, Any]:
     return json_format.MessageToDict(message, preserving_proto_field_name=True)
 
 
-async def fields_in_turns(message: Message) -> dict[str, Any]:
+async def fields_in_slices(message: Message) -> dict[str, Any]:
     """Like `fields_of`, but let other tasks run: a large range takes seconds to convert."""
-    if message.ByteSize() <= TURN_BYTES:
+    if message.ByteSize() <= SLICE_BYTES:
         return fields_of(message)
     fields: dict[str, Any] = {}
     for field, value in message.ListFields():
         if field.message_type is None:
             fields |= fields_of(type(message)(**{field.name: value}))
         elif isinstance(value, Message):
-            fields[field.name] = await fields_in_turns(value)
+            fields[field.name] = await fields_in_slices(value)
         else:
-            fields[field.name] = await _list_in_turns(value)
+            fields[field.name] = await _list_in_slices(value)
     return fields
 
 
-async def _list_in_turns(messages: Iterable[Message]) -> list[dict[str, Any]]:
+async def _list_in_slices(messages: Iterable[Message]) -> list[dict[str, Any]]:
     converted = []
     size = 0
     for message in messages:
-        converted.append(await fields_in_turns(message))
+        converted.append(await fields_in_slices(message))
         size += message.ByteSize()
-        if size >= TURN_BYTES:
+        if size >= SLICE_BYTES:
             size = 0
             await asyncio.sleep(0)
     return converted

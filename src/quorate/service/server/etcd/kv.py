@@ -12,18 +12,19 @@ from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
-from quorate.service.server.etcd import commands, ranges
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd import kv_commands, range_reader
+from quorate.service.server.etcd.proxy_sessions import ProxySession
 
 READ_ATTEMPTS = 3
-"""How often a read of the present begins, if its revision is compacted before its last page."""
+"""The attempts at reading the current revision, which may be compacted before the last page."""
 
 
 async def read_range(session: ProxySession, request: schema.RangeRequest) -> schema.RangeResponse:
-    """Answer Range. A serializable read is linearizable, too."""
-    query = commands.range_of(request)
+    """Handle Range. A serializable read is linearizable, too."""
+    query = kv_commands.range_of(request)
     if query.revision is not None:
-        current = (await session.info()).revision  # first: a large answer must not wait for it
+        # Read this first, so that a large response is not held in memory while waiting for it.
+        current = (await session.info()).revision
         response = await _read(session, request, query)
         response.header.revision = max(current, query.revision)
         return response
@@ -39,13 +40,13 @@ async def _read(
     page = await session.page(query)
     response = schema.RangeResponse()
     response.header.revision = page.revision
-    await ranges.RangeReader(session).answer(request, query, page, response)
+    await range_reader.RangeReader(session).fill_response(request, query, page, response)
     return response
 
 
 async def put(session: ProxySession, request: schema.PutRequest) -> schema.PutResponse:
-    """Answer Put."""
-    result = await session.write(commands.put_of(request))
+    """Handle Put."""
+    result = await session.write(kv_commands.put_of(request))
     response = schema.PutResponse()
     response.header.revision = result.revision
     if request.prev_kv:
@@ -57,8 +58,8 @@ async def put(session: ProxySession, request: schema.PutRequest) -> schema.PutRe
 async def delete_range(
     session: ProxySession, request: schema.DeleteRangeRequest
 ) -> schema.DeleteRangeResponse:
-    """Answer DeleteRange."""
-    command = commands.delete_of(request)
+    """Handle DeleteRange."""
+    command = kv_commands.delete_of(request)
     result = await session.write(command)
     response = schema.DeleteRangeResponse()
     with _already_applied():
@@ -68,8 +69,8 @@ async def delete_range(
 
 
 async def txn(session: ProxySession, request: schema.TxnRequest) -> schema.TxnResponse:
-    """Answer Txn."""
-    command = commands.txn_of(request)
+    """Handle Txn."""
+    command = kv_commands.txn_of(request)
     result = await session.write(command)
     response = schema.TxnResponse()
     with _already_applied():
@@ -82,7 +83,7 @@ async def txn(session: ProxySession, request: schema.TxnRequest) -> schema.TxnRe
 async def compact(
     session: ProxySession, request: schema.CompactionRequest
 ) -> schema.CompactionResponse:
-    """Answer Compact."""
+    """Handle Compact."""
     if request.revision < 0:
         raise EtcdError.COMPACTED.error()
     revision = min(request.revision, messages.COMMAND_NUMBER_MAX)
@@ -96,7 +97,12 @@ async def compact(
 
 @contextlib.contextmanager
 def _already_applied() -> Iterator[None]:
-    """Keep the error of a later read from suggesting that the command had no effect."""
+    """Report an error after a write as INCOMPLETE, which says that the write was applied.
+
+    Suppose a delete is committed, and the read that fetches the previous values then fails with
+    "revision has been compacted". A client that saw that error would conclude that nothing was
+    deleted, and might retry, deleting keys that were created in the meantime.
+    """
     try:
         yield
     except (ServiceError, GrpcError) as error:
@@ -108,7 +114,7 @@ def _steps(
 ) -> list[tuple[messages.Operation, WriteResult | RangeResult]]:
     """The operations of the branch that was taken, with their results."""
     branch = command.success if result.succeeded else command.failure
-    if len(branch) != len(result.results):  # it was sent again, and the store had dropped them
+    if len(branch) != len(result.results):  # a retry, whose cached results were already evicted
         raise EtcdError.INCOMPLETE.error()
     return list(zip(branch, result.results, strict=True))
 
@@ -123,14 +129,14 @@ def _count_writes(operation: messages.Operation, result: WriteResult | RangeResu
 
 
 class _ResponseWriter:
-    """Turns the result of a command into a response, one operation after the other.
+    """RunQueue the result of a command into a response, one operation after the other.
 
-    A result holds about 1 MiB of items. The others are read afterwards, at the revision before the
-    command or after it. This fails only for a range that was read between two writes.
+    A result holds about 1 MiB of items. The rest is read afterwards, at the revision before or
+    after the command. A range that was read between two writes matches neither, and so fails.
     """
 
     def __init__(self, session: ProxySession, result: WriteResult, writes: int) -> None:
-        self._reader = ranges.RangeReader(session)
+        self._reader = range_reader.RangeReader(session)
         self._before = result.revision - 1 if writes else result.revision
         self._revision = self._before  # after the operations so far
         self._writes_left = writes
@@ -167,7 +173,7 @@ class _ResponseWriter:
         if request.prev_kv and result.truncated and not previous:
             previous = await self._read_before(request.key, None)
         for item in previous:
-            ranges.fill(response.prev_kv, item)
+            range_reader.fill(response.prev_kv, item)
 
     async def fill_delete(
         self,
@@ -176,7 +182,7 @@ class _ResponseWriter:
         response: schema.DeleteRangeResponse,
     ) -> None:
         assert isinstance(result, WriteResult)
-        if isinstance(command, messages.Txn):  # it spares the service's own keys
+        if isinstance(command, messages.Txn):  # a delete that was split around the reserved keys
             for part, found in _steps(command, result):
                 await self.fill_delete(part, found, response)
             return
@@ -189,7 +195,7 @@ class _ResponseWriter:
             previous = await self._read_before(command.key, command.end)
             if len(previous) != result.deleted:  # an earlier operation has changed the range
                 raise EtcdError.INCOMPLETE.error()
-        await ranges.extend(response.prev_kvs, previous)
+        await range_reader.extend(response.prev_kvs, previous)
 
     async def _fill_range(
         self,
@@ -199,10 +205,10 @@ class _ResponseWriter:
         response: schema.RangeResponse,
     ) -> None:
         is_between_writes = page.revision > self._before and self._writes_left > 0
-        if is_between_writes and not ranges.is_complete(query, page):
+        if is_between_writes and not range_reader.is_complete(query, page):
             raise EtcdError.INCOMPLETE.error()
         response.header.revision = self._revision
-        await self._reader.answer(request, query, page, response)
+        await self._reader.fill_response(request, query, page, response)
 
     def _note_write(self, result: WriteResult) -> None:
         self._revision = result.revision

@@ -1,5 +1,7 @@
-"""The way from the front end to the leader's handler: a call within this process if this replica
-leads, and otherwise a native connection."""
+"""Connects the etcd front end to the leader's request handler.
+
+If this replica is the leader, the link is an in-process call. Otherwise it is a native connection.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +22,10 @@ if TYPE_CHECKING:
 
 
 class LocalLink:
-    """A Link to this replica's handler, and the handler's way back.
+    """An in-process Link to this replica's handler, which also receives the handler's responses.
 
-    Messages are not encoded. They arrive in the next turn of the event loop, because neither side
-    expects to be called while it sends.
+    Messages are not encoded. Responses are delivered in the next iteration of the event loop,
+    because neither side expects to be re-entered while it is sending.
     """
 
     congested = False
@@ -34,7 +36,7 @@ class LocalLink:
         self._principal = principal
         self._receiver = receiver
         self._loop = asyncio.get_running_loop()
-        self._answers: list[Any] = []
+        self._responses: list[Any] = []
         self.lost = asyncio.Event()
         self.hello = messages.Hello(now_ms=clock_ms())
         self.hello_at = self._loop.time()
@@ -50,16 +52,16 @@ class LocalLink:
             self._handler.handle(self._principal, message, self)
 
     def send(self, message: Any) -> None:
-        """Take an answer from the handler."""
-        if not self._answers:
+        """Accept a response from the handler."""
+        if not self._responses:
             self._loop.call_soon(self._deliver)
-        self._answers.append(message)
+        self._responses.append(message)
 
     def _deliver(self) -> None:
-        answers = self._answers
-        self._answers = []
+        responses = self._responses
+        self._responses = []
         self.heard_at = self._loop.time()
-        for message in answers:
+        for message in responses:
             if not self.lost.is_set():
                 self._receiver(self, message)
 
@@ -73,7 +75,7 @@ class LocalLink:
 
 
 class LeaderProxy(Connector):
-    """Connects one principal to the replica that this one takes for the leader."""
+    """Connects one principal to the replica that this replica believes to be the leader."""
 
     def __init__(
         self, principal: Principal, handler: Handler, backend: Replicator, tls: ReplicaTls | None
@@ -113,7 +115,7 @@ class LeaderProxy(Connector):
         return is_ours and hello.leads
 
     def _secured(self, link: ReplicaConnection, leader: str) -> asyncio.Protocol:
-        """With TLS, the leader must have the certificate that it shows to its peers."""
+        """Wrap the link in TLS, if enabled. The leader must present its peer certificate."""
         if self._tls is None:
             return link
         names = {endpoint: name for name, endpoint in self._backend.endpoints().items()}
@@ -121,5 +123,5 @@ class LeaderProxy(Connector):
         return self._tls.secure_peer(link, host, self._warn)
 
     def _warn(self, why: str) -> None:
-        text = f"cannot pass on the calls of etcd's clients, because TLS has failed on {why}"
+        text = f"cannot forward the calls of etcd clients to the leader: TLS failed on {why}"
         self._backend.events.warn(messages.EventKind.CLIENT, text)

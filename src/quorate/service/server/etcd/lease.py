@@ -8,19 +8,19 @@ from quorate.service.api import messages
 from quorate.service.api.results import WriteResult
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
-from quorate.service.server.etcd.calls import Stream
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd.interfaces import Stream
+from quorate.service.server.etcd.proxy_sessions import ProxySession
 
 TTL_MIN_S = 2
-"""A shorter lease is given this long, as in etcd."""
+"""A shorter TTL is raised to this value, as in etcd."""
 RENEWALS_MAX = 256
-"""How many renewals of one stream may wait for their results."""
+"""The maximum number of renewals in flight on one stream."""
 
 
 async def grant(
     session: ProxySession, request: schema.LeaseGrantRequest
 ) -> schema.LeaseGrantResponse:
-    """Answer LeaseGrant."""
+    """Handle LeaseGrant."""
     ttl_s = max(request.TTL, TTL_MIN_S)
     if 1000 * ttl_s > messages.LEASE_MS_MAX:
         raise EtcdError.TTL_TOO_LARGE.error()
@@ -33,7 +33,7 @@ async def grant(
 async def revoke(
     session: ProxySession, request: schema.LeaseRevokeRequest
 ) -> schema.LeaseRevokeResponse:
-    """Answer LeaseRevoke."""
+    """Handle LeaseRevoke."""
     result = await session.write(messages.Revoke(request.ID, guest=True))
     if not result.succeeded:
         raise EtcdError.LEASE_NOT_FOUND.error()
@@ -45,7 +45,7 @@ async def revoke(
 async def time_to_live(
     session: ProxySession, request: schema.LeaseTimeToLiveRequest
 ) -> schema.LeaseTimeToLiveResponse:
-    """Answer LeaseTimeToLive."""
+    """Handle LeaseTimeToLive."""
     result = await session.write(messages.TimeToLive(request.ID, request.keys))
     response = schema.LeaseTimeToLiveResponse(
         ID=request.ID,
@@ -63,7 +63,7 @@ async def time_to_live(
 async def list_leases(
     session: ProxySession, _: schema.LeaseLeasesRequest
 ) -> schema.LeaseLeasesResponse:
-    """Answer LeaseLeases."""
+    """Handle LeaseLeases."""
     ids = await session.read(messages.ListLeases())
     response = schema.LeaseLeasesResponse(leases=[schema.LeaseStatus(ID=id) for id in ids])
     response.header.revision = (await session.info()).revision
@@ -71,8 +71,10 @@ async def list_leases(
 
 
 class KeepAliveStream:
-    """Renews leases, and answers in order. A client renews all its leases on one stream, so a
-    renewal does not wait for the result of the one before."""
+    """Renews leases, and responds in request order.
+
+    A client renews all its leases on one stream, so renewals are pipelined.
+    """
 
     def __init__(self, session: ProxySession, stream: Stream) -> None:
         self._session = session
@@ -81,11 +83,11 @@ class KeepAliveStream:
         self._room = asyncio.Semaphore(RENEWALS_MAX)
 
     async def run(self) -> None:
-        """Serve the stream until the client has ended its side, and all is answered."""
+        """Serve the stream until the client has closed its side and all responses are sent."""
         try:
             async with asyncio.TaskGroup() as tasks:
                 tasks.create_task(self._renew())
-                tasks.create_task(self._answer())
+                tasks.create_task(self._respond())
         finally:
             while not self._renewals.empty():
                 renewal = self._renewals.get_nowait()
@@ -99,7 +101,7 @@ class KeepAliveStream:
             self._renewals.put_nowait((request.ID, result))
         self._renewals.put_nowait(None)
 
-    async def _answer(self) -> None:
+    async def _respond(self) -> None:
         while (renewal := await self._renewals.get()) is not None:
             id, pending = renewal
             result = await pending

@@ -1,4 +1,4 @@
-"""The port for etcd's API. The first bytes of a connection tell gRPC from JSON."""
+"""Listens on the etcd port, and detects gRPC or JSON from the first bytes of each connection."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from quorate.runtime.event_loop import listen
 from quorate.service.addresses import Address
 from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import Connections
-from quorate.service.server.etcd.calls import Api
+from quorate.service.server.etcd.call_dispatch import CallDispatcher
 from quorate.service.server.etcd.connection import EtcdClientConnection, HttpSession, Port
-from quorate.service.server.etcd.dispatch import CallDispatcher
-from quorate.service.server.etcd.gateway import JsonSession
 from quorate.service.server.etcd.http2 import PREFACE, GrpcSession
+from quorate.service.server.etcd.interfaces import Api
+from quorate.service.server.etcd.json_gateway import JsonSession
 
 if TYPE_CHECKING:
     from quorate.service.server.tls import ReplicaTls
@@ -24,7 +24,7 @@ class EtcdListener:
     """Serves an `Api` on one port.
 
     Args:
-        api: Answers the calls.
+        api: Serves the calls.
         knows: Returns whether credentials are valid, or none are needed.
         connections: The limits that its clients count against.
         tls: The replica's certificate, if it has one.

@@ -1,7 +1,7 @@
 """etcd's Lock service.
 
 It uses the same keys as the mutex of etcd's Go client, so the two exclude each other: each caller
-puts a key below the lock's name, and the oldest key holds the lock. These are not Quorate's locks.
+puts a key under the lock's name, and the oldest key holds the lock. These are not Quorate's locks.
 """
 
 from __future__ import annotations
@@ -16,20 +16,20 @@ from quorate.service.client.rpc.watch import WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError, StatusCode
-from quorate.service.server.etcd import commands, kv
-from quorate.service.server.etcd.ranges import RangeReader
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd import kv, kv_commands
+from quorate.service.server.etcd.proxy_sessions import ProxySession
+from quorate.service.server.etcd.range_reader import RangeReader
 
 DEFAULT_TTL_MS = 60_000
-"""The duration of the lease that a caller gets if it has none."""
+"""The TTL of the lease that is granted to a caller that passes none."""
 
 
 async def lock(session: ProxySession, request: schema.LockRequest) -> schema.LockResponse:
-    """Answer Lock, once the caller holds it."""
+    """Handle Lock. Returns once the caller holds the lock."""
     lease = request.lease or (await session.write(messages.Grant(DEFAULT_TTL_MS))).lease
     prefix = request.name + b"/"
     key = b"%s%x" % (prefix, lease)
-    put = commands.put_of(schema.PutRequest(key=key, lease=lease))
+    put = kv_commands.put_of(schema.PutRequest(key=key, lease=lease))
     is_absent = messages.Comparison(key, messages.Target.VERSION, messages.Relation.EQUAL, 0)
     try:
         await session.write(messages.Txn([is_absent], [put]))
@@ -37,21 +37,23 @@ async def lock(session: ProxySession, request: schema.LockRequest) -> schema.Loc
         raise GrpcError(StatusCode.UNKNOWN, EtcdError.LEASE_NOT_FOUND.text) from None
     response = schema.LockResponse(key=key)
     try:
-        response.header.revision = await _wait_for_turn(session, prefix, key)
-    except BaseException:  # also if the caller has gone: its lease may last much longer
+        response.header.revision = await _wait_until_oldest(session, prefix, key)
+    except BaseException:
+        # This includes cancellation. If a caller disconnected and its key stayed in the queue, the
+        # key would later hold the lock for nobody, until a lease that may last much longer expired.
         session.write(messages.Delete(key)).add_done_callback(lambda done: done.exception())
         raise
     return response
 
 
 async def unlock(session: ProxySession, request: schema.UnlockRequest) -> schema.UnlockResponse:
-    """Answer Unlock."""
+    """Handle Unlock."""
     deleted = await kv.delete_range(session, schema.DeleteRangeRequest(key=request.key))
     return schema.UnlockResponse(header=deleted.header)
 
 
-async def _wait_for_turn(session: ProxySession, prefix: bytes, key: bytes) -> int:
-    """Wait until no key in the queue is older than `key`, and return a revision at which it was."""
+async def _wait_until_oldest(session: ProxySession, prefix: bytes, key: bytes) -> int:
+    """Wait until `key` is the oldest in the queue, and return a revision at which that was true."""
     while True:
         with contextlib.suppress(Compacted):
             revision = (await session.info()).revision

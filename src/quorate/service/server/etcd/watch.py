@@ -1,4 +1,4 @@
-"""etcd's Watch service. Each watch of a stream is a native watch, which outlasts the leader."""
+"""etcd's Watch service. Each watch is backed by a native watch, which survives leader changes."""
 
 from __future__ import annotations
 
@@ -21,26 +21,26 @@ from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError, translate
 from quorate.service.etcd.schema import EventType, FilterType
-from quorate.service.server.etcd.calls import Stream
-from quorate.service.server.etcd.commands import span
-from quorate.service.server.etcd.ranges import fill
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd.interfaces import Stream
+from quorate.service.server.etcd.kv_commands import span
+from quorate.service.server.etcd.proxy_sessions import ProxySession
+from quorate.service.server.etcd.range_reader import fill
 
 NO_WATCH = -1
 """The `watch_id` of a response that is about all watches, or about one that was not created."""
 WATCHES_MAX = 10_000
-"""The most watches of one stream."""
+"""The maximum number of watches per stream."""
 UNSENT_BYTES_MAX = 2 << 20
-"""With more than this waiting for the client of a stream, its watches are suspended."""
-RESUME_PAUSE_S = 0.005
+"""A stream's watches are suspended while more than this is queued for the client."""
+RESUME_DELAY_S = 0.005
 RESPONSE_BYTES = 1 << 20
-"""The size at which a response takes no further revision, and a fragment no further event."""
+"""The size at which a response, or a fragment of one, is considered full."""
 MESSAGE_BYTES = 200
-"""About the memory that a response or an event takes without keys and values."""
+"""The approximate memory of a response or an event, without keys and values."""
 PROGRESS_NOTIFY_S = 60.0
 PROGRESS_ATTEMPTS = 5
 PROGRESS_RETRY_S = 0.02
-"""As in etcd, a request for progress gets no answer if a watch lags. It is tried a few times."""
+"""As in etcd, a progress request gets no response if a watch lags. It is retried a few times."""
 
 
 class _SendQueue:
@@ -61,8 +61,11 @@ class _SendQueue:
         self._size_bytes += MESSAGE_BYTES + size_bytes
 
     async def wait_for_room(self) -> None:
-        """Wait in line. Callers go on one by one, with each response that is sent or after a pause,
-        so that thousands of watches do not fetch their backlogs only to drop them again."""
+        """Wait until the queue has room.
+
+        Waiters resume one at a time, after each response that is sent or after a short delay, so
+        that thousands of watches do not fetch their backlogs only to drop them again.
+        """
         if self.is_full:
             self._waiters.append(asyncio.get_running_loop().create_future())
             await self._waiters[-1]
@@ -71,7 +74,7 @@ class _SendQueue:
         while True:
             while self._waiters and self._responses.empty():
                 self._admit()
-                await asyncio.sleep(RESUME_PAUSE_S)
+                await asyncio.sleep(RESUME_DELAY_S)
             response, size_bytes = await self._responses.get()
             await self._stream.send(response)
             self._size_bytes -= size_bytes
@@ -88,8 +91,8 @@ class _SendQueue:
 class _Watcher:
     """One watch of a stream.
 
-    If the client does not read, the native watch is ended, and later begins again where it was. The
-    store's history holds the changes meanwhile.
+    If the client stops reading, the native watch is ended, and later restarted from `position`. In
+    the meantime, the changes are kept in the store's history instead of being buffered here.
 
     Attributes:
         position: All changes up to this revision have gone to the send queue.
@@ -118,8 +121,12 @@ class _Watcher:
         self._native: WatchBuffer | None = None
 
     def is_at(self, revision: int) -> bool:
-        """Whether the client may be told that the watch has reached a revision, which a read has
-        just returned."""
+        """Return whether every event up to `revision`, which a read just returned, is queued.
+
+        A client resumes after the last revision that it was told about. Suppose a progress
+        notification for revision 12 overtook an event of revision 11, and the connection then
+        broke: the client would resume at 13, and never see that event.
+        """
         native = self._native
         if native is None or native.is_catching_up:
             return False
@@ -128,7 +135,7 @@ class _Watcher:
         return max(self.position, self.request.start_revision) <= revision
 
     async def run(self) -> None:
-        """Pass on changes until that is no longer possible."""
+        """Forward changes until the history is compacted or permission is denied."""
         if 0 < self.request.start_revision < self._store.compacted:
             return self._end(compact_revision=self._store.compacted)
         try:
@@ -153,7 +160,7 @@ class _Watcher:
         )
 
     async def _follow(self) -> None:
-        """Pass on changes until the send queue is full."""
+        """Forward changes until the send queue is full."""
         request = self.request
         start, end = span(request.key or b"\0", request.range_end)
         store_id = self._store.store_id
@@ -170,14 +177,14 @@ class _Watcher:
                 while native.changes and size_bytes < RESPONSE_BYTES // 2:
                     changes.append(await native.next())
                     size_bytes += _size_bytes(changes[-1])
-                self._pass_on(changes)
+                self._forward(changes)
                 if native.changes:
                     await asyncio.sleep(0)  # a client that reads must not seem to have stopped
         finally:
             self._native = None
             self._session.dispatcher.end_watch(native)
 
-    def _pass_on(self, changes: list[Change]) -> None:
+    def _forward(self, changes: list[Change]) -> None:
         self.position = changes[-1].revision
         response = self._new_response()
         size_bytes = 0
@@ -252,23 +259,25 @@ class WatchStream:
 
     async def _create(self, request: schema.WatchCreateRequest) -> None:
         start, end = span(request.key or b"\0", request.range_end)
-        objection = await self._objection(request, start, end)
+        reason = await self._rejection_reason(request, start, end)
         store = await self._session.info()
-        if objection:
-            refusal = schema.WatchResponse(
-                watch_id=NO_WATCH, created=True, canceled=True, cancel_reason=objection
+        if reason:
+            rejection = schema.WatchResponse(
+                watch_id=NO_WATCH, created=True, canceled=True, cancel_reason=reason
             )
-            return self._respond(store.revision, refusal)
+            return self._respond(store.revision, rejection)
         id = request.watch_id or next(id for id in self._ids if id not in self._watchers)
         self._respond(store.revision, schema.WatchResponse(watch_id=id, created=True))
         watcher = _Watcher(id, _trimmed(request), store, self._session, self._send_queue)
         self._watchers[id] = watcher, self._tasks.create_task(watcher.run())
 
-    async def _objection(self, request: schema.WatchCreateRequest, start: bytes, end: bytes) -> str:
-        """Why a watch cannot be created; "" if it can."""
+    async def _rejection_reason(
+        self, request: schema.WatchCreateRequest, start: bytes, end: bytes
+    ) -> str:
+        """Return the reason why a watch cannot be created, or "" if it can."""
         if request.start_revision < 0:
             return EtcdError.COMPACTED.text
-        try:  # this needs the same right as the watch, whose refusal would come too late
+        try:  # check the permission now: the native watch would be denied only after `created`
             await self._session.read(messages.Range(start, end, count_only=True))
         except (*ACCESS_ERRORS, InvalidArgument) as error:
             return _reason(error)
@@ -277,7 +286,7 @@ class WatchStream:
         if request.watch_id and request.watch_id in self._watchers:
             return "mvcc: duplicate watch ID provided on the WatchStream"
         if len(self._watchers) >= WATCHES_MAX:
-            return f"quorate: a stream has at most {WATCHES_MAX:,} watches"
+            return f"quorate: too many watches on one stream (limit {WATCHES_MAX:,})"
         return ""
 
     async def _cancel(self, id: int) -> None:
@@ -290,7 +299,7 @@ class WatchStream:
             self._respond(revision or watcher.position, response)
 
     async def _revision(self) -> int | None:
-        """The store's revision; None without a leader, for which the watches go on waiting."""
+        """Return the store's revision, or None if there is no leader. The watches stay open."""
         try:
             return (await self._session.info()).revision
         except Unavailable:
@@ -340,9 +349,9 @@ def _trimmed(request: schema.WatchCreateRequest) -> schema.WatchCreateRequest:
 
 def _reason(error: ServiceError) -> str:
     """An error as Go prints it. etcd's client looks for these texts in `cancel_reason`."""
-    refusal = translate(error)
-    code = refusal.status.name.title().replace("_", "")
-    return f"rpc error: code = {code} desc = {refusal.message}"
+    rejection = translate(error)
+    code = rejection.status.name.title().replace("_", "")
+    return f"rpc error: code = {code} desc = {rejection.message}"
 
 
 def _with_items_before(change: Change) -> Iterator[KeyEvent]:

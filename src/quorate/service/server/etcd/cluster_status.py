@@ -9,19 +9,19 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.replication.replicator import Replicator
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd.proxy_sessions import ProxySession
 
 VERSION = "3.6.0"
 """The version of etcd whose API is served. Clients choose features by it."""
 
 
 def number_of(name: str) -> int:
-    """The id of a cluster or a member; 0 for no name."""
+    """Return the numeric ID for the name of a cluster or member, or 0 for the empty name."""
     return int.from_bytes(hashlib.sha256(name.encode()).digest()[:8], "big") if name else 0
 
 
 class ClusterService:
-    """Answers from what this replica knows, also while there is no leader."""
+    """Responds from this replica's local state, so it works even while there is no leader."""
 
     def __init__(self, backend: Replicator) -> None:
         self._backend = backend
@@ -40,7 +40,7 @@ class ClusterService:
         return max(self._backend.machine.revision, 1)
 
     def fill_header(self, header: schema.ResponseHeader) -> None:
-        """Fill in all of a header but its revision."""
+        """Fill in every field of a response header except the revision."""
         header.cluster_id = self._cluster_id
         header.member_id = self._member_id
         header.raft_term = self._backend.status().term
@@ -48,7 +48,7 @@ class ClusterService:
     async def members(
         self, _: ProxySession, __: schema.MemberListRequest
     ) -> schema.MemberListResponse:
-        """Answer MemberList."""
+        """Handle MemberList."""
         roles = self._backend.members()
         endpoints = self._backend.endpoints()
         members = [
@@ -64,7 +64,7 @@ class ClusterService:
         return schema.MemberListResponse(members=sorted(members, key=lambda member: member.ID))
 
     async def status(self, _: ProxySession, __: schema.StatusRequest) -> schema.StatusResponse:
-        """Answer Status."""
+        """Handle Status."""
         machine = self._backend.machine
         status = self._backend.status()
         size_bytes = max(machine.used_bytes + machine.keyspace.history.size_bytes, 1)
@@ -86,7 +86,7 @@ class ClusterService:
         return response
 
     async def alarms(self, _: ProxySession, request: schema.AlarmRequest) -> schema.AlarmResponse:
-        """Answer Alarm. The only alarm is that of a full store, which ends when there is room."""
+        """Handle Alarm. The only alarm is NOSPACE, which clears itself once space is freed."""
         if request.action != schema.AlarmAction.GET:
             raise GrpcError(StatusCode.UNIMPLEMENTED, "quorate: alarms can only be listed")
         machine = self._backend.machine

@@ -15,11 +15,11 @@ from google.protobuf.message import Message
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
 from quorate.service.server.etcd import json_messages
+from quorate.service.server.etcd.call_dispatch import REQUEST_S, STOPPED, CallDispatcher, GrpcCall
 from quorate.service.server.etcd.connection import EtcdClientConnection
-from quorate.service.server.etcd.dispatch import REQUEST_S, STOPPED, CallDispatcher, GrpcCall
 
 HEAD_BYTES_MAX = 16 << 10
-"""The size of the request line and the headers."""
+"""The maximum size of the request line and the headers together."""
 
 _READ_BYTES = 4 << 10  # in one step
 _STEP_CHARACTERS = 32  # significant characters of JSON
@@ -48,7 +48,7 @@ _HTTP_STATUSES = {
 
 
 class JsonSession:
-    """The requests on one HTTP/1.1 connection, one after the other. It is their `Carrier`."""
+    """Serves the requests of one HTTP/1.1 connection in sequence, as their `Carrier`."""
 
     def __init__(self, connection: EtcdClientConnection, dispatcher: CallDispatcher) -> None:
         self._connection = connection
@@ -65,7 +65,7 @@ class JsonSession:
 
     @property
     def buffered_bytes(self) -> int:
-        """The memory of its call."""
+        """The memory used by the current call, in bytes."""
         return 0 if self._call is None else self._call.buffered_bytes + self._splitter.buffered
 
     def step(self, received: bytearray) -> int:
@@ -95,7 +95,7 @@ class JsonSession:
         return 1
 
     def on_writable(self) -> None:
-        """Let a stream go on."""
+        """Resume a stream that is waiting for the client to read."""
         self._writable.set()
 
     def stop(self) -> None:
@@ -132,8 +132,12 @@ class JsonSession:
         path = request.target.partition(b"?")[0].decode("latin-1")
         headers = {name.removeprefix(b"grpc-metadata-"): value for name, value in request.headers}
         is_get = request.method in (b"GET", b"HEAD")
-        if b"origin" in headers:  # any web page can make a browser post to a loopback address
-            self._refuse(GrpcError(StatusCode.PERMISSION_DENIED, "web pages may not use this API"))
+        # Any web page can make a browser POST to a loopback address, and so could write keys to a
+        # local cluster that has no authentication. Browsers send Origin; etcd clients do not.
+        if b"origin" in headers:
+            self._respond_with_error(
+                GrpcError(StatusCode.PERMISSION_DENIED, "browser requests are not allowed")
+            )
         elif path == "/version" and is_get:
             version = self._dispatcher.api.version
             cluster = f"{version.rpartition('.')[0]}.0"
@@ -144,11 +148,13 @@ class JsonSession:
             self._start(_METHODS[path], headers)
         elif path in _METHODS:
             error = GrpcError(StatusCode.UNIMPLEMENTED, "Method Not Allowed")
-            self._refuse(error, HTTPStatus.METHOD_NOT_ALLOWED)
+            self._respond_with_error(error, HTTPStatus.METHOD_NOT_ALLOWED)
         elif path.startswith(("/v3/", "/v3beta/")):
-            self._refuse(GrpcError(StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path}"))
+            self._respond_with_error(
+                GrpcError(StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path}")
+            )
         else:
-            self._refuse(GrpcError(StatusCode.NOT_FOUND, "Not Found"))
+            self._respond_with_error(GrpcError(StatusCode.NOT_FOUND, "Not Found"))
 
     def _start(self, method: Method, headers: dict[bytes, bytes]) -> None:
         self._has_request = False
@@ -184,7 +190,7 @@ class JsonSession:
         self._undelivered.clear()
 
     def _proceed(self) -> None:
-        """Go on to the next request, once both sides have finished with this one."""
+        """Proceed to the next request, once both sides have finished the current one."""
         if self._h11.our_state is h11.MUST_CLOSE and self._h11.their_state is not h11.SEND_BODY:
             self._connection.hang_up()
         elif self._h11.our_state is h11.DONE and self._h11.their_state is h11.DONE:
@@ -224,14 +230,14 @@ class JsonSession:
         self._send_whole(status, fields)
         self._end_response()
 
-    def _refuse(self, error: GrpcError, status: HTTPStatus | None = None) -> None:
+    def _respond_with_error(self, error: GrpcError, status: HTTPStatus | None = None) -> None:
         self._respond(status or _http_status(error), _fields_of(error))
 
-    def _reject(self, status: HTTPStatus, offence: str) -> None:
-        error = GrpcError(StatusCode.INVALID_ARGUMENT, f"the client {offence}")
+    def _reject(self, status: HTTPStatus, violation: str) -> None:
+        error = GrpcError(StatusCode.INVALID_ARGUMENT, f"the client {violation}")
         with contextlib.suppress(h11.LocalProtocolError):  # a response has already begun
             self._send_whole(status, _fields_of(error))
-        self._connection.reject(offence)
+        self._connection.reject(violation)
 
     # For the call.
 
@@ -240,13 +246,13 @@ class JsonSession:
         return json_messages.decode(raw, kind)
 
     def on_caught_up(self) -> None:
-        """Go on reading the body."""
+        """Resume reading the body."""
         self._connection.wake()
 
     async def reply(self, response: Any) -> None:
         """Send the only response."""
         if not isinstance(response, HealthCheckResponse):
-            self._send_whole(HTTPStatus.OK, await json_messages.fields_in_turns(response))
+            self._send_whole(HTTPStatus.OK, await json_messages.fields_in_slices(response))
         elif response.status == ServingStatus.SERVING:
             self._send_whole(HTTPStatus.OK, {"health": "true", "reason": ""})
         else:

@@ -1,7 +1,9 @@
-"""Checks etcd's requests about keys, and turns them into commands and reads of the store.
+"""Validates etcd's KV requests, and translates them to the store's commands and reads.
 
-The checks are those of etcd, in the same order, so that a request with two faults gets the same
-error. In addition, no command that is made here can change one of the service's own keys.
+The checks are etcd's, in the same order, so that a request with two mistakes gets the same error
+as from etcd. In addition, no command that is built here can modify the keys under quorate/. If an
+etcd client could delete a lock's key, the next waiter would acquire the lock while the holder,
+whose lease is still valid, kept working.
 """
 
 from __future__ import annotations
@@ -16,9 +18,9 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
 
 OPERATIONS_MAX = 128
-"""The most comparisons, or operations in a branch, of a transaction; etcd's default."""
+"""The maximum number of comparisons, or of operations per branch, in a transaction (as in etcd)."""
 NO_END = b"\0"
-"""The `range_end` of a range that goes on to the last key."""
+"""The `range_end` of a range that extends to the last key."""
 
 _RESERVED_START = messages.RESERVED_PREFIX
 _RESERVED_END = prefix_end(messages.RESERVED_PREFIX)
@@ -39,7 +41,7 @@ _RELATIONS: dict[int, Relation] = {
 
 
 def span(key: bytes, range_end: bytes) -> tuple[bytes, bytes]:
-    """The start and the end of a range, as the store writes them."""
+    """Convert etcd's key and range_end to the store's start and end."""
     if not range_end:
         return key, key + b"\0"
     return key, b"" if range_end == NO_END else range_end
@@ -56,7 +58,7 @@ def _required(key: bytes) -> bytes:
 
 
 def has_filters(request: schema.RangeRequest) -> bool:
-    """Whether a read leaves out keys by their revisions."""
+    """Return whether a read filters keys by their revisions."""
     return bool(
         request.min_mod_revision
         or request.max_mod_revision
@@ -66,7 +68,7 @@ def has_filters(request: schema.RangeRequest) -> bool:
 
 
 def range_of(request: schema.RangeRequest) -> messages.Range:
-    """The read that finds all candidates for an answer. They are filtered and sorted later."""
+    """Return the read that finds all candidate keys. They are filtered and sorted later."""
     start, end = span(_required(request.key), request.range_end)
     order = request.sort_order
     if not (0 <= order < len(SortOrder) and 0 <= request.sort_target < len(SortTarget)):
@@ -107,8 +109,11 @@ def put_of(request: schema.PutRequest) -> messages.Put:
 
 
 def deletes_of(request: schema.DeleteRangeRequest) -> list[messages.Delete]:
-    """The one or two deletes for a request. A range that encloses the service's own keys spares
-    them, and one that begins or ends among them is refused."""
+    """Return the one or two deletes for a request.
+
+    A range that encloses the reserved keys is split to skip them. A range that starts or ends among
+    them is rejected.
+    """
     key = _required(request.key)
     end = _end(request.range_end)
     previous = request.prev_kv
@@ -175,8 +180,8 @@ class _WriteSet:
     """The keys that a branch may put and delete. Raises GrpcError if it may put a key twice, or put
     one that it deletes.
 
-    It overlooks what etcd overlooks: a delete without an end, and one in a later nested
-    transaction than the put.
+    It misses the same conflicts as etcd: those with an open-ended delete, and those with a delete
+    in a later nested transaction than the put.
     """
 
     def __init__(self, branch: list[schema.RequestOp]) -> None:

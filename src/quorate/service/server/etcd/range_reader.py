@@ -1,4 +1,4 @@
-"""Answers to reads of ranges: all pages of one revision, filtered and sorted as etcd does it."""
+"""Reads all pages of a range at one revision, and filters and sorts the keys as etcd does."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from quorate.service.api.results import RangeResult
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import SortOrder, SortTarget
-from quorate.service.server.etcd.commands import has_filters
-from quorate.service.server.etcd.sessions import ProxySession
+from quorate.service.server.etcd.kv_commands import has_filters
+from quorate.service.server.etcd.proxy_sessions import ProxySession
 
-ANSWER_BYTES_MAX = 256 << 20
-"""The most memory for the items that one call reads."""
+RESPONSE_BYTES_MAX = 256 << 20
+"""The memory limit for the items that one call reads."""
 ITEM_BYTES = 200
-"""About the memory that an item takes without its key and value."""
-ITEMS_PER_TURN = 2_000
-"""How many items are added to an answer before other work has its turn."""
+"""The approximate memory of an item, without its key and value."""
+ITEMS_PER_SLICE = 2_000
+"""How many items are added to a response before yielding to the event loop."""
 
 _SORT_FIELDS: dict[int, str] = {
     SortTarget.VERSION: "version",
@@ -43,7 +43,7 @@ async def extend(kvs: Any, items: Sequence[Item]) -> None:
     """Add items to a repeated field."""
     for count, item in enumerate(items, 1):
         fill(kvs.add(), item)
-        if count % ITEMS_PER_TURN == 0:
+        if count % ITEMS_PER_SLICE == 0:
             await asyncio.sleep(0)
 
 
@@ -63,14 +63,14 @@ class RangeReader:
         """All items of a range, up to the query's limit."""
         return await self._read_rest(query, await self._page(query), has_values=True)
 
-    async def answer(
+    async def fill_response(
         self,
         request: schema.RangeRequest,
         query: messages.Range,
         page: RangeResult,
         response: schema.RangeResponse,
     ) -> None:
-        """Fill in the response to a request, given its query and the first page of that."""
+        """Fill in the response to a request, given its query and the query's first page."""
         response.count = page.count
         # etcd takes the items without their values from its index, which has no leases either.
         has_values = not request.keys_only or request.sort_target == SortTarget.VALUE
@@ -107,8 +107,8 @@ class RangeReader:
         if not has_values:
             items = [Item(item.key, b"", *item[2:5]) for item in items]
         self._size_bytes += sum(ITEM_BYTES + len(item.key) + len(item.value) for item in items)
-        if self._size_bytes > ANSWER_BYTES_MAX:
-            raise EtcdError.ANSWER_TOO_LARGE.error()
+        if self._size_bytes > RESPONSE_BYTES_MAX:
+            raise EtcdError.RESPONSE_TOO_LARGE.error()
         return items
 
 

@@ -161,7 +161,7 @@ def test_a_large_response_is_converted_in_turns_to_the_same_json() -> None:
     )
 
     async def main() -> None:
-        converting = asyncio.create_task(json_messages.fields_in_turns(response))
+        converting = asyncio.create_task(json_messages.fields_in_slices(response))
         rounds = 0
         while not converting.done():
             rounds += 1

@@ -1,4 +1,4 @@
-"""The interface between the transports of etcd's API and the code that answers its calls."""
+"""The interfaces between the transports of etcd's API and the code that serves its calls."""
 
 from typing import Any, Protocol
 
@@ -14,7 +14,7 @@ class CallCredentials(Redacted, msgspec.Struct, frozen=True):
     Attributes:
         token: The token from ``Authenticate`` that came with the call, or "".
         common_name: The name in the client's verified certificate, or "".
-        requires_leader: Whether the call should fail, and not wait, while there is no leader.
+        requires_leader: Whether the call should fail instead of waiting if there is no leader.
         address: The client's IP address, for the log.
     """
 
@@ -31,18 +31,18 @@ class Stream(Protocol):
         """Return the next request, or None once the client has ended its side."""
 
     async def send(self, response: Any) -> None:
-        """Send a response. This waits while the client does not read, and any task may call it."""
+        """Send a response, waiting while the client is not reading. Any task may call this."""
 
 
 class Api(Protocol):
-    """Answers calls. A call or a stream is cancelled when its client resets it or goes away.
+    """Serves calls. A call or stream is cancelled when its client resets it or disconnects.
 
-    The transport answers ``Method.HEALTH_CHECK`` itself, from `is_healthy`.
+    The transport handles ``Method.HEALTH_CHECK`` itself, using `is_healthy`.
     """
 
     @property
     def version(self) -> str:
-        """The version of etcd that clients are told, such as "3.6.0"."""
+        """The etcd version that is reported to clients, such as "3.6.0"."""
 
     async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         """Return the response to a request, or raise `GrpcError`."""
@@ -54,4 +54,4 @@ class Api(Protocol):
         """Return whether this replica can serve calls now."""
 
     async def stop(self) -> None:
-        """Release everything. No call is running, and none follows."""
+        """Release all resources. Called after the last call has ended."""

@@ -1,4 +1,4 @@
-"""The life of a call, from its first request to its status, whichever protocol carries it."""
+"""Runs each call from its first request to its final status, over either gRPC or JSON."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from google.protobuf.message import Message
 from quorate._util.tasks import TaskSet
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
-from quorate.service.server.etcd.calls import Api, CallCredentials
+from quorate.service.server.etcd.interfaces import Api, CallCredentials
 
 log = logging.getLogger(__name__)
 
 REQUEST_BYTES_MAX = 2 << 20
-"""The size of a serialized request that etcd's transport accepts, too."""
+"""The maximum size of a serialized request, as in etcd's transport."""
 REQUEST_S = 30.0
 """How long a client may take to send a request that it has begun."""
 CALL_BYTES = 8 << 10
 """An estimate of the memory of an open call, without its messages."""
 MESSAGE_BYTES = 64
-"""Likewise for a waiting request, without its content."""
+"""An estimate of the memory of a queued request, without its content."""
 STOPPED = GrpcError(StatusCode.UNAVAILABLE, "etcdserver: server stopped")
 
 
@@ -34,10 +34,10 @@ class Carrier(Protocol):
         """Return the request in `raw`, or raise `GrpcError`."""
 
     def on_caught_up(self) -> None:
-        """Note that no request waits any more, so the client may send further ones."""
+        """Note that all queued requests were consumed, so the client may send more."""
 
     async def reply(self, response: Any) -> None:
-        """Queue the response of a call that has only one."""
+        """Queue the response of a unary call."""
 
     def write(self, response: Any) -> None:
         """Queue a response of a stream."""
@@ -46,14 +46,14 @@ class Carrier(Protocol):
         """Wait until the client has room for further responses."""
 
     def finish(self, error: GrpcError | None) -> None:
-        """Send the status after the responses. This is the last call of any method."""
+        """Send the status after the responses. No other method is called after this one."""
 
 
 class CallDispatcher:
     """Runs the calls of all connections.
 
     Attributes:
-        api: Answers them.
+        api: Serves the calls.
         tasks: One for each running call.
         finished: How many calls have ended, by method and status.
     """
@@ -95,12 +95,12 @@ class GrpcCall:
 
     @property
     def is_behind(self) -> bool:
-        """Whether requests of a stream wait for the API, so that the client should wait, too."""
+        """Whether a stream has unconsumed requests, so the client should get backpressure."""
         return bool(self._requests) and self.method.is_stream
 
     @property
     def buffered_bytes(self) -> int:
-        """The memory of the call, with the requests that wait or are being answered."""
+        """The memory of the call in bytes, including requests that are queued or being served."""
         return CALL_BYTES + self._request_bytes
 
     def deliver(self, raw: bytes) -> None:
@@ -123,7 +123,7 @@ class GrpcCall:
         self._task.cancel()
 
     def cancel(self) -> None:
-        """End the call without an answer, because the client no longer waits for one."""
+        """End the call without a response, because the client is no longer waiting for one."""
         self._close(StatusCode.CANCELLED)
         self._task.cancel()
 
@@ -153,20 +153,20 @@ class GrpcCall:
             self._carrier.write(response)
         if self._carrier is not None:
             await self._carrier.drain()
-        await asyncio.sleep(0)  # a client that reads fast must not keep the event loop
+        await asyncio.sleep(0)  # a client that reads fast must not monopolize the event loop
 
     async def _run(self) -> None:
         try:
             if self.method.is_stream:
                 await self._dispatcher.api.stream(self.method, self, self._caller)
             else:
-                response = await self._answer(await self._only_request())
+                response = await self._respond(await self._only_request())
                 if self._carrier is not None:
                     await self._carrier.reply(response)
         except GrpcError as error:
             self._finish(error)
         except Exception:
-            log.exception("a call of %s has failed", self.method.path)
+            log.exception("unexpected error in %s", self.method.path)
             self._finish(GrpcError(StatusCode.INTERNAL, "internal error: see the replica's log"))
         else:
             self._finish(None)
@@ -188,10 +188,10 @@ class GrpcCall:
                     await self._changed.wait()
         except TimeoutError:
             raise GrpcError(
-                StatusCode.DEADLINE_EXCEEDED, f"the request did not arrive in {REQUEST_S:g} seconds"
+                StatusCode.DEADLINE_EXCEEDED, f"timed out after {REQUEST_S:g} s reading the request"
             ) from None
 
-    async def _answer(self, request: Any) -> Any:
+    async def _respond(self, request: Any) -> Any:
         api = self._dispatcher.api
         if self.method is not Method.HEALTH_CHECK:
             return await api.call(self.method, request, self._caller)

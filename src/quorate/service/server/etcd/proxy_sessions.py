@@ -19,23 +19,23 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.server.auth import Principal
 
 TIMEOUT_S = 7.0
-"""How long a request may take, as in etcd. It outlasts a change of the leader."""
+"""The request timeout, as in etcd. It is long enough to cover a leader election."""
 SESSIONS_MAX = 1024
 IDLE_S = 60.0
-"""The interval between searches for idle sessions. One is closed if it was idle throughout."""
+"""The interval between sweeps. A session that was idle for a whole interval is closed."""
 HELD_BYTES_MAX = 512 << 20
-"""The most memory for the unfinished answers of all calls together."""
+"""The memory limit for the partial responses of all calls together."""
 
 
-class AnswerMemory:
-    """The memory of the answers that wait for further pages. No connection accounts for it yet."""
+class ResponseMemory:
+    """Limits the memory of partial responses, which no connection accounts for yet."""
 
     def __init__(self) -> None:
         self._held_bytes = 0
 
     @contextlib.contextmanager
     def holding(self, size_bytes: int) -> Iterator[None]:
-        """Count the part of an answer that has been read. Raises Overloaded."""
+        """Account for a partial response during a `with` block. Raises Overloaded."""
         if self._held_bytes + size_bytes > HELD_BYTES_MAX:
             raise Overloaded("too many large ranges are being read at once")
         self._held_bytes += size_bytes
@@ -46,16 +46,16 @@ class AnswerMemory:
 
 
 class ProxySession:
-    """Sends the requests of one principal to the leader, and repeats them until they are answered.
+    """Sends the requests of one principal to the leader, and retries them until they time out.
 
     Attributes:
         dispatcher: Carries the requests and watches.
-        memory: Counts the unfinished answers of all sessions.
-        calls: How many calls and streams use the session now.
-        was_used: Whether any has since the last search for idle sessions.
+        memory: Accounts for the partial responses of all sessions.
+        calls: The number of calls and streams that are using the session.
+        was_used: Whether the session was used since the last sweep for idle sessions.
     """
 
-    def __init__(self, connector: Connector, memory: AnswerMemory) -> None:
+    def __init__(self, connector: Connector, memory: ResponseMemory) -> None:
         self.dispatcher = Dispatcher(connector)
         self.memory = memory
         self.calls = 0
@@ -87,7 +87,7 @@ class ProxySessions:
     def __init__(self, route: Callable[[Principal], Connector]) -> None:
         self._route = route
         self._sessions: dict[Principal, ProxySession] = {}
-        self._memory = AnswerMemory()
+        self._memory = ResponseMemory()
         self._closing = TaskSet()
         self._sweep: asyncio.TimerHandle | None = None
 
