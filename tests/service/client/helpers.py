@@ -3,11 +3,23 @@
 from __future__ import annotations
 
 import asyncio
+import functools
+from collections.abc import Callable, Coroutine
 from contextlib import AbstractContextManager
 from typing import Any
 from unittest import mock
 
 import msgspec
+
+
+def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., None]:
+    """Run a test in an event loop, for its futures. No time passes, and nothing is awaited."""
+
+    @functools.wraps(test)
+    def run(*args: Any, **named: Any) -> None:
+        asyncio.run(test(*args, **named))
+
+    return run
 
 
 def spy(cls: type, method: str) -> AbstractContextManager[Any]:

@@ -65,3 +65,13 @@ def test_each_change_of_a_lease_is_tracked_for_the_next_checkpoint() -> None:
     leases.revoke(revoked)
     assert changed == {renewed, revoked}
     assert leases[renewed].expires_ms == 1_010
+
+
+def test_only_a_lease_that_ends_with_its_keys_ends_with_the_last_one() -> None:
+    leases = Leases()
+    plain, bound = grant(leases), grant(leases, ends_with_keys=True)
+    for id in plain, bound:
+        leases.attach(b"key", id)
+        leases.detach(b"key", id)
+    leases.end_emptied()
+    assert leases.ids() == [plain]

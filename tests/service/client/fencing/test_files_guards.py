@@ -70,3 +70,12 @@ def test_a_forked_child_that_leaves_the_block_does_not_unlock_the_file(tmp_path:
         assert not other.try_lock()
         os.close(parents_copy)
         assert other.try_lock()
+
+
+def test_a_thread_that_has_left_the_block_is_no_longer_its_user(tmp_path: Path) -> None:
+    """Otherwise, its next wait for another process would be mistaken for a deadlock."""
+    path = tmp_path / "report"
+    with fence_file(path, Held(5)):
+        pass
+    with mock.patch.object(TokenFile, "try_lock", return_value=False), fence_file(path, Held(5)):
+        assert Path(f"{path}.fence").exists()

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from quorate import FenceMiddleware, fence_headers
 from service.client.helpers import Held
@@ -110,3 +111,25 @@ async def successor_is_served(directory: Path) -> None:
     assert answer == (200, b"".join(sent))
     wakes.set()
     assert (await former)[0] == 412
+
+
+def test_an_application_still_learns_of_a_disconnect_after_the_request(tmp_path: Path) -> None:
+    messages = [{"type": "http.request"}, {"type": "http.disconnect"}]
+    received = []
+
+    async def receive() -> dict[str, Any]:
+        return messages.pop(0)
+
+    async def app(scope: Any, receive: Any, send: Any) -> None:
+        received.extend([(await receive())["type"] for _ in range(2)])
+        await Ledger()(scope, receive, send)
+
+    asyncio.run(ask(FenceMiddleware(app, tmp_path), fence_headers(Held(5)), receive))
+    assert received == ["http.request", "http.disconnect"]
+
+
+def test_a_websocket_is_passed_on_untouched(tmp_path: Path) -> None:
+    app, receive, send = mock.AsyncMock(), mock.AsyncMock(), mock.AsyncMock()
+    scope = {"type": "websocket", "headers": [(b"fencing-token", b"invalid")]}
+    asyncio.run(FenceMiddleware(app, tmp_path)(scope, receive, send))
+    app.assert_called_once_with(scope, receive, send)

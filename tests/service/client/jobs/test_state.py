@@ -193,3 +193,9 @@ def test_a_refunded_attempt_that_comes_to_its_own_end_counts() -> None:
     failed.fail(failed.runs[0], "error", 12)
     done.finish(done.runs[0], RunOutcome.DONE, "", 12)
     assert [record.attempts for record in failed.new_records + done.new_records] == [1, 1]
+
+
+def test_a_cron_expression_is_a_schedule_too() -> None:
+    state = JobState("job", Definition(JobKind.SCHEDULE, cron="* * * * *"), 1, 0, 0)
+    state.collect(61)
+    assert queued(state) == [60]

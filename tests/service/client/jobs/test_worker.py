@@ -18,7 +18,7 @@ from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, firs
 from quorate.testing import World, simulate
 from service.client.jobs.memory_store import MemoryStore
 
-PERIOD_S = 7_000  # no scheduled time falls into the first hour of a simulation
+PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
 TOKEN = 5
 
 
@@ -305,3 +305,71 @@ async def test_first_of_raises_the_first_error_and_cancels_the_others(world: Wor
         await first_of(asyncio.sleep(60), mock.AsyncMock(side_effect=LockLost("lost"))())
     await asyncio.sleep(0.1)
     assert len(asyncio.all_tasks()) == 1
+
+
+@simulate(seeds=1)
+async def test_a_run_that_finishes_within_the_grace_period_is_done(world: World) -> None:
+    job = await Job().started()
+    await job.worker.stop(grace_s=60)
+    assert job.outcomes == [RunOutcome.DONE]
+
+
+@simulate(seeds=1)
+async def test_a_worker_waits_for_the_state_and_then_queues_the_times_that_are_due(
+    world: World,
+) -> None:
+    job = Job()
+
+    def go_back(state: JobState) -> None:
+        state.runs.clear()
+        state.cursor -= PERIOD_S
+
+    await job.store.repository.update(go_back)
+    with mock.patch.object(Job, "state", None):
+        running = asyncio.create_task(job.run_once())
+        await asyncio.sleep(1)
+    job.changed.set()
+    await running
+    assert job.outcomes == [RunOutcome.DONE]
+
+
+@simulate(seeds=1)
+async def test_a_run_without_a_time_limit_is_overdue_but_not_cancelled_at_the_next_time(
+    world: World,
+) -> None:
+    job = Job()
+    job.duration_s = 2 * PERIOD_S
+    await job.started()
+    await asyncio.sleep(PERIOD_S)
+    attempt = job.state.runs[0].attempt
+    assert attempt is not None
+    assert (attempt.is_overdue, job.events) == (True, ["started"])
+
+
+@simulate(seeds=1)
+async def test_nothing_watches_a_run_after_its_end(world: World) -> None:
+    await Job().run_once()
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == 1
+
+
+@simulate(seeds=1)
+async def test_a_stop_does_not_wait_for_a_thread_beyond_the_grace_period_or_free_its_lock(
+    world: World,
+) -> None:
+    job = await Job().started()
+    job.worker._hold.call.is_in_thread = True
+    await job.worker.stop(grace_s=1)
+    assert world.now < 3
+    job.worker._working.cancel()  # as when the event loop shuts down
+    await asyncio.sleep(0.1)
+    assert (job.worker._working.done(), job.lock.release.called) == (True, False)
+
+
+@simulate(seeds=1)
+async def test_a_worker_carries_on_after_an_error_of_the_service(world: World) -> None:
+    job = Job()
+    job.lock.acquire.side_effect = [Unavailable("no leader"), None]
+    await job.started()
+    await asyncio.sleep(30)
+    assert job.outcomes == [RunOutcome.DONE]

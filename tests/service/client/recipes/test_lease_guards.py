@@ -216,3 +216,44 @@ async def test_a_grant_with_an_unknown_outcome_is_revoked_if_it_took_effect(worl
         assert lease._revocation is not None
         await lease._revocation
         assert core.revoke.call_count == (outcome is not None)
+
+
+@simulate(seeds=1)
+async def test_a_renewal_that_finds_the_deadline_long_past_reports_starvation(world: World) -> None:
+    lease = await granted(scripted_core())
+    awake = time.clock_gettime
+    with mock.patch.object(time, "clock_gettime", lambda clock: awake(clock) + 2 * TTL_S):
+        await asyncio.wait_for(lease.expired.wait(), TTL_S)
+        assert lease.was_starved
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_was_ended_is_not_starved_and_one_never_begun_needs_no_end(
+    world: World,
+) -> None:
+    core = scripted_core()
+    await LeasedKey(core, TTL_S).end()
+    lease = await granted(core)
+    core.is_connected = False  # the revocation of a live lease is worth a reconnection
+    core.revoke.side_effect = never
+    assert await seconds_to_end(lease) == core.timeout
+    assert not lease.was_starved
+
+
+@simulate(seeds=1)
+async def test_a_lease_without_a_listener_expires_without_an_error(world: World) -> None:
+    lease = await granted(scripted_core())
+    lease._expire()
+    assert lease.expired.is_set()
+
+
+@simulate(seeds=1)
+async def test_ending_waits_for_a_grant_that_arrived_after_its_caller_left(world: World) -> None:
+    core = scripted_core()
+    core.grant_s = 2
+    core.revoke.side_effect = never
+    lease = LeasedKey(core, TTL_S)
+    with pytest.raises(TimeoutError):
+        await asyncio.wait_for(lease.begin(b"queue/", b""), 1)
+    await asyncio.sleep(2)
+    assert await seconds_to_end(lease) == core.timeout

@@ -6,13 +6,23 @@ import asyncio
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
 from quorate import AsyncClient, Unavailable
+from quorate.errors import UsageError
 from quorate.service.api.items import Change, KeyEvent
 from quorate.service.api.results import RangeResult
 from quorate.service.client.core import ClientCore
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec, evict_holders
+from quorate.service.client.recipes import lock_queue
+from quorate.service.client.recipes.lock_queue import (
+    Contender,
+    Holder,
+    LockSpec,
+    evict_holders,
+    is_locked,
+    list_queues,
+)
 from quorate.testing import World, simulate, start_service
 from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
 
@@ -177,3 +187,69 @@ async def test_an_eviction_revokes_the_lease_of_the_holder(world: World) -> None
     assert await evict_holders(core, "a", None)
     assert await evict_holders(core, "a", 1.0)
     assert core.revoke.call_args_list == [mock.call(3, core.timeout), mock.call(3, 1.0)]
+
+
+@simulate(seeds=1)
+async def test_a_wait_ends_at_its_own_limit_and_leaves_the_queue(world: World) -> None:
+    for wait_s in 0, 1:
+        core = scripted_core()
+        core.positions = [1]
+        core.read_queue.return_value = RangeResult((MINE, AHEAD))
+        contender, started = Contender(LockSpec(core, "a", TTL_S)), world.now
+        with pytest.raises(TimeoutError):
+            await contender.acquire(wait_s)
+        assert world.now - started == pytest.approx(wait_s, abs=0.1)
+        assert (core.read_queue.call_count, core.revoke.call_count) == (wait_s, 1)
+
+
+@simulate(seeds=1)
+async def test_a_caller_that_holds_all_permits_is_told_instead_of_waiting(world: World) -> None:
+    core = scripted_core()
+    core.read_queue.return_value = RangeResult((MINE,))
+    core.get = mock.AsyncMock(return_value=AHEAD)
+    here, elsewhere = mock.Mock(value=AHEAD.value), mock.Mock(value=b"in another cluster")
+    core.positions = [1, 1, 1]
+    with pytest.raises(UsageError):
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [here])
+    with pytest.raises(TimeoutError):
+        await Contender(LockSpec(core, "a", TTL_S)).acquire(60, [here])
+    await Contender(LockSpec(core, "a", TTL_S)).acquire(None, [elsewhere])
+
+
+@simulate(seeds=1)
+async def test_the_first_keys_of_a_semaphore_are_its_holders(world: World) -> None:
+    value = msgspec.json.encode(Holder("host", 1, 0.0, permits=2))
+    queue = [
+        item(b"quorate/locks/a/%d" % lease, lease)._replace(value=value) for lease in (1, 2, 3)
+    ]
+    core = scripted_core()
+    core.read_queue.side_effect = lambda _, count, *rest: RangeResult(tuple(queue[:count]))
+    snapshot = Change(1, tuple(KeyEvent(each.key, each) for each in queue))
+    with mock.patch.object(lock_queue, "visible_snapshot", return_value=snapshot):
+        assert [entry.holds for entry in await list_queues(core, None)] == [True, True, False]
+    assert await is_locked(LockSpec(core, "a", TTL_S, permits=2))
+    assert await evict_holders(core, "a", None)
+    assert [call.args[0] for call in core.revoke.call_args_list] == [1, 2]
+    queue.clear()
+    assert not await is_locked(LockSpec(core, "a", TTL_S, permits=2))
+    assert not await evict_holders(core, "a", None)
+
+
+@simulate(seeds=1)
+async def test_a_cancellation_that_coincides_with_the_timeout_is_not_swallowed(
+    world: World,
+) -> None:
+    async def cancelled_twice(*_: object) -> None:
+        try:
+            await never()
+        finally:
+            acquiring.cancel()
+
+    core = scripted_core()
+    core.positions = [1]
+    core.get = cancelled_twice
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    with mock.patch.object(contender, "release"):  # which would be cancelled, too
+        acquiring = asyncio.create_task(contender.acquire(1, [mock.Mock()]))
+        await asyncio.wait({acquiring})
+    assert acquiring.cancelled()

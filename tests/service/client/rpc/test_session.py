@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import functools
 import math
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
@@ -35,19 +34,10 @@ from quorate.service.client.rpc.session import (
 )
 from quorate.service.store.sessions import CLOSED_MS
 from quorate.service.store.state_machine import StateMachine
+from service.client.helpers import on_a_loop
 from service.results import DONE, applied, changed, unmet
 
 A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))
-
-
-def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., None]:
-    """Run a test in an event loop, for its futures. No time passes, and nothing is awaited."""
-
-    @functools.wraps(test)
-    def run(*args: Any, **named: Any) -> None:
-        asyncio.run(test(*args, **named))
-
-    return run
 
 
 def ask(

@@ -251,3 +251,17 @@ def test_two_writers_in_one_database_are_rejected() -> None:
     tx = Transaction(True, True)
     tx.databases.known = lambda _: tx.database
     tx.fails_with(DatabaseUnsuitable)
+
+
+def test_a_lost_one_phase_commit_whose_key_is_found_has_committed() -> None:
+    tx = Transaction(True, key="k1")
+    tx.links[0].dialect.end_unprepared.side_effect = LOST
+    tx.databases.any_confirms.return_value = True
+    tx.run()
+    assert (tx.commit.outcome, tx.commit.id) == (Outcome.COMMITTED, "k1")
+
+
+def test_a_transaction_without_a_key_claims_none() -> None:
+    tx = Transaction(True)
+    tx.run()
+    tx.links[0].run.assert_not_called()

@@ -95,3 +95,17 @@ def test_the_counters_of_a_store_that_was_replaced_are_not_reused() -> None:
     with pytest.raises(WrongStore):
         decisions.decide(busy, [])
     assert decisions.take().store_id == 9
+
+
+def test_a_decision_whose_condition_fails_commits_nothing() -> None:
+    decisions, client = on_a_mock()
+    client.txn.return_value.succeeded = False
+    counter = decisions.take()
+    assert not decisions.decide(counter, ["orders"])
+    assert counter.next_id.number == 1
+
+
+def test_a_counter_is_deleted_only_in_its_own_store() -> None:
+    decisions, client = on_a_mock()
+    decisions.delete(stored(CounterRecord(1, closed=True))[0], 9)
+    client.delete.assert_called_once_with(b"counter", store_id=9)

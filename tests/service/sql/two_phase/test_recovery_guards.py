@@ -173,3 +173,10 @@ def test_a_counter_is_deleted_only_when_idle_closed_and_followed_by_all_database
         collector.collect()
     assert [name for name, _, _ in decisions.method_calls] == action
     assert database.has_marker == (has_marker and action != ["delete"])
+
+
+def test_operators_are_shown_overdue_branches_and_whether_they_are_foreign() -> None:
+    recovery, database = recovery_of(Decision.ABORTED)
+    assert [branch.foreign for branch in recovery.in_doubt()] == [False]
+    recovery.sweep(database)
+    assert recovery.statuses["orders"].ids == (str(ID),)

@@ -1,0 +1,24 @@
+"""Each part of a request is checked. The rules for single keys are tested through the server."""
+
+from __future__ import annotations
+
+import pytest
+
+from quorate import PermissionDenied
+from quorate.service.api import messages as m
+from quorate.service.api.users import Identity
+from quorate.service.store.permissions import Permissions
+
+ALICE = Permissions(Identity("alice", read=(b"a",), write=(b"a",)))
+
+
+def test_one_forbidden_command_denies_a_whole_batch() -> None:
+    ALICE.check(m.Write(1, 1, 1, 0, [m.OpenSession(), m.Put(b"a", b"")]))
+    with pytest.raises(PermissionDenied):
+        ALICE.check(m.Write(1, 1, 1, 0, [m.Put(b"a", b""), m.Put(b"b", b"")]))
+
+
+def test_personalizing_changes_nothing_but_the_user_in_whoami() -> None:
+    assert ALICE.personalize(m.Status()) == m.Status()
+    query = m.Query(1, [m.Get(b"a"), m.WhoAmI("root")])
+    assert ALICE.personalize(query).reads == [m.Get(b"a"), m.WhoAmI("alice")]
