@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import Code as Code
     from quorate.service.api.errors import Compacted as Compacted
     from quorate.service.api.errors import Fenced as Fenced
+    from quorate.service.api.errors import ForeignToken as ForeignToken
     from quorate.service.api.errors import IncompatibleVersion as IncompatibleVersion
     from quorate.service.api.errors import InvalidArgument as InvalidArgument
     from quorate.service.api.errors import LeaseExpired as LeaseExpired
@@ -117,6 +118,7 @@ _EXPORTS = {
         "Code",
         "Compacted",
         "Fenced",
+        "ForeignToken",
         "IncompatibleVersion",
         "InvalidArgument",
         "LeaseExpired",

@@ -7,6 +7,8 @@ that accepts any kind of store, such as etcd, calls `targets.kinds.find_target` 
 
 from __future__ import annotations
 
+import functools
+import logging
 import os
 import re
 from collections.abc import Iterable, Sequence
@@ -28,6 +30,16 @@ from quorate.service.config import (
 from quorate.service.connection_string import SCHEME, ConnectionString
 from quorate.service.etcd_url import EtcdUrl
 
+log = logging.getLogger("quorate")
+
+CONTAINER_FILES = ("/.dockerenv", "/run/.containerenv")
+CONTAINER_VARIABLES = (
+    "KUBERNETES_SERVICE_HOST",
+    "ECS_CONTAINER_METADATA_URI_V4",
+    "K_SERVICE",
+    "DYNO",
+)
+"""Variables that are set by Kubernetes, Amazon ECS, Cloud Run and Heroku."""
 STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
 CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
@@ -57,6 +69,31 @@ def default_location() -> str:
             f"or unset it to use the folder {DEFAULT_FOLDER}"
         )
     return where
+
+
+def warn_about_default_folder() -> None:
+    """Log a warning, once per process, if $QUORATE is unset inside a container."""
+    if "QUORATE" not in os.environ:
+        _warn_in_container()
+
+
+@functools.cache
+def _warn_in_container() -> None:
+    if _in_container():
+        log.warning(
+            "QUORATE is not set, so this container uses its own store in %s, and its locks and "
+            "jobs do not exclude other containers. Set QUORATE to the store that they share, or "
+            "to %s if that is intended",
+            os.path.abspath(DEFAULT_FOLDER),
+            DEFAULT_FOLDER,
+        )
+
+
+def _in_container() -> bool:
+    if (manager := os.environ.get("container")) is not None:  # noqa: SIM112 (systemd's convention)
+        return bool(manager)
+    has_variable = any(name in os.environ for name in CONTAINER_VARIABLES)
+    return has_variable or any(map(os.path.exists, CONTAINER_FILES))
 
 
 def locate(where: NativeWhere) -> Location:

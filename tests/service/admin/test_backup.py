@@ -206,7 +206,7 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
             client.put(key, value)
         assert quorate(["backup", backup, "--endpoints", str(folder), "--json"]) == 0
         assert json.loads(capsys.readouterr().out)["revision"] == 4
-        token = former.token
+        token, lineage = former.token, former.lineage
     assert quorate(["backup", backup, "--endpoints", str(folder)]) == BAD_ARGUMENTS
     assert quorate(["restore", backup, str(folder)]) == BAD_ARGUMENTS
     assert " ".join(capsys.readouterr().err.split()).count("exists") == 2
@@ -217,6 +217,7 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
         assert {item.key: item.value for item in client.range("")} == items
         with client.lock("invoices") as lock:
             assert lock.token > token
+            assert lock.lineage == lineage
 
 
 @pytest.mark.slow
@@ -224,7 +225,7 @@ def test_the_command_in_the_error_of_a_fence_lets_new_holders_in(
     folder: Path, tmp_path: Path
 ) -> None:
     report = tmp_path / "report.csv"
-    from_the_future = mock.Mock(token=1 << 52)
+    from_the_future = mock.Mock(token=1 << 52, lineage=None)
     with fence_file(report, from_the_future):
         pass
     with Client(folder, timeout=HANG_S) as client:

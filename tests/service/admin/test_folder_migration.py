@@ -12,6 +12,7 @@ import pytest
 from quorate import Client, LocalCluster
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
+from quorate.service.api.store_ids import lineage_of
 from quorate.service.config import load_config
 from quorate.service.server.replica import initial_state
 from servers.ports import free_port
@@ -28,6 +29,7 @@ def test_a_folder_grows_into_a_cluster_with_its_data_whichever_replica_starts_fi
     port = free_port()
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
+        lineage = lineage_of(client.info().store_id)
         assert quorate(["grow", str(folder), *(f"127.0.0.1:{port + i}" for i in range(3))]) == 0
         cluster = LocalCluster(folder)
         first, *others = cluster.configs
@@ -39,6 +41,7 @@ def test_a_folder_grows_into_a_cluster_with_its_data_whichever_replica_starts_fi
             cluster.configs[:] = [first, *others]
             cluster.start(wait=False)
             assert client.get("colour")
+            assert lineage_of(client.info().store_id) == lineage
             for config in others:
                 wait_for_report(
                     cluster.addresses[config.node],

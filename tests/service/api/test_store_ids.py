@@ -12,6 +12,7 @@ from quorate.service.api.store_ids import (
     fencing_token,
     id_above,
     id_of_copy,
+    lineage_of,
 )
 
 IDS = st.integers(0, (1 << 62) - 1)
@@ -47,3 +48,12 @@ def test_raised_tokens_never_fall_and_fit_63_bits(store_id: int, token: int) -> 
     assert token + TOKEN_MARGIN < fencing_token(raised, 0) < 1 << 53
     assert store_id <= raised < 1 << 63
     assert id_above(raised, token) == raised
+
+
+@given(IDS.filter(bool), REVISIONS, IDS, st.integers(0, RAISED_TOKEN_MAX))
+def test_copies_and_raised_tokens_keep_the_lineage(
+    store_id: int, revision: int, origin: int, token: int
+) -> None:
+    assert lineage_of(id_of_copy(store_id, revision, origin)) == lineage_of(store_id)
+    assert lineage_of(id_above(store_id, token)) == lineage_of(store_id)
+    assert lineage_of(id_of_copy(0, revision, origin)) == lineage_of(origin)

@@ -43,3 +43,4 @@ class Held(msgspec.Struct):
 
     token: int
     name: str = "ledger"
+    lineage: int | None = None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -10,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from quorate import Fenced, create_fence, fence
+from quorate import Fenced, ForeignToken, create_fence, fence
 from quorate.errors import UsageError
 from quorate.service.sql.connection import adapt, resolve
 from servers.drivers import ASYNCHRONOUS, DRIVERS
@@ -52,6 +53,30 @@ def test_a_former_holder_is_refused_and_writes_nothing(
     assert run(posted) == [5, 7, 7]
 
 
+@pytest.mark.parametrize("name", DRIVERS)
+def test_another_store_is_rejected_until_the_fence_is_moved(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    async def commit_despite_error(lock: Held, connection: Any) -> str:
+        with pytest.raises(ForeignToken) as caught:
+            await post(lock, connection)
+        return str(re.findall("`(UPDATE .*)`", str(caught.value))[0])
+
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    run(partial(post, Held(4)))  # a row without a lineage, as earlier versions wrote it
+    run(partial(post, Held(5, lineage=2)))
+    run(partial(commit_despite_error, Held(99, lineage=1)))
+    move = run(partial(commit_despite_error, Held(99, lineage=3)))
+    run(partial(post, Held(6, lineage=2)))
+    run(partial(post, Held(2, "another lock", lineage=0)))
+    run(lambda connection: adapt(connection).execute(move))
+    run(partial(post, Held(7, lineage=3)))
+    run(partial(post, Held(2, "another lock", lineage=0)))
+    run(partial(commit_despite_error, Held(8, lineage=2)))
+    assert run(posted) == [2, 2, 4, 5, 6, 7]
+
+
 @pytest.mark.parametrize("name", ASYNCHRONOUS)
 def test_a_task_that_forgets_await_commits_nothing(
     name: str, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture
@@ -84,7 +109,7 @@ def test_different_locks_never_wait_for_each_other(
 
     with ThreadPoolExecutor(WORKERS) as pool:
         for turn in range(10):  # half of the locks were also used in the turn before
-            locks = [Held(5, f"order/{2 * turn + worker:02}") for worker in range(WORKERS)]
+            locks = [Held(5, f"order/{2 * turn + worker:02}", 1) for worker in range(WORKERS)]
             list(pool.map(run, [partial(work, lock) for lock in locks]))
     assert len(run(posted)) == 10 * WORKERS
 
@@ -109,7 +134,7 @@ def test_workers_that_start_together_need_no_retry(
         list(pool.map(run, [create] * WORKERS))
         run(prepare)
         for turn in range(5):
-            list(pool.map(run, [partial(work, Held(5, f"order/{turn}"))] * WORKERS))
+            list(pool.map(run, [partial(work, Held(5, f"order/{turn}", 1))] * WORKERS))
     assert len(run(posted)) == 5 * WORKERS
 
 

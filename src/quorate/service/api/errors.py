@@ -18,6 +18,7 @@ ServiceError
     OutcomeUnknown          the write may have been applied
     LockLost
     Fenced
+        ForeignToken
 """
 
 from __future__ import annotations
@@ -64,6 +65,7 @@ class Code(enum.IntEnum):
         KEY_NOT_FOUND: The put keeps the value or the lease of a key that does not exist.
         LEASE_EXISTS: The id that was chosen for a lease is in use.
         RESERVED_LEASE: An etcd client tried to use the lease of a lock or a job.
+        FOREIGN_TOKEN: The fence belongs to another store than the one that issued the token.
     """
 
     NOT_LEADER = 1
@@ -94,6 +96,7 @@ class Code(enum.IntEnum):
     KEY_NOT_FOUND = 26
     LEASE_EXISTS = 27
     RESERVED_LEASE = 28
+    FOREIGN_TOKEN = 29
 
 
 class ServiceError(QuorateError):
@@ -295,6 +298,15 @@ class Fenced(ServiceError):
     code = Code.FENCED
 
 
+class ForeignToken(Fenced):
+    """The fence belongs to another store than the one that granted the lock. It is unchanged.
+
+    Either this process uses the wrong store, or the store was replaced and the fence must be moved.
+    """
+
+    code = Code.FOREIGN_TOKEN
+
+
 _CLASSES: dict[Code, type[ServiceError]] = {
     error.code: error
     for error in (
@@ -306,6 +318,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         OutcomeUnknown,
         LockLost,
         Fenced,
+        ForeignToken,
         Compacted,
         LeaseExpired,
         WrongStore,

@@ -8,6 +8,10 @@ So a store id is a time in milliseconds followed by random bits, and a token is 
 plus a revision. Tokens increase with the revisions of one store, and also from one store to a later
 one that knows nothing of it. For that, they only have to stay behind the clock, which they do at up
 to four million revisions per second. Ids have 63 bits and tokens 53, so a token fits in a double.
+
+The random bits are the store's *lineage*. They are chosen once, when an empty store is created, and
+are kept when the time changes: by a restore, by a copy, or by `raise-tokens`. Only tokens of the
+same lineage say anything about each other, so a fence accepts only one lineage.
 """
 
 from __future__ import annotations
@@ -15,11 +19,13 @@ from __future__ import annotations
 EPOCH_MS = 1_577_836_800_000
 """The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
 RANDOM_BITS = 22
-"""The random bits at the end of an id."""
+"""The random bits at the end of an id. Two unrelated stores share them once in four million."""
 TOKEN_BITS_PER_MS = 12
 """A store's tokens begin 4,096 higher for each millisecond in its id."""
 TOKEN_MARGIN = 1 << 30
 """How far tokens jump when the clock cannot be used, to exceed tokens that are unknown here."""
+JITTER_MS = 1 << 16
+"""The range of a random addition to that jump, which gives two such copies different ids."""
 RAISED_TOKEN_MAX = 3 << 51
 """The maximum value above which tokens can be raised. It leaves room for later restores."""
 
@@ -34,11 +40,16 @@ def fencing_token(store_id: int, revision: int) -> int:
     return (store_id >> RANDOM_BITS << TOKEN_BITS_PER_MS) + revision
 
 
+def lineage_of(store_id: int) -> int:
+    """The part of an id that a store shares with its restored copies."""
+    return store_id % (1 << RANDOM_BITS)
+
+
 def id_of_copy(store_id: int, revision: int, origin: int) -> int:
     """The id for a restored copy of a store, whose tokens continue from the current time.
 
     Args:
-        store_id: The id of the original.
+        store_id: The id of the original; 0 if it had none, which starts a new lineage.
         revision: The revision of the copy.
         origin: The id that a new store would get now.
     """
@@ -46,8 +57,8 @@ def id_of_copy(store_id: int, revision: int, origin: int) -> int:
     # Without the subtraction, a newer backup would start ahead of an older one restored after it.
     began_ms = (origin >> RANDOM_BITS) - (revision >> TOKEN_BITS_PER_MS)
     if began_ms < former_ms:  # this host's clock is behind the one that the original used
-        began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS)
-    return _with_time(origin, max(began_ms, former_ms + 1))
+        began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS) + origin % JITTER_MS
+    return _with_time(store_id or origin, max(began_ms, former_ms + 1))
 
 
 def id_above(store_id: int, token: int) -> int:
@@ -57,4 +68,4 @@ def id_above(store_id: int, token: int) -> int:
 
 
 def _with_time(store_id: int, began_ms: int) -> int:
-    return (began_ms << RANDOM_BITS) + store_id % (1 << RANDOM_BITS)
+    return (began_ms << RANDOM_BITS) + lineage_of(store_id)

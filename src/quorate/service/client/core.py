@@ -27,7 +27,7 @@ from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.config import Members
-from quorate.service.location import Where
+from quorate.service.location import Where, warn_about_default_folder
 from quorate.service.targets.kinds import find_target
 
 
@@ -150,6 +150,7 @@ class ClientCore:
         if self._follows_environment:
             self._locate(None)
             self._follows_environment = False
+            warn_about_default_folder()
         self._open_blocks = 0  # those on an earlier event loop will never end
         self._transport = self.target.transport()
         self._transports.set(self._transport)

@@ -1,6 +1,8 @@
 """The fence for SQL databases: a table that holds the newest fencing token seen for each lock.
 
-See `client.fencing` for why a lock needs a fence.
+See `client.fencing` for why a lock needs a fence. Each lock has a second row, whose `token` is the
+lineage of the store to which the fence belongs. That is a row and not a column so that existing
+tables need no migration.
 """
 
 from __future__ import annotations
@@ -10,6 +12,8 @@ from typing import Any, overload
 from quorate.errors import UsageError
 from quorate.service.client.fencing.tokens import (
     Fenceable,
+    foreign_token_error,
+    lineage_in,
     require_token,
     stale_token_error,
     storage_name,
@@ -22,6 +26,8 @@ CREATE_TABLE = (
     f"CREATE TABLE IF NOT EXISTS {TABLE} (name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL)"
 )
 """This statement is the same in all dialects."""
+LINEAGE_SUFFIX = ".id"
+"""Ends the name of the row with a lock's lineage. All other names end in a hexadecimal digest."""
 
 _INSERT = f"INSERT INTO {TABLE} (name, token) VALUES (?, ?)"
 _SELECT = f"SELECT token FROM {TABLE} WHERE name = ?"
@@ -86,6 +92,7 @@ def fence(connection: Any, lock: Fenceable) -> Any:
 
     Raises:
         Fenced: If the database has seen a newer token, or the lock has been released. Roll back.
+        ForeignToken: If the lock's fence belongs to another store. Roll back.
         UsageError: If the connection is not in a transaction.
         InvalidType: If the driver or the database is not supported, or an asynchronous connection
             is used outside an asyncio task.
@@ -106,7 +113,18 @@ def fence(connection: Any, lock: Fenceable) -> Any:
 async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
     require_token(lock)
     token = int(lock.token)
-    latest = await _raise_token(sql, storage_name(lock.name), token)
+    name = storage_name(lock.name)
+    # Check the lineage before the token is written. The caller may catch the exception and commit,
+    # or be in autocommit mode, and a foreign token would then stay in the table.
+    if (lineage := lineage_in(lock)) is not None:
+        owner = await _upsert(sql, name + LINEAGE_SUFFIX, lineage, may_increase=False)
+        if owner != lineage:
+            move = (
+                f"UPDATE {TABLE} SET token = {lineage} "
+                f"WHERE token = {owner} AND name LIKE '%{LINEAGE_SUFFIX}'"
+            )
+            raise foreign_token_error(lock, owner, f"execute `{move}`")
+    latest = await _upsert(sql, name, token, may_increase=True)
     # The check protects only the transaction that keeps the row locked. In autocommit mode, holder
     # A could pass the check and be paused; B would take the lock and write; and A's next statement
     # would then overwrite B's data without any check.
@@ -116,22 +134,24 @@ async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
         raise stale_token_error(lock, latest)
 
 
-async def _raise_token(sql: SqlConnection, name: str, token: int) -> int:
-    """Lock the row of a lock, raise its token to at least `token`, and return the resulting token.
+async def _upsert(sql: SqlConnection, name: str, token: int, *, may_increase: bool) -> int:
+    """Lock a row, or insert it with `token`, and return the row's resulting token.
+
+    With `may_increase`, the token of an existing row is raised to at least `token`.
 
     This has to be an upsert. If we first queried for the row and found it missing, two holders
     could both go on to insert it, and InnoDB would also lock the gap for other locks' rows.
     """
     if sql.dialect is Dialect.MYSQL:
         upsert = f"{_INSERT} ON DUPLICATE KEY UPDATE token = GREATEST(token, ?)"
-        await sql.execute(upsert, name, token, token)
+        await sql.execute(upsert, name, token, token if may_increase else 0)
         # The count of changed rows depends on the connection's flags, so read the row. Without
         # FOR UPDATE, it might come from an older snapshot.
         [(latest,)] = await sql.fetch(f"{_SELECT} FOR UPDATE", name)
         return int(latest)
     upsert = (
         f"{_INSERT} ON CONFLICT (name) DO UPDATE SET token = excluded.token "
-        f"WHERE {TABLE}.token <= excluded.token"
+        f"WHERE {TABLE}.token {'<=' if may_increase else '='} excluded.token"
     )
     if await sql.execute(upsert, name, token) == 1:
         return token

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import os
+import re
+import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate._util.progress import OnProgress, no_progress
+from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
-from quorate.service.config import CLUSTER_FILE
+from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
 from quorate.service.targets.native import NativeTarget
 
 if TYPE_CHECKING:
@@ -23,6 +26,13 @@ FILES_OF_A_NEW_FOLDER = {
     folder_layout.HEALTH_SOCKET,
 }
 """What a folder may contain before its store is created."""
+FILE_NAME = re.compile(
+    r".\.[a-z]+$|(^|[\W_])(connection|conn|credentials?|secrets?|token|url|dsn|env)($|[\W_])",
+    re.IGNORECASE,
+)
+"""Matches a name that has an extension, or a word that describes a connection string."""
+SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
+"""Directories that hold files with settings, and no data."""
 
 
 class Folder(NativeTarget):
@@ -32,6 +42,25 @@ class Folder(NativeTarget):
     def path(self) -> str:
         """The path of the folder."""
         return self.endpoints[0]
+
+    def check_client(self) -> None:
+        # QUORATE=/etc/quorate/connection names a file, which was not copied to hosts A and B. If
+        # each of them created a store at that path, both would acquire the same lock at once.
+        path = Path(self.path)
+        if path.name == CONNECTION_FILE or path.suffix == ".quorate":  # as in the guides
+            # An empty directory is not consent: Docker creates one if a file to mount is missing.
+            if not self.exists():
+                problem = "is a directory" if path.is_dir() else "does not exist"
+                raise UsageError(
+                    f"{path} must be a file that contains a connection string, but it {problem}; "
+                    "copy the file there, or check the mount that should provide it"
+                )
+        elif not os.path.lexists(path) and _is_meant_as_file(path):
+            raise UsageError(
+                f"{path} does not exist, and looks like the path of a file; copy the file with the "
+                "connection string there. To create a store for this machine at that path instead, "
+                f"run `mkdir {shlex.quote(self.path)}`"
+            )
 
     def exists(self, *, may_create: bool = False) -> bool:
         try:
@@ -66,3 +95,11 @@ class Folder(NativeTarget):
 
         folder_config(Path(self.path))  # raises UsageError at once if the folder has lost its data
         return await super().backup(file, timeout_s, on_progress=on_progress)
+
+
+def _is_meant_as_file(path: Path) -> bool:
+    """Guess whether a path that does not exist names a connection file, and not a new folder."""
+    if path.name == Path(DEFAULT_FOLDER).name:
+        return False
+    in_settings = not SETTINGS_DIRECTORIES.isdisjoint(path.parent.parts[-2:])
+    return in_settings or FILE_NAME.search(path.name) is not None

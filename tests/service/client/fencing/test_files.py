@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from quorate import Fenced, fence_file
+from quorate import Fenced, ForeignToken, fence_file
 from quorate.errors import UsageError
 from quorate.service.client.fencing import files
 from service.client.helpers import Held
@@ -27,6 +27,21 @@ def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:
         path.write_text("5")
     assert path.read_text() == "7"
     with pytest.raises(Fenced), fence_file(tmp_path / "new", Held(0)):
+        pass
+
+
+def test_another_store_is_rejected_until_the_fence_is_deleted(tmp_path: Path) -> None:
+    path, fence = tmp_path / "report", tmp_path / "report.fence"
+    fence.write_text(f"{5:020}")  # without a lineage, as earlier versions wrote it
+    for lock in (Held(5, lineage=0), Held(6)):
+        with fence_file(path, lock):
+            pass
+    with pytest.raises(ForeignToken, match=str(fence)), fence_file(path, Held(99, lineage=2)):
+        pass
+    with fence_file(path, Held(7, lineage=0)):
+        assert int(fence.read_text()[:20]) == 7
+    fence.unlink()
+    with fence_file(path, Held(99, lineage=2)):
         pass
 
 

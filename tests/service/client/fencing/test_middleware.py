@@ -56,6 +56,13 @@ def test_a_server_refuses_former_holders(tmp_path: Path) -> None:
     asyncio.run(refused(tmp_path / "fences"))
 
 
+def test_a_server_rejects_the_locks_of_another_store(tmp_path: Path) -> None:
+    app = FenceMiddleware(Ledger(), tmp_path)
+    locks = [Held(5, lineage=0), Held(99, lineage=2), Held(6, lineage=0)]
+    requests = [*map(fence_headers, locks), {"Fencing-Token": "a:1", "Fencing-Lineage": "x"}]
+    assert [asyncio.run(ask(app, headers))[0] for headers in requests] == [200, 409, 200, 400]
+
+
 async def refused(directory: Path) -> None:
     ledger = Ledger()
     apps = [FenceMiddleware(ledger, directory) for _ in range(2)]  # two workers

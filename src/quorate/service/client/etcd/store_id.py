@@ -7,6 +7,7 @@ reads that key when it connects.
 
 from __future__ import annotations
 
+import logging
 import secrets
 import time
 from collections.abc import Callable
@@ -16,6 +17,8 @@ from quorate.service.api.errors import InvalidArgument, PermissionDenied, StoreF
 from quorate.service.client.etcd.channel import Exchange
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import CompareResult, CompareTarget, Method
+
+log = logging.getLogger("quorate")
 
 KEY = b"quorate/store"
 """The key whose value is the store id and etcd's cluster id, in hexadecimal."""
@@ -88,7 +91,9 @@ class StoreIdentity:
                 self.store_id = stored
                 self._revision = header.revision
                 return
-            await exchange(Method.TXN, self._replacement(found, wanted))
+            replaced = await exchange(Method.TXN, self._replacement(found, wanted))
+            if replaced.succeeded and not stored:
+                log.info("created a new store in etcd, which had no key %s", KEY.decode())
 
     def _replacement(self, found: schema.RangeResponse, store_id: int) -> schema.TxnRequest:
         unchanged = schema.Compare(

@@ -8,6 +8,12 @@ Each acquisition of a lock has a *fencing token*, which is greater than all earl
 fence maintains the same invariant: it stores the newest token that it has seen for a lock, rejects
 any access with an older one, and keeps other holders out from that check until the access ends.
 
+Tokens of different stores cannot be compared. Suppose that somebody starts a worker without
+$QUORATE, so that it creates a folder but uses the production database. A newer store has higher
+tokens. If the fence recorded one, it would reject every production holder from then on. So a fence
+also stores the *lineage* of the first store that uses it (see `api.store_ids`), and rejects any
+other lineage before it looks at the token.
+
 - `tokens` has what all fences share, and the HTTP header that carries a token.
 - `files` is the fence for files, and `middleware` the one for HTTP servers.
 - The fence for SQL databases is `service.sql.fence`.

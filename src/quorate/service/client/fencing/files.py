@@ -13,9 +13,16 @@ from typing import Self
 
 from quorate._util.fork import this_process
 from quorate.errors import UsageError
-from quorate.service.client.fencing.tokens import Fenceable, require_token, stale_token_error
+from quorate.service.client.fencing.tokens import (
+    Fenceable,
+    foreign_token_error,
+    lineage_in,
+    require_token,
+    stale_token_error,
+)
 
 TOKEN_DIGITS = 20
+"""The width of the token at the start of the file, and of the lineage that may follow it."""
 POLL_S = 0.005
 BLOCKED_MAX_S = 5.0
 """How long `fence_file` may block an event loop while it waits for a file. A blocked loop cannot
@@ -39,6 +46,7 @@ def fence_file(path: str | os.PathLike[str], lock: Fenceable) -> Iterator[None]:
 
     Raises:
         Fenced: On entering, if the file has seen a newer token, or the lock has been released.
+        ForeignToken: On entering, if the fence belongs to another store.
         UsageError: On entering, if this thread is already in such a block for the file, or if
             waiting would block an event loop for more than 5 seconds.
 
@@ -63,6 +71,7 @@ class TokenFile:
     """An open file that holds the newest token of a lock. Leaving its `with` block unlocks it."""
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
+        self._path = path
         self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
         self._process = this_process()
         status = os.fstat(self._descriptor)
@@ -89,12 +98,25 @@ class TokenFile:
         return True
 
     def announce(self, lock: Fenceable) -> None:
-        """Store the lock's token in the locked file. Raises Fenced if the file has a newer one."""
-        latest = int(os.pread(self._descriptor, TOKEN_DIGITS, 0) or 0)
+        """Store the lock's token and lineage in the locked file.
+
+        Raises:
+            Fenced: If the file has a newer token.
+            ForeignToken: If the file has another lineage.
+        """
+        stored = os.pread(self._descriptor, 2 * TOKEN_DIGITS, 0)
+        latest = int(stored[:TOKEN_DIGITS] or 0)
+        owner = int(stored[TOKEN_DIGITS:]) if stored[TOKEN_DIGITS:].strip() else None
+        lineage = lineage_in(lock)
+        if owner is not None and lineage not in (None, owner):
+            raise foreign_token_error(lock, owner, f"delete {os.path.abspath(self._path)}")
         if latest > lock.token:
             raise stale_token_error(lock, latest)
-        if latest < lock.token:
-            os.pwrite(self._descriptor, f"{lock.token:0{TOKEN_DIGITS}}".encode(), 0)
+        record = f"{lock.token:0{TOKEN_DIGITS}}"
+        if lineage is not None:
+            record += f"{lineage:{TOKEN_DIGITS}}"
+        if not stored.startswith(record.encode()):
+            os.pwrite(self._descriptor, record.encode(), 0)
             # Sync before the caller writes. Otherwise a crash of the file server could keep the new
             # holder's data but lose its token, and a former holder would then pass the check.
             os.fsync(self._descriptor)

@@ -14,9 +14,9 @@ from urllib.parse import unquote
 
 import msgspec
 
-from quorate.service.api.errors import Fenced
+from quorate.service.api.errors import Fenced, ForeignToken
 from quorate.service.client.fencing.files import POLL_S, TokenFile
-from quorate.service.client.fencing.tokens import HEADER, storage_name
+from quorate.service.client.fencing.tokens import HEADER, LINEAGE_HEADER, storage_name
 
 CHUNK_BYTES = 1 << 18
 """The maximum size of a request body that is buffered in memory. A larger one goes to a file."""
@@ -30,14 +30,16 @@ App = Callable[[MutableMapping[str, Any], Receive, Send], Awaitable[None]]
 class _LockFromHeader(msgspec.Struct):
     name: str
     token: int
+    lineage: int | None
 
 
 class FenceMiddleware:
     """ASGI middleware that rejects requests from former holders of a lock.
 
-    The middleware reads the header that `fence_headers` creates, and responds with status 412 if it
-    has seen a newer fencing token for that lock. Requests for the same lock are handled one at a
-    time. Requests without the header are not affected. In FastAPI and Starlette, write
+    The middleware reads the headers that `fence_headers` creates. It responds with status 412 if it
+    has seen a newer fencing token for that lock, and with 409 if the lock's fence belongs to
+    another store. Requests for the same lock are handled one at a time. Requests without the
+    headers are not affected. In FastAPI and Starlette, write
     `app.add_middleware(FenceMiddleware, directory="fences")`.
 
     Args:
@@ -58,14 +60,19 @@ class FenceMiddleware:
 
     async def __call__(self, scope: MutableMapping[str, Any], receive: Receive, send: Send) -> None:
         """Handle one request."""
-        header = dict(scope.get("headers", ())).get(HEADER.lower().encode())
+        headers = dict(scope.get("headers", ()))
+        header = headers.get(HEADER.lower().encode())
         if scope["type"] != "http" or header is None:
             return await self._app(scope, receive, send)
         match = re.fullmatch(r"([^:]*):(\d{1,18})", header.decode("latin-1"), re.ASCII)
         if match is None:
             reason = f"{HEADER} must have the form NAME:TOKEN, got {header!r}"
             return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
-        lock = _LockFromHeader(unquote(match[1]), int(match[2]))
+        lineage = headers.get(LINEAGE_HEADER.lower().encode())
+        if lineage is not None and not re.fullmatch(rb"\d{1,18}", lineage):
+            reason = f"{LINEAGE_HEADER} must be a number, got {lineage!r}"
+            return await _reject(send, HTTPStatus.BAD_REQUEST, reason)
+        lock = _LockFromHeader(unquote(match[1]), int(match[2]), lineage and int(lineage))
         with (
             tempfile.SpooledTemporaryFile(CHUNK_BYTES, dir=str(self._directory)) as body,
             TokenFile(self._directory / storage_name(lock.name)) as file,
@@ -77,6 +84,8 @@ class FenceMiddleware:
                 await asyncio.sleep(POLL_S)
             try:
                 file.announce(lock)
+            except ForeignToken as error:
+                return await _reject(send, HTTPStatus.CONFLICT, str(error))
             except Fenced as error:
                 return await _reject(send, HTTPStatus.PRECONDITION_FAILED, str(error))
             await self._app(scope, receive, send)

@@ -7,13 +7,18 @@ import re
 from typing import Protocol
 from urllib.parse import quote
 
-from quorate.service.api.errors import Fenced
+from quorate.service.api.errors import Fenced, ForeignToken
 
 HEADER = "Fencing-Token"
+LINEAGE_HEADER = "Fencing-Lineage"
 
 
 class Fenceable(Protocol):
-    """Anything that has a lock's name and fencing token, such as a Lock, AsyncLock or JobRun."""
+    """Anything that has a lock's name and fencing token, such as a Lock, AsyncLock or JobRun.
+
+    If the object also has a `lineage`, as those three do, a fence checks that the token comes from
+    the store to which the fence belongs.
+    """
 
     @property
     def name(self) -> str:
@@ -25,13 +30,13 @@ class Fenceable(Protocol):
 
 
 def fence_headers(lock: Fenceable) -> dict[str, str]:
-    """Return the HTTP header that sends a lock's fencing token to a `FenceMiddleware`.
+    """Return the HTTP headers that send a lock's fencing token to a `FenceMiddleware`.
 
     Args:
         lock: An `AsyncLock`, `Lock` or `JobRun`.
 
     Returns:
-        The header, as in `httpx.post(url, headers=fence_headers(lock))`.
+        The headers, as in `httpx.post(url, headers=fence_headers(lock))`.
 
     Raises:
         Fenced: If the lock has not been acquired, or has been released.
@@ -40,10 +45,19 @@ def fence_headers(lock: Fenceable) -> dict[str, str]:
         >>> import quorate
         >>> with client.lock("invoices") as lock:
         ...     print(quorate.fence_headers(lock))
-        {'Fencing-Token': 'invoices:...'}
+        {'Fencing-Token': 'invoices:...', 'Fencing-Lineage': '...'}
     """
     require_token(lock)
-    return {HEADER: f"{quote(lock.name, safe='')}:{lock.token}"}
+    headers = {HEADER: f"{quote(lock.name, safe='')}:{lock.token}"}
+    if (lineage := lineage_in(lock)) is not None:
+        headers[LINEAGE_HEADER] = str(lineage)
+    return headers
+
+
+def lineage_in(lock: Fenceable) -> int | None:
+    """Return the lineage of the store that granted a lock, or None if the object does not say."""
+    lineage: int | None = getattr(lock, "lineage", None)
+    return lineage
 
 
 def require_token(lock: Fenceable) -> None:
@@ -58,6 +72,16 @@ def stale_token_error(lock: Fenceable, latest: int) -> Fenced:
         f"fencing token {lock.token} of lock {lock.name!r} is stale: the resource has seen "
         f"{latest}. If every new holder is rejected because the store was restored or replaced, "
         f"run `quorate raise-tokens {latest}`"
+    )
+
+
+def foreign_token_error(lock: Fenceable, owner: int, how_to_move: str) -> ForeignToken:
+    """Return the exception for a lock that the store with the lineage `owner` did not grant."""
+    return ForeignToken(
+        f"lock {lock.name!r} was granted by the store with lineage {lineage_in(lock)}, but its "
+        f"fence belongs to the store with lineage {owner}. Check that QUORATE names the right "
+        "store in this process. If you have replaced the store on purpose, stop all programs that "
+        f"use the old one, and then {how_to_move}"
     )
 
 

@@ -7,6 +7,7 @@ import math
 from typing import Self
 
 from quorate.errors import InvalidValue
+from quorate.service.api.store_ids import lineage_of
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.recipes.lock_ownership import Hold, Holds, Owner, claim
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
@@ -43,6 +44,15 @@ class LockView(abc.ABC):
     def token(self) -> int:
         """The fencing token, which increases with each holder; 0 if not acquired or released."""
         return self._contender.token
+
+    @property
+    def lineage(self) -> int | None:
+        """A number that identifies the store that issued the token; None if not acquired.
+
+        A restored copy of a store has the same lineage. A fence accepts only one lineage.
+        """
+        store_id = self._contender.store_id
+        return lineage_of(store_id) if store_id else None
 
     @property
     def held(self) -> bool:

@@ -103,6 +103,7 @@ class Contender:
 
     Attributes:
         token: The fencing token; 0 before the lock is acquired and after it is released.
+        store_id: The id of the store that issued the token; 0 before the lock is acquired.
         lease: The lease of the contender's latest key in the queue.
         lost_place: Whether a lease expired during the wait, so that the contender queued again.
     """
@@ -110,6 +111,7 @@ class Contender:
     def __init__(self, spec: LockSpec) -> None:
         self.spec = spec
         self.token = 0
+        self.store_id = 0
         self.lease: LeasedKey | None = None
         self.lost_place = False
         self._saw_holder = False
@@ -201,6 +203,7 @@ class Contender:
         # The queue is ordered by revision, so each holder of a lock has a higher token than the
         # holders before it. The store id is part of the token, and rises when a backup is restored:
         # revisions alone would then repeat, and a fence would accept a former holder again.
+        self.store_id = store_id
         self.token = fencing_token(store_id, queued.revision)
         lease.watch_key()
         # Having seen an empty queue ahead is not enough: the lease must still be valid now. Suppose

@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import errno
+import logging
 import os
 import socket
 import subprocess
@@ -20,7 +21,9 @@ from pathlib import Path
 from quorate._util.files import check_links
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
-from quorate.service.api.folder_layout import SOCKET, lock_directory
+from quorate.service.api.folder_layout import SOCKET, data_directories, lock_directory
+
+log = logging.getLogger("quorate")
 
 NAME_BYTES_MAX = 96
 """The maximum length of a folder's path in a socket address. Together with SOCKET, it must fit in
@@ -109,7 +112,10 @@ def _start_server_once(folder: str) -> None:
     with lock:
         # A client that held the lock has started the process, unless that client hangs.
         if not (lock.contended and lock.acquired):
+            is_new = not data_directories(Path(folder))
             start_server(folder)
+            if is_new and data_directories(Path(folder)):
+                log.info("created a new, empty store in %s, for this machine only", folder)
 
 
 def start_server(folder: str) -> None:

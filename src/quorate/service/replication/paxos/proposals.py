@@ -173,6 +173,10 @@ class Proposals:
         value = encode_entry(kind, self._origin, now_ms, stamp, number, batches, callers)
         self._submit(multi_paxos.Propose(value))
 
+    def is_own(self, entry: Entry) -> bool:
+        """Whether this process proposed the entry since it started."""
+        return entry.origin == self._origin
+
     def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
         """Send the outcomes of an applied entry to the clients that are waiting for it."""
         # Recognize our entry by its origin and number, never by its slot. Another leader may have

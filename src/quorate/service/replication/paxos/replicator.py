@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import secrets
 import time
 from collections.abc import Callable
@@ -43,6 +44,8 @@ from quorate.service.replication.watchers import Watchers
 from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
+
+log = logging.getLogger(__name__)
 
 STALL_CHECK_S = 0.1
 """The interval at which a round in flight is checked for a stall."""
@@ -410,6 +413,8 @@ class PaxosReplicator(Replicator, RequestServer):
         if value:  # otherwise it is a no-op, with which a new leader filled a gap
             entry = decode_entry(value)
             users_version = machine.users.version
+            if not machine.store_id and self._proposals.is_own(entry):  # and not on each replay
+                log.info("created a new, empty store for the cluster %s", self.config.cluster)
             outcomes = machine.apply(entry)
             if self.invariants is not None:
                 self.invariants.after_entry()
