@@ -135,13 +135,13 @@ def test_a_timer_runs_out_after_whole_ms_or_a_range_of_them(after_ms: Any) -> No
         SetTimer("tick", (100, 100)),
         SetTimer(("silence", "n2"), (100, 200)),
     ]
-    with pytest.raises(UsageError, match="timer 'tick': give ms"):
+    with pytest.raises(UsageError, match=r"after_ms.*'tick'"):
         ctx.set_timer("tick", after_ms)
 
 
 @pytest.mark.parametrize("timer", [5, None, (), ("resend", 5), ["resend"]])
 def test_the_name_of_a_timer_is_text(timer: Any) -> None:
-    with pytest.raises(UsageError, match="is no timer name: use a str or a tuple of str"):
+    with pytest.raises(UsageError, match=r"timer.*str"):
         Context("n").set_timer(timer, 1)
 
 
@@ -238,12 +238,12 @@ def test_a_message_without_a_handler_is_reported() -> None:
 def test_a_context_kept_beyond_its_step_refuses_to_be_used() -> None:
     LEAKED.clear()
     Counter("n").step(receive(Leak()))
-    with pytest.raises(UsageError, match="after its step had ended"):
+    with pytest.raises(UsageError, match="ctx"):
         LEAKED[0].send("x", Add(1))
 
 
 def test_an_actor_cannot_handle_a_crash() -> None:
-    with pytest.raises(UsageError, match=r"Counter n cannot take Crash"):
+    with pytest.raises(UsageError, match=r"Counter n .*Crash"):
         Counter("n").step(Crash())  # type: ignore[arg-type]
 
 
@@ -260,9 +260,9 @@ def test_a_timed_actor_reads_its_clock_and_others_have_none() -> None:
             self.read = ctx.at_ms
 
     assert Clock("n").step(At(42, Timeout("t")))[0].read == 42
-    with pytest.raises(UsageError, match="n is not Timed"):
+    with pytest.raises(UsageError, match="Timed"):
         Clock("n").step(Timeout("t"))
-    with pytest.raises(UsageError, match=r"Counter n cannot take At"):
+    with pytest.raises(UsageError, match=r"Counter n .*At\("):
         Counter("n").step(At(42, Timeout("t")))
 
 
@@ -318,7 +318,7 @@ class Plain:
 )
 def test_a_field_that_may_hold_a_mutable_value_is_refused_by_class_and_name(kind: Any) -> None:
     broken = msgspec.defstruct("Broken", [("field", kind)], bases=(Actor,))
-    with pytest.raises(UsageError, match=r"^Broken\.field has type .*mutable"):
+    with pytest.raises(UsageError, match=r"^Broken\.field .*frozenset"):
         broken("n", None).step(Start())
 
 
@@ -337,7 +337,7 @@ def test_a_type_alias_means_its_type() -> None:
 @pytest.mark.parametrize("kind", [int | bool, Stable[bool | int | None]], ids=str)
 def test_a_field_may_not_mix_bool_and_int(kind: Any) -> None:
     broken = msgspec.defstruct("Broken", [("field", kind)], bases=(Actor,))
-    with pytest.raises(UsageError, match=r"^Broken\.field is .* but 1 == True: use only one"):
+    with pytest.raises(UsageError, match=r"^Broken\.field .*1 == True"):
         broken("n", None).step(Start())
 
 
@@ -347,7 +347,7 @@ def test_a_choice_needs_options(options: Any) -> None:
         def on_start(self, ctx: Context, recovered: bool) -> None:
             ctx.choose("coin", options)
 
-    with pytest.raises(UsageError, match=r"n cannot choose 'coin' from .*: use int or str"):
+    with pytest.raises(UsageError, match=r"'coin'.*int.*str"):
         Chooser("n").step(Start())
 
 
@@ -358,7 +358,7 @@ def test_a_tuple_may_contain_none() -> None:
 
 def test_a_mutable_field_inside_a_frozen_struct_is_named() -> None:
     broken = msgspec.defstruct("Broken", [("field", Holder)], bases=(Actor,))
-    with pytest.raises(UsageError, match=r"^Holder\.values has type"):
+    with pytest.raises(UsageError, match=r"^Holder\.values .*list"):
         broken("n", None).step(Start())
 
 
@@ -370,7 +370,7 @@ def test_a_message_that_may_hold_a_mutable_value_is_refused() -> None:
     class Reader(Actor):
         def on_loose(self, ctx: Context, src: NodeId, m: Loose) -> None: ...
 
-    with pytest.raises(UsageError, match=r"^Loose\.items has type"):
+    with pytest.raises(UsageError, match=r"^Loose\.items .*list"):
         Reader("n").step(Start())
 
 
@@ -384,7 +384,7 @@ def test_a_message_with_a_field_for_any_message_is_refused() -> None:
     class Reader(Actor):
         def on_wrapped(self, ctx: Context, src: NodeId, m: Wrapped) -> None: ...
 
-    with pytest.raises(UsageError, match=r"^Wrapped\.contents may be any Message: name them"):
+    with pytest.raises(UsageError, match=r"^Wrapped\.contents .*Message"):
         Reader("n").step(Start())
 
 
@@ -434,7 +434,7 @@ def test_a_handler_without_a_message_annotation_is_refused_by_name() -> None:
         def on_add(self, ctx: Context, src: NodeId, m: int) -> None: ...
 
     for kind in (Bare, Wrong):
-        with pytest.raises(UsageError, match=rf"^{kind.__name__}\.on_add: annotate `m`"):
+        with pytest.raises(UsageError, match=rf"`m`.*{kind.__name__}\.on_add"):
             kind("n").step(Start())
 
 
@@ -444,7 +444,7 @@ def test_two_handlers_for_one_message_are_refused() -> None:
 
         def on_sum(self, ctx: Context, src: NodeId, m: Add) -> None: ...
 
-    with pytest.raises(UsageError, match="Twice has two handlers for Add"):
+    with pytest.raises(UsageError, match=r"Twice.*Add"):
         Twice("n").step(Start())
 
 
@@ -467,13 +467,13 @@ def test_a_message_cannot_be_called_start() -> None:
         def on_start(self, ctx: Context, src: NodeId, m: Add) -> None:  # type: ignore[override]
             pass
 
-    with pytest.raises(UsageError, match=r"^Worker\.on_start runs at each start: rename the "):
+    with pytest.raises(UsageError, match=r"^Worker\.on_start"):
         Worker("n").step(Start())
 
 
 def test_a_field_that_hides_a_method_of_every_actor_is_refused() -> None:
     broken = msgspec.defstruct("Broken", [("step", int)], bases=(Actor,))
-    with pytest.raises(UsageError, match=r"^Broken\.step hides a method of Actor"):
+    with pytest.raises(UsageError, match=r"^Broken\.step .*Actor"):
         plan_of(broken)
 
 
@@ -485,7 +485,7 @@ def test_a_helper_that_hides_a_method_of_every_actor_is_refused(name: str) -> No
         pass
 
     broken = type("Broken", (Actor,), {name: helper, "__annotations__": {}})
-    with pytest.raises(UsageError, match=rf"^Broken\.{name} hides a method of Actor"):
+    with pytest.raises(UsageError, match=rf"^Broken\.{name} .*Actor"):
         plan_of(broken)
 
 
@@ -511,5 +511,5 @@ def test_two_choices_in_one_step_need_different_keys() -> None:
                 ctx.choose(key, (0, 1))
 
     assert len(Gambler("n", ("red", "blue")).step(Start())[1]) == 2
-    with pytest.raises(UsageError, match="n chooses 'red' twice in one step"):
+    with pytest.raises(UsageError, match=r"\bn\b.*'red'"):
         Gambler("n", ("red", "red")).step(Start())

@@ -86,7 +86,7 @@ def test_a_crash_takes_the_latest_writes_in_order(crash: Crash, left: Scribe) ->
 
 @pytest.mark.parametrize("crash", [Crash(undone=2), Crash(forgets=2), Crash(undone=1, forgets=3)])
 def test_a_crash_cannot_lose_more_than_was_written(crash: Crash) -> None:
-    with pytest.raises(UsageError, match="loses more writes than there were"):
+    with pytest.raises(UsageError, match=r"undone=.*forgets="):
         wrote("write", "write", "force", "write").crash(crash)
 
 

@@ -109,12 +109,12 @@ def test_a_step_does_not_change_the_process_before_it() -> None:
 
 
 def test_a_process_refuses_an_event_without_an_address() -> None:
-    with pytest.raises(UsageError, match=r"process n has roles: wrap Receive.* in For"):
+    with pytest.raises(UsageError, match=r"Receive.*For\("):
         pair().step(Receive("x", Ask(1)))
 
 
 def test_roles_that_send_to_each_other_without_end_are_a_bug() -> None:
-    with pytest.raises(ProtocolBug, match="process n: its roles send to each other endlessly"):
+    with pytest.raises(ProtocolBug, match=r"process n\b"):
         Process("n", (Restless("r"),)).step(For("r", Receive("x", Ask(1))))
 
 
@@ -170,7 +170,7 @@ def test_only_the_role_that_runs_an_instance_sees_its_outputs() -> None:
 
 def test_a_role_with_the_name_of_an_instance_is_refused() -> None:
     process = Process("node", (Helper("h"), Requester("h.example", "h")))
-    with pytest.raises(UsageError, match="is named as an instance of 'h'"):
+    with pytest.raises(UsageError, match=r"'h'.*on_instance_output"):
         process.step(For("h.example", Start()))
 
 

@@ -116,21 +116,21 @@ def test_weights_count_towards_the_threshold() -> None:
 
 @pytest.mark.parametrize("count", [0, 4])
 def test_a_threshold_that_no_set_or_every_set_reaches_is_refused(count: int) -> None:
-    with pytest.raises(UsageError, match=f"a threshold of {count} among 3 nodes"):
+    with pytest.raises(UsageError, match=rf"count.*\(3\).* {count}$"):
         Threshold(named(3), count)
 
 
 def test_too_few_nodes_for_the_byzantine_faults_are_refused() -> None:
-    with pytest.raises(UsageError, match="2 Byzantine faults need 7 nodes"):
+    with pytest.raises(UsageError, match=r"faults=2.*\b7\b"):
         Byzantine(named(6), 2)
 
 
 def test_weights_that_do_not_fit_the_nodes_are_refused() -> None:
-    with pytest.raises(UsageError, match="3 nodes, but 2 weights"):
+    with pytest.raises(UsageError, match=r"weights.*\b3\b.*\b2$"):
         Weighted(named(3), (1, 1), 2)
 
 
 @pytest.mark.parametrize("width", [0, 4])
 def test_a_grid_whose_rows_are_not_whole_is_refused(width: int) -> None:
-    with pytest.raises(UsageError, match=f"6 nodes do not fill rows of {width}"):
+    with pytest.raises(UsageError, match=rf"width.*\(6\).* {width}$"):
         Grid(named(6), width)

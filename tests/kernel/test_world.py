@@ -44,25 +44,25 @@ class Content(Message, frozen=True):
 
 
 def test_two_roles_of_one_name_are_refused() -> None:
-    with pytest.raises(UsageError, match="two roles share the name 'a'"):
+    with pytest.raises(UsageError, match=r"roles.*'a'"):
         World(processes=(Actor("a"), Process("n", (Actor("b"), Actor("a")))), properties=())
 
 
 @pytest.mark.parametrize("faults", [{"crashable": frozenset("ab")}, {"byzantine": {"b": ()}}])
 def test_a_node_that_may_fail_must_exist(faults: dict[str, Any]) -> None:
-    with pytest.raises(UsageError, match=f"{next(iter(faults))}: there is no node 'b'"):
+    with pytest.raises(UsageError, match=f"{next(iter(faults))}.*'b'"):
         World(processes=(Actor("a"),), properties=(), **faults)
 
 
 def test_a_node_with_the_name_of_an_instance_is_refused() -> None:
-    with pytest.raises(UsageError, match="names an instance of 'db'"):
+    with pytest.raises(UsageError, match=r"instance.*'db'|'db'.*instance"):
         World(processes=(Actor("db"), Actor("db.example")), properties=())
 
 
 def test_a_node_with_the_name_of_a_role_is_refused() -> None:
-    with pytest.raises(UsageError, match="two roles share the name 'b'"):
+    with pytest.raises(UsageError, match=r"roles.*'b'"):
         World(processes=(Process("n", (Actor("a"), Actor("b"))), Actor("b")), properties=())
-    with pytest.raises(UsageError, match="two roles share the name 'n'"):
+    with pytest.raises(UsageError, match=r"roles.*'n'"):
         World(processes=(Process("n", (Actor("a"),)), Process("n", (Actor("b"),))), properties=())
 
 
@@ -114,16 +114,16 @@ class Idle(Actor):
     [
         (
             {"processes": Idle("a")},
-            r"World\(processes=…\) takes a tuple: write \(one,\) with a comma",
+            r"processes .*Idle.*\(one,\)",
         ),
-        ({"properties": always("p", bool)}, r"World\(properties=…\) takes a tuple"),
-        ({"processes": (Idle(1),)}, "1 is not a node name"),  # type: ignore[arg-type]
-        ({"properties": (bool,)}, "is not a property: use always"),
-        ({"properties": (always("", bool),)}, "is not a property: use always"),
-        ({"properties": (always(bool, "p"),)}, "is not a property: use always"),  # type: ignore[arg-type]
-        ({"network": "fifo"}, r"'fifo'\) takes one of Network.SET, .*Network.FIFO"),
-        ({"crashes": "1"}, r"crashes='1'\) takes a number"),
-        ({"properties": (always("p", bool), always("p", bool))}, "two properties share the name"),
+        ({"properties": always("p", bool)}, r"properties .*tuple.*Property"),
+        ({"processes": (Idle(1),)}, r"str.* 1$"),  # type: ignore[arg-type]
+        ({"properties": (bool,)}, r"always\(.*bool"),
+        ({"properties": (always("", bool),)}, r"always\(.*name=''"),
+        ({"properties": (always(bool, "p"),)}, r"always\(.*holds='p'"),  # type: ignore[arg-type]
+        ({"network": "fifo"}, r"network .*Network\.FIFO.*'fifo'"),
+        ({"crashes": "1"}, r"crashes .*'1'"),
+        ({"properties": (always("p", bool), always("p", bool))}, r"properties .*'p'"),
     ],
 )
 def test_an_invalid_world_is_refused(fields: dict[str, Any], said: str) -> None:
@@ -136,5 +136,5 @@ def test_a_handler_that_would_never_run_is_refused() -> None:
         async def on_start(self, ctx: Context, recovered: bool) -> None:  # type: ignore[override]
             pass
 
-    with pytest.raises(UsageError, match=r"Later\.on_start would never run"):
+    with pytest.raises(UsageError, match=r"Later\.on_start.*async"):
         plan_of(Later)

@@ -42,7 +42,7 @@ def test_messages_of_other_protocols_come_last() -> None:
         (lambda: find("zzz"), r"'zzz'[^?]*paxos"),
         (lambda: build_world("paxos", "smal"), r"'smal'.* small.*\?"),
         (lambda: build_world("paxos", settings={"round": 1}), "'round'.*rounds=0"),
-        (lambda: build_world("paxos", settings={"rounds": "1.5"}), "rounds: '1.5' is not of type"),
+        (lambda: build_world("paxos", settings={"rounds": "1.5"}), "'1.5'"),
         (lambda: configured(lambda: None, {}), "World.*None"),  # type: ignore[arg-type, return-value]
         (lambda: configured(lambda: World(processes=(), properties=()), {}), "processes"),
         (lambda: build_world("paxos", mutant="none"), "mutant 'none'"),

@@ -114,7 +114,7 @@ def test_after_a_crash_a_node_repeats_its_messages() -> None:
 
 
 def test_fewer_than_four_nodes_cannot_withstand_a_traitor() -> None:
-    with pytest.raises(UsageError, match="1 Byzantine faults need 4 nodes"):
+    with pytest.raises(UsageError, match=r"faults=1.* 4 "):
         build_world("reliable_broadcast", settings={"nodes": 3})
 
 

@@ -35,7 +35,7 @@ from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mu
 
 class _EndedEffects(list[Effect]):
     def append(self, _: Effect) -> None:
-        raise UsageError("a context was used after its step had ended: do not keep `ctx`")
+        raise UsageError("ctx must not be used after its handler has returned: do not store it")
 
 
 _ENDED = _EndedEffects()
@@ -62,7 +62,9 @@ class Context(msgspec.Struct, eq=False, gc=False):
         The clock starts again when the machine does, so never keep a time in a Stable field.
         """
         if self._at_ms is None:
-            raise UsageError(f"{self.me} is not Timed: it has no clock to read")
+            raise UsageError(
+                f"only a Timed actor can read ctx.at_ms: derive the class of {self.me} from Timed"
+            )
         return self._at_ms
 
     def send(self, to: NodeId, msg: Message) -> None:
@@ -98,9 +100,12 @@ class Context(msgspec.Struct, eq=False, gc=False):
         span: Any = (after_ms, after_ms) if type(after_ms) is int else after_ms
         is_range = type(span) is tuple and len(span) == 2 and type(span[0]) is type(span[1]) is int
         if not is_range or not 0 <= span[0] <= span[1]:
-            raise UsageError(f"timer {timer!r}: give ms, as 100 or (100, 200), not {after_ms!r}")
+            raise UsageError(
+                f"after_ms of timer {timer!r} must be a non-negative int or a range such as (100, "
+                f"200), got {after_ms!r}"
+            )
         if type(timer) is not str and not (type(timer) is tuple and {*map(type, timer)} == {str}):
-            raise UsageError(f"{timer!r} is no timer name: use a str or a tuple of str")
+            raise UsageError(f"timer must be a str or a tuple of str, got {timer!r}")
         self._effects.append(SetTimer(timer, span))
 
     def cancel_timer(self, timer: Timer) -> None:
@@ -125,9 +130,14 @@ class Context(msgspec.Struct, eq=False, gc=False):
                 in one step.
         """
         if not options or not all(isinstance(option, int | str) for option in options):
-            raise UsageError(f"{self.me} cannot choose {key!r} from {options}: use int or str")
+            raise UsageError(
+                f"options of {self.me}'s choice {key!r} must be one or more of int or str, got "
+                f"{options}"
+            )
         if any(type(each) is Choose and each.key == key for each in self._effects):
-            raise UsageError(f"{self.me} chooses {key!r} twice in one step: use two keys")
+            raise UsageError(
+                f"choices in one step must have different keys, but {self.me} uses {key!r} twice"
+            )
         given = sorted(options) if isinstance(options, frozenset | set) else options
         self._effects.append(Choose(key, tuple(given)))
 
@@ -141,7 +151,10 @@ class Context(msgspec.Struct, eq=False, gc=False):
             UsageError: If it is a class and not an instance.
         """
         if isinstance(output, type):
-            raise UsageError(f"{output.__name__} is a class: pass {output.__name__}(…)")
+            raise UsageError(
+                f"output must be an instance, got the class {output.__name__}: write "
+                f"{output.__name__}(…)"
+            )
         noted.add(("output", type(output).__name__, type(output).__module__))
         self._effects.append(Emit(output))
 
@@ -280,13 +293,19 @@ class Actor(msgspec.Struct, gc=False):
         Raises:
             UsageError: Unless a subclass overrides it.
         """
-        raise UsageError(f"{role!r} is named as an instance of {self.me!r}, which runs none")
+        raise UsageError(
+            f"{self.me!r} must override on_instance_output to receive the outputs of its instance "
+            f"{role!r}"
+        )
 
     def __hash__(self) -> int:
         try:
             return hash((type(self), msgspec.structs.astuple(self)))
         except TypeError as error:
-            raise UsageError(f"{self!r}: {error}; use tuple, frozenset or Map") from error
+            raise UsageError(
+                f"the fields of an actor must be immutable, got {self!r} ({error}): use tuple, "
+                "frozenset or Map"
+            ) from error
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
         """Handle one event, without changing this object.
@@ -417,7 +436,10 @@ def _handle_other(new: Actor, ctx: Context, event: Event) -> None:
     elif type(event) is InstanceOutput:
         new.on_instance_output(ctx, event.role, event.output)
     else:
-        raise UsageError(f"{type(new).__name__} {new.me} cannot take {event!r}")
+        raise UsageError(
+            f"{type(new).__name__} {new.me} expected Start, Receive, Timeout or Choice, got "
+            f"{event!r}"
+        )
 
 
 def _compare(changes: list[Change], field: str, old: Any, new: Any) -> None:
@@ -476,10 +498,14 @@ def _make_plan(cls: type[Actor]) -> Plan:
             kind = typing.get_origin(hint) or hint
             if not (isinstance(kind, type) and issubclass(kind, Message)):
                 raise UsageError(
-                    f"{cls.__name__}.{name}: annotate `m` with its message, not with {annotation}"
+                    f"parameter `m` of {cls.__name__}.{name} must be annotated with a subclass of "
+                    f"Message, got {annotation}"
                 )
             if kind in handlers:
-                raise UsageError(f"{cls.__name__} has two handlers for {kind.__name__}")
+                raise UsageError(
+                    f"{cls.__name__} must have only one handler for {kind.__name__}, but has two: "
+                    "merge them"
+                )
             _check_message(kind)
             handlers[kind] = function
             messages.append(_substituted(hint, arguments))
@@ -494,11 +520,17 @@ def _durable_fields(cls: type[Actor]) -> tuple[Fields, Fields]:
     durable: dict[str, list[str]] = {"stable": [], "lazy": []}
     for field in cls.__struct_fields__:
         if field != "me" and hasattr(Actor, field):
-            raise UsageError(f"{cls.__name__}.{field} hides a method of Actor: rename it")
+            raise UsageError(
+                f"{cls.__name__}.{field} must not have the name of a method of Actor: rename the "
+                "field"
+            )
         refuse_mutable(cls, field, hints[field], (Actor,))
         for kind in (hints[field], *typing.get_args(hints[field])):
             if isinstance(kind, types.UnionType) and {bool, int} <= {*typing.get_args(kind)}:
-                raise UsageError(f"{cls.__name__}.{field} is {kind}, but 1 == True: use only one")
+                raise UsageError(
+                    f"{cls.__name__}.{field} must not be both bool and int, because 1 == True; "
+                    f"got {kind}"
+                )
         for note in getattr(hints[field], "__metadata__", ()):
             if kind := (getattr(note, "extra", None) or {}).get("durable"):
                 durable[kind].append(field)
@@ -511,14 +543,22 @@ def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
         # An override on purpose, such as of `step`, has the parameter names that Actor has.
         ours = None if name[0] == "_" else getattr(Actor, name, None)
         if ours and function.__code__.co_varnames[:2] != ours.__code__.co_varnames[:2]:
-            raise UsageError(f"{cls.__name__}.{name} hides a method of Actor: rename it")
+            raise UsageError(
+                f"{cls.__name__}.{name} must not have the name of a method of Actor: rename the "
+                "method"
+            )
         return False
     if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
-        raise UsageError(f"{cls.__name__}.{name} would never run: remove async or yield")
+        raise UsageError(
+            f"handler {cls.__name__}.{name} must be a plain function: remove `async` or `yield`"
+        )
     if hasattr(Actor, name) and "m" not in inspect.signature(function).parameters:
         return False  # on_timer, for example
     if name == "on_start":  # called at every start; the others only if asked for
-        raise UsageError(f"{cls.__name__}.on_start runs at each start: rename the handler")
+        raise UsageError(
+            f"{cls.__name__}.on_start must not take a message, because it is called at each "
+            "start: rename the handler"
+        )
     return True
 
 

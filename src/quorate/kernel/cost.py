@@ -79,7 +79,7 @@ def formulas(cost: Pricing) -> dict[str, str]:
     call = last.value if isinstance(last, ast.Return) else None
     if len(tree.body) != 2 or not isinstance(call, ast.Call) or call.args:
         raise UsageError(
-            f"{cost.__module__}.cost: a docstring, then `return Cost(name=formula, …)`"
+            f"{cost.__module__}.cost must consist of a docstring and `return Cost(name=formula, …)`"
         )
     found = {keyword.arg: ast.unparse(keyword.value) for keyword in call.keywords}
     return {name: found[name].replace(" * ", "·").replace(" ** 2", "²") for name in QUANTITIES}

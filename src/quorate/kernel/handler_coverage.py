@@ -36,7 +36,10 @@ class HandlerTable(dict[type, Callable[..., None]]):
 
     def __missing__(self, kind: type) -> Callable[..., None]:
         if issubclass(kind, type):
-            raise UsageError(f"{self._owner} was sent a class, no message: send Ping(), not Ping")
+            raise UsageError(
+                f"a message must be an instance, but {self._owner} received a class: send Ping(), "
+                "not Ping"
+            )
         noted.add(("took" if kind in self._handlers else "refused", self._owner, kind.__name__))
         self[kind] = self._handlers.get(kind, self._fallback)
         return self[kind]

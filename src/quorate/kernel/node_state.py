@@ -91,7 +91,10 @@ class NodeState:
     def remains(self, undone: int, forgets: int) -> Actor:
         """What a restart finds after a crash that lost so many forced and unforced writes."""
         if undone > len(self.undurable) or forgets > self.losable(undone):
-            raise UsageError("the crash loses more writes than there were")
+            raise UsageError(
+                f"a crash cannot lose more writes than were pending, got undone={undone} and "
+                f"forgets={forgets}"
+            )
         actor, unforced = self.undurable[-undone] if undone else (self.actor, self.unforced)
         return actor.restart(self.initial, (*unforced, actor.lazy())[-1 - forgets])
 

@@ -27,7 +27,7 @@ def typed(name: str, value: object, hint: Any) -> Any:
         except msgspec.ValidationError:
             continue
     advice = "; give each setting its own --set" if "=" in str(value) else ""
-    raise UsageError(f"setting {name}: {value!r} is not {_describe(hint)}{advice}")
+    raise UsageError(f"setting {name} must be {_describe(hint)}, got {value!r}{advice}")
 
 
 def _readings(value: object) -> Iterator[object]:

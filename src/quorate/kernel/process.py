@@ -56,12 +56,18 @@ class Process(Actor, gc=False):
         elif type(event) is Start:
             queue.extend((role, event) for role in roles)
         else:
-            raise UsageError(f"process {self.me} has roles: wrap {event!r} in For(role, …)")
+            raise UsageError(
+                f"an event for process {self.me} must name one of its roles, got {event!r}: wrap "
+                "it in For(role, …)"
+            )
         persists: list[Effect] = []
         others: list[Effect] = []
         for count, (role, item) in enumerate(queue):  # grows while roles send to each other
             if count > LOCAL_DELIVERIES_MAX:
-                raise ProtocolBug(f"process {self.me}: its roles send to each other endlessly")
+                raise ProtocolBug(
+                    f"the roles of process {self.me} sent each other more than "
+                    f"{LOCAL_DELIVERIES_MAX:,} messages in one step: use a timer to break the loop"
+                )
             timed = at_ms is not None and isinstance(roles[role], Timed)
             roles[role], effects = roles[role].step(At(at_ms or 0, item) if timed else item)
             for effect in effects:
@@ -105,7 +111,7 @@ def instance(role: NodeId, name: str) -> NodeId:
         UsageError: If `name` contains a dot.
     """
     if "." in name:
-        raise UsageError(f"an instance cannot be called {name!r}: leave out the dot")
+        raise UsageError(f"the name of an instance must not contain a dot, got {name!r}")
     return f"{role}.{name}"
 
 

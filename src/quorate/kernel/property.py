@@ -145,7 +145,7 @@ def truth(name: str, answer: object) -> bool:
     many = isinstance(answer, list | tuple | set) and any(type(each) is bool for each in answer)
     if many or isinstance(answer, Iterator | Awaitable) or callable(answer):
         raise UsageError(
-            f"property {name!r} gives a {type(answer).__name__}, which is always true: "
+            f"property {name!r} must return a bool, got {type(answer).__name__} (always true): "
             + ("call it" if callable(answer) else "use all(…) or any(…)")
         )
     return bool(answer)

@@ -102,7 +102,8 @@ class Threshold(QuorumSystem, frozen=True, tag=True):
     def __post_init__(self) -> None:
         if not 1 <= self.count <= len(self.nodes):
             raise UsageError(
-                f"a threshold of {self.count} among {len(self.nodes)} nodes is not a quorum"
+                f"count must be between 1 and the number of nodes ({len(self.nodes)}), got "
+                f"{self.count}"
             )
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
@@ -134,7 +135,10 @@ class Byzantine(QuorumSystem, frozen=True, tag=True):
 
     def __post_init__(self) -> None:
         if len(self.nodes) < 3 * self.faults + 1:
-            raise UsageError(f"{self.faults} Byzantine faults need {3 * self.faults + 1} nodes")
+            raise UsageError(
+                f"faults={self.faults} requires at least {3 * self.faults + 1} nodes, got "
+                f"{len(self.nodes)}"
+            )
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
         return len(voters) >= (len(self.nodes) + self.faults + 2) // 2
@@ -154,7 +158,8 @@ class Weighted(QuorumSystem, frozen=True, tag=True):
     def __post_init__(self) -> None:
         if len(self.weights) != len(self.nodes):
             raise UsageError(
-                f"{len(self.nodes)} nodes, but {len(self.weights)} weights: give one for each"
+                f"weights must have one entry for each of the {len(self.nodes)} nodes, got "
+                f"{len(self.weights)}"
             )
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
@@ -175,7 +180,10 @@ class Grid(QuorumSystem, frozen=True, tag=True):
 
     def __post_init__(self) -> None:
         if self.width < 1 or len(self.nodes) % self.width:
-            raise UsageError(f"{len(self.nodes)} nodes do not fill rows of {self.width}")
+            raise UsageError(
+                f"width must be a divisor of the number of nodes ({len(self.nodes)}), got "
+                f"{self.width}"
+            )
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
         starts = range(0, len(self.nodes), self.width)

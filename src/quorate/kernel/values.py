@@ -75,7 +75,9 @@ def encode_hook(value: object) -> object:
     if isinstance(value, Map):
         return [[key, item] for key, item in value.sorted()]
     if isinstance(value, type):
-        raise UsageError(f"{value.__name__} is a class, not a value")
+        raise UsageError(
+            f"expected a value, got the class {value.__name__}: write {value.__name__}(…)"
+        )
     raise NotImplementedError(f"cannot encode {type(value).__name__}")
 
 
@@ -101,7 +103,10 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
         return
     kind = origin or hint
     if kind is Message and Message in extra:  # the receiver could not decode it
-        raise UsageError(f"{owner.__name__}.{field} may be any Message: name them, as Ping | Pong")
+        raise UsageError(
+            f"{owner.__name__}.{field} must list its message types so that the receiver can "
+            "decode it, got Message: write Ping | Pong, for example"
+        )
     if origin is typing.Literal or kind in _ATOMS or isinstance(kind, TypeVar):
         return
     if isinstance(kind, type):
@@ -115,7 +120,7 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
                 refuse_mutable(owner, field, arg, (*extra, kind))
             return
     raise UsageError(
-        f"{owner.__name__}.{field} has type {hint!r}, which may hold a mutable value; use numbers, "
-        "text, bytes, enums, frozen msgspec.Structs, and tuple, frozenset or Map of "
-        "such, as tuple[int, ...] or frozenset[str]"
+        f"{owner.__name__}.{field} must have an immutable type, got {hint!r}: use numbers, str, "
+        "bytes, enums, frozen msgspec.Structs, or a tuple, frozenset or Map of those, such as "
+        "tuple[int, ...] or frozenset[str]"
     )

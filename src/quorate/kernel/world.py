@@ -47,9 +47,15 @@ class Clocks(msgspec.Struct, frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         if self.tick_ms < 1 or self.ticks < 0 or not 0 <= self.drift_ppm < PPM:
-            raise UsageError("clocks need ticks of at least 1 ms, and a drift below 1,000,000 ppm")
+            raise UsageError(
+                "clocks must have tick_ms >= 1, ticks >= 0 and 0 <= drift_ppm < 1,000,000, got "
+                f"{self!r}"
+            )
         if self.tick_ms * self.drift_ppm % PPM:
-            raise UsageError("clocks show whole ms: choose a tick with a drift of whole ms")
+            raise UsageError(
+                "the drift in one tick must be a whole number of milliseconds, got "
+                f"{self.tick_ms * self.drift_ppm / PPM:g}: change tick_ms or drift_ppm"
+            )
 
     @property
     def paces_ms(self) -> tuple[int, ...]:
@@ -143,10 +149,13 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         names += [observer.me for observer in self.observers]
         twice = sorted({name for name in names if names.count(name) > 1})
         if twice:
-            raise UsageError(f"two roles share the name {twice[0]!r}; each needs a name of its own")
+            raise UsageError(f"roles must have unique names, got {twice[0]!r} twice")
         for name, host in hosts.items():
             if hosts.get(runner_of(name), host) != host:
-                raise UsageError(f"{name!r} names an instance of {runner_of(name)!r}: rename it")
+                raise UsageError(
+                    f"{name!r} must run in the same process as {runner_of(name)!r}, because the "
+                    "dot makes it an instance of that role: rename it"
+                )
         for kind in {type(observer) for observer in self.observers}:
             for field, hint in typing.get_type_hints(kind, include_extras=True).items():
                 refuse_mutable(kind, field, hint)
@@ -175,27 +184,32 @@ def _check_fields(world: World) -> None:
     """Raise UsageError for common slips: a missing comma, an unknown node, a duplicate name."""
     for name in ("processes", "properties", "observers"):
         if not isinstance(getattr(world, name), tuple | list):
-            raise UsageError(f"World({name}=…) takes a tuple: write (one,) with a comma")
+            raise UsageError(
+                f"{name} must be a tuple, got {type(getattr(world, name)).__name__}: write (one,) "
+                "with a comma"
+            )
     if not isinstance(world.network, Network):
         names = ", ".join(map(str, Network))
-        raise UsageError(f"World(network={world.network!r}) takes one of {names}")
+        raise UsageError(f"network must be one of {names}, got {world.network!r}")
     if not isinstance(world.crashes, int):
-        raise UsageError(f"World(crashes={world.crashes!r}) takes a number")
+        raise UsageError(f"crashes must be an int, got {world.crashes!r}")
     if world.within is not None and not callable(world.within):
         raise UsageError(f"within must be a function of a View, got {world.within!r}")
     for prop in world.properties:
         if not (isinstance(prop, Property) and prop.name and callable(prop.holds)):
-            raise UsageError(f"{prop!r} is not a property: use always(name, function), for example")
+            raise UsageError(
+                f"properties must be made with always(name, function) or the like, got {prop!r}"
+            )
     for process in world.processes:
         if not isinstance(process.me, str):
-            raise UsageError(f"{process.me!r} is not a node name: use a str")
+            raise UsageError(f"the name of a node must be a str, got {process.me!r}")
     nodes = {process.me for process in world.processes}
     for field, known in (("crashable", nodes), ("byzantine", {*world.hosts()})):
         for name in sorted({*(getattr(world, field) or ())} - known):
-            raise UsageError(f"{field}: there is no node {name!r}")
+            raise UsageError(f"{field} must name nodes of this world, got {name!r}")
     names = [prop.name for prop in world.properties]
     if twice := sorted({name for name in names if names.count(name) > 1}):
-        raise UsageError(f"two properties share the name {twice[0]!r}")
+        raise UsageError(f"properties must have unique names, got {twice[0]!r} twice")
 
 
 WorldMaker = Callable[..., World]

@@ -184,13 +184,16 @@ class Action(Declaration):
         super().__init__(function, domains)
         self.function = function
         if not isinstance(fair, bool) and fair not in tuple(Fairness):
-            raise UsageError(f"{self.name}: fair takes True, 'weak' or 'strong', not {fair!r}")
+            raise UsageError(f"fair of {self.name} must be True, 'weak' or 'strong', got {fair!r}")
         self.fairness = Fairness("weak" if fair is True else fair) if fair else None
         self.fair_per = tuple(domains) if fair_per is None else fair_per
         if fair_per is not None and not fair:
-            raise UsageError(f"{self.name}: fair_per has no effect without fair")
+            raise UsageError(f"fair_per of {self.name} requires fair: add fair=True")
         if isinstance(self.fair_per, str) or not domains.keys() >= set(self.fair_per):
-            raise UsageError(f"{self.name}: fair_per takes a tuple of names from {(*domains,)}")
+            raise UsageError(
+                f"fair_per of {self.name} must be a tuple of names from {(*domains,)}, got "
+                f"{fair_per!r}"
+            )
 
     def label(self, given: dict[str, Any]) -> Label:
         """The label of its steps with these arguments."""
@@ -250,14 +253,14 @@ def _require_arguments(function: Function, states: int, domains: dict[str, Any])
     """Raise UsageError unless a function takes so many states and then these arguments."""
     if not callable(function) or isinstance(function, Property):  # formulas cannot be nested
         raise UsageError(
-            f"an action or a property is made from a function, not from a {type(function).__name__}"
+            f"an action or a property must be made from a function, got {type(function).__name__}"
         )
     try:
         signature(function).bind(*[None] * states, **domains)
     except TypeError as error:
         raise UsageError(
-            f"{getattr(function, '__name__', function)}: {error}; its declaration needs each "
-            "argument, with all its values"
+            f"the declaration of {getattr(function, '__name__', function)} must list the values "
+            f"of each argument ({error})"
         ) from None
 
 
@@ -265,7 +268,9 @@ def _values(name: str, given: Any) -> Any:
     if callable(given) and not isinstance(given, Iterable):  # an Enum is callable, too
         return given
     if isinstance(given, str) or not isinstance(given, Iterable):
-        raise UsageError(f"{name} needs all its values: write {name}=({given!r},)")
+        raise UsageError(
+            f"{name} must be a collection of values, got {given!r}: write {name}=({given!r},)"
+        )
     return tuple(given)
 
 
@@ -545,7 +550,10 @@ def refines(abstract: Spec | Callable[[Any], Spec], /) -> Callable[[Function], P
         holds
     """
     if isinstance(abstract, type) or not (isinstance(abstract, Spec) or callable(abstract)):
-        raise UsageError("refines takes an instance of a specification, as in @refines(Abstract())")
+        raise UsageError(
+            f"refines expected an instance of a specification, got {abstract!r}: write "
+            "@refines(Abstract())"
+        )
     return partial(Property, PropertyKind.REFINES, domains={}, abstract=abstract)
 
 
@@ -617,14 +625,17 @@ class Spec:
         for name in values:
             if name not in self.__variables__:
                 raise UsageError(
-                    f"{type(self).__name__} has no variable {name!r}; "
-                    f"it has: {', '.join(self.__variables__)}"
+                    f"{type(self).__name__} has no variable {name!r}; its variables are "
+                    f"{', '.join(self.__variables__)}"
                 )
         given = {name: with_sets_as(SortedSet, value) for name, value in values.items()}
         self.__dict__.update(self.__variables__, **given)
 
     def __setattr__(self, name: str, value: Any) -> NoReturn:
-        raise UsageError(f"self.{name} = … changes a state: return self.replace({name}=…)")
+        raise UsageError(
+            f"a state is immutable, so self.{name} cannot be assigned: return "
+            f"self.replace({name}=…)"
+        )
 
     def replace(self, /, **values: Any) -> Self:
         """Return a copy of this state in which some variables have new values.
@@ -705,13 +716,20 @@ def _collect_variables(spec: type[Spec]) -> dict[str, Any]:
     own = [name for name, hint in get_annotations(spec).items() if "ClassVar" not in str(hint)]
     for name in (*found, *own):
         if name in ("_changed", "_read_set"):
-            raise UsageError(f"{spec.__name__}.{name} is used by the checker: rename it")
+            raise UsageError(
+                f"{spec.__name__}.{name} has a name that is reserved for the checker: rename it"
+            )
         if name in vars(spec) or (not hasattr(Spec, name) and hasattr(spec, name)):
             found[name] = with_sets_as(SortedSet, getattr(spec, name))
         elif name not in found:
-            raise UsageError(f"{spec.__name__}.{name} has no initial value: {name}: … = …")
+            raise UsageError(
+                f"{spec.__name__}.{name} must have an initial value: write `{name}: TYPE = VALUE`"
+            )
         if any(declarations_in(name, found[name])):
-            raise UsageError(f"{spec.__name__}.{name} is a variable and an action or property")
+            raise UsageError(
+                f"{spec.__name__}.{name} must not be both a variable and an action or property: "
+                "rename one of them"
+            )
     return found
 
 
@@ -720,26 +738,36 @@ def _require_valid_members(spec: type[Spec]) -> None:
     for name in ("fair", "strongly_fair"):
         names = getattr(spec, name)
         if not isinstance(names, tuple | list | set | frozenset):
-            raise UsageError(f"{spec.__name__}.{name} takes a tuple of names: write ({names!r},)")
+            raise UsageError(
+                f"{spec.__name__}.{name} must be a tuple of names, got {names!r}: write "
+                f"({names!r},)"
+            )
     if not isinstance(spec.allows_deadlock, bool):
-        raise UsageError(f"{spec.__name__}.allows_deadlock takes True or False")
+        raise UsageError(
+            f"{spec.__name__}.allows_deadlock must be True or False, got {spec.allows_deadlock!r}"
+        )
     for name, value in _members(spec).items():
         if hasattr(Spec, name) and isinstance(value, Declaration):
-            raise UsageError(f"{spec.__name__}.{name} hides a part of Spec: rename it")
+            raise UsageError(
+                f"{spec.__name__}.{name} must not have the name of an attribute of Spec: rename it"
+            )
         if isinstance(value, Iterator):
-            raise UsageError(f"{spec.__name__}.{name} can be read only once: make it a list")
+            raise UsageError(
+                f"{spec.__name__}.{name} must not be an iterator, which can be read only once: "
+                "make it a list"
+            )
         if any(isinstance(part, kernel.Property) for _, part in _parts(name, value)):
             raise UsageError(
-                f"{spec.__name__}.{name} is a property for actors: import its decorator from "
-                "quorate.workbench.spec"
+                f"{spec.__name__}.{name} must be a property of a specification, got one for "
+                "actors: import its decorator from quorate.workbench.spec"
             )
     for parent in spec.__mro__:
         kept = {each for _, each in declarations_in("", _own_members(parent))}
         for line, each in vars(parent).get("__declarations__", ()):
             if each not in kept:
                 raise UsageError(
-                    f"{parent.__name__} loses {each.name}, from line {line}: each action and "
-                    "property needs an attribute of its own, or a place in a list"
+                    "each action and property must have its own attribute or a place in a list, "
+                    f"but {parent.__name__} discards {each.name} from line {line}"
                 )
 
 
@@ -766,10 +794,12 @@ def mutant(*, breaks: str) -> Callable[[type[S]], type[S]]:
 
     def declare(spec: type[S]) -> type[S]:
         if not (isinstance(spec, type) and issubclass(spec, Spec)):
-            raise UsageError("@mutant goes above a subclass of a specification")
+            raise UsageError(f"@mutant must decorate a subclass of a specification, got {spec!r}")
         known = [*(prop.name for prop in declared(spec, Property)), "no deadlock", "no step fails"]
         if name not in known:
-            raise UsageError(f"{spec.__name__} cannot break {name!r}; there is: {', '.join(known)}")
+            raise UsageError(
+                f"breaks of {spec.__name__} must be one of {', '.join(known)}; got {name!r}"
+            )
         spec.__breaks__ = name  # type: ignore[attr-defined]
         return spec
 
@@ -792,7 +822,7 @@ def initial_states(spec: Spec) -> list[Spec]:
     some = [None] if found is None else list(_results(found))
     for each in some:
         if not isinstance(each, type(spec)):
-            raise UsageError(f"initial gives {each!r}, not a state: use self.replace")
+            raise UsageError(f"initial must return states, got {each!r}: use self.replace(…)")
     return some
 
 
@@ -800,7 +830,7 @@ def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
     """The steps that `next` gives. Raises UsageError if they have the wrong form."""
     for each in _results(spec.next(state)):
         if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
-            raise UsageError(f"next gives {each!r}, not a pair of a text and the next state")
+            raise UsageError(f"next must yield pairs of a name and a state, got {each!r}")
         name, after = each
         condition = None
         if name in spec.strongly_fair:
@@ -826,7 +856,10 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
     for prop in declared(spec, Property):
         choices = list(prop.choices(constants))
         if not choices:
-            raise UsageError(f"{prop.name!r} would check nothing: an argument has no values")
+            raise UsageError(
+                f"each argument of {prop.name!r} must have at least one value; otherwise nothing "
+                "is checked"
+            )
         for given in choices:
             member = copy.copy(prop)
             member.name = _with_arguments(prop.name, given.values())
@@ -834,7 +867,7 @@ def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
                 member.holds = partial(prop.holds, **given)
                 member.source = prop.source and partial(prop.source, **given)
             if found.setdefault(member.name, member) is not member:
-                raise UsageError(f"two properties share the name {member.name!r}")
+                raise UsageError(f"properties must have unique names, got {member.name!r} twice")
     return list(found.values())
 
 

@@ -104,7 +104,7 @@ def test_a_protocol_that_uses_its_own_random_numbers_is_refused(tmp_path: Path) 
     peers = "random.sample(NAMES, 5)"
     code, _, err = ran(tmp_path / "gossip.py", peers, "random", "simulate", "gossip.py")
     assert code == 255
-    assert "the same run differs the second time" in err
+    assert "ctx.choose" in err
 
 
 def test_a_protocol_that_flips_its_own_coins_is_refused_even_if_they_agree(tmp_path: Path) -> None:
@@ -112,7 +112,7 @@ def test_a_protocol_that_flips_its_own_coins_is_refused_even_if_they_agree(tmp_p
     path.write_text(PROTOCOL.replace("PEERS", "NAMES[random.random() < 0.5 :]"))
     random.seed(3)  # the next two coins agree with the first two
     with (
-        pytest.raises(ProtocolBug, match="the same run differs the second time"),
+        pytest.raises(ProtocolBug, match=r"ctx\.choose"),
         comparing_processes(Task(protocol=str(path))),
     ):
         pass

@@ -52,10 +52,10 @@ def test_a_setting_may_be_typed_in_many_ways(text: str, hint: Any, value: object
 @pytest.mark.parametrize(
     ("text", "hint", "said"),
     [
-        ("n=maybe", bool, "is not true or false"),
-        ("n=quick", Pace, "is not one of fast, slow"),
-        ("n=1,2,3", tuple[int, int], r"is not of type tuple\[int, int\]"),
-        ("n=1, m=2", int, "is not of type int; give each setting its own --set"),
+        ("n=maybe", bool, "true.*false.*'maybe'"),
+        ("n=quick", Pace, "fast, slow.*'quick'"),
+        ("n=1,2,3", tuple[int, int], r"tuple\[int, int\].*'1,2,3'"),
+        ("n=1, m=2", int, "int.*'1, m=2'.*--set"),
     ],
 )
 def test_an_invalid_setting_is_refused_with_what_is_expected(

@@ -118,7 +118,7 @@ def test_a_replay_judges_by_the_file_as_it_is_now(
         ("simulate JUG --calm", "--calm is for actors"),
         ("check JUG --crashes 0", "--crashes is for actors"),
         ("simulate paxos --steps-max 3", "--steps-max is for specifications"),
-        ("check JUG --trace JUG.shiviz", "a specification has .html"),
+        ("check JUG --trace JUG.shiviz", ".html, .txt"),
         ("check JUG --mutant brim", "no_brim"),
         ("check JUG:Lazy --mutants --trace JUG.json", "is for one mutant"),
     ],
@@ -133,7 +133,7 @@ def test_options_that_do_not_apply_are_refused(
 
 def test_a_mutant_must_name_a_property(quorate: Quorate, jug: str) -> None:
     Path(jug).write_text(JUG.replace('"is_wet"', '"is dry"'))
-    assert "cannot break 'is dry'" in " ".join(quorate("check", jug)[2].split())
+    assert "'is dry'" in " ".join(quorate("check", jug)[2].split())
 
 
 @pytest.mark.slow

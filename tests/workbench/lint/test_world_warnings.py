@@ -83,28 +83,31 @@ def world(prop: Property | None = None, **fields: object) -> World:
 
 WRONG = [
     (world(), ()),
-    (world(bank="bnak"), ("'bnak', which does not exist; did you mean bank?",)),
-    (world(bank=None), ("customer sends Deposit to None, which does not exist",)),
-    (world(msg=Deposits()), ("no handler for Deposits, which it receives; did you mean Deposit?",)),
-    (world(timer="agian"), ("on_timer knows 'again', but the timer is called 'agian'",)),
-    (world(about(Payed)), ("looks for Payed, but there is none; did you mean Paid?",)),
+    (world(bank="bnak"), ("'bnak'", " bank?")),
+    (world(bank=None), ("customer ", " Deposit ", " None")),
+    (world(msg=Deposits()), ("Deposits", " Deposit?")),
+    (world(timer="agian"), ("on_timer", "'again'", "'agian'")),
+    (world(about(Payed)), ("Payed", " Paid?")),
     (world(always("never", lambda view: not view.outputs(Payed))), ()),
     (
         world(always("sent", lambda view: not view.outputs(Deposit))),
-        ("looks for Deposit, but there is none",),  # it is a message, not an output
+        (
+            "'sent'",
+            " Deposit,",
+        ),  # it is a message, not an output
     ),
-    (world(always("true", lambda view: True)), ("'true' reads nothing",)),
+    (world(always("true", lambda view: True)), ("'true'",)),
     (
         world(
             always("few", lambda view: len(view.emitted) < 9, per=lambda o: getattr(o, "nr", None))
         ),
-        ("'few' judges nothing: its `per` returns None",),
+        ("'few'", "`per`"),
     ),
     (world(always("none", lambda view: False, per=lambda o: getattr(o, "nr", None))), ()),
     (world(always("one", lambda view: bool(view.emitted), per=type)), ()),
     (
         world(eventually("open", lambda view: all(view.roles(Shop)), reads_actors=True)),
-        ("looks for Shop, but there is none",),
+        ("'open'", "Shop"),
     ),
 ]
 
@@ -112,7 +115,7 @@ WRONG = [
 @pytest.mark.parametrize(("wrong", "said"), WRONG)
 def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ...]) -> None:
     checked = check(wrong, graph_max=0).warnings
-    assert all(any(each in line for line in checked) for each in said)
+    assert not said or any(all(each in line for each in said) for line in checked)
     assert bool(checked) == bool(said)
     forget()
     simulate(wrong, seed=0, faults=Faults())
@@ -121,7 +124,7 @@ def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ..
 
 def test_a_property_that_gives_no_answer_is_refused() -> None:
     endless = always("all paid", lambda view: (each for each in view.outputs(Paid)))  # type: ignore
-    with pytest.raises(UsageError, match="'all paid' gives a generator, which is always true"):
+    with pytest.raises(UsageError, match=r"'all paid'.*generator"):
         check(world(endless))
 
 
@@ -131,7 +134,7 @@ def _asserted(view: View) -> bool:  # type: ignore[return]
 
 def test_a_property_made_of_asserts_is_refused() -> None:
     """It returns None, so it would be violated wherever it holds."""
-    with pytest.raises(UsageError, match="'few' gives no answer: return whether it holds"):
+    with pytest.raises(UsageError, match=r"'few'.*return"):
         check(world(always("few", _asserted)))
 
 
@@ -141,7 +144,7 @@ def test_a_grouping_function_without_return_is_refused() -> None:
     def by_kind(output: Output) -> None:
         type(output)
 
-    with pytest.raises(UsageError, match="`per` of 'never' returns nothing"):
+    with pytest.raises(UsageError, match=r"`per`.*'never'"):
         check(world(always("never", lambda view: not view.emitted, per=by_kind)))
 
 
@@ -152,21 +155,21 @@ def test_a_property_may_return_none() -> None:
 
 def test_a_property_may_not_return_a_list() -> None:
     each = always("each", lambda view: [bool(view.outputs(Paid)), False])  # type: ignore
-    with pytest.raises(UsageError, match=r"'each' gives a list, .*: use all"):
+    with pytest.raises(UsageError, match=r"'each'.*list.*all\("):
         check(world(each))
 
 
 def test_a_wrong_answer_in_a_later_state_is_refused_too() -> None:
     late = always("late", lambda view: not view.outputs(Paid) or (lambda: False))  # type: ignore
     for executor in (check, lambda wrong: simulate(wrong, seed=0, faults=Faults())):
-        with pytest.raises(UsageError, match="'late' gives a function, which is always true"):
+        with pytest.raises(UsageError, match=r"'late'.*function"):
             executor(world(late))  # type: ignore[operator]
 
 
 def test_a_class_is_neither_sent_nor_output() -> None:
-    with pytest.raises(UsageError, match="send Ping"):
+    with pytest.raises(UsageError, match=r"Ping\(\)"):
         check(world(msg=Deposit))
-    with pytest.raises(UsageError, match="Paid is a class"):
+    with pytest.raises(UsageError, match=r"Paid\(…\)"):
         Context("bank").output(Paid)  # type: ignore[arg-type]
 
 
@@ -206,7 +209,7 @@ def test_a_mutable_class_variable_in_place_of_a_field_is_refused() -> None:
     """Otherwise, each node would know what others received, in this or another run."""
     shared = World(processes=(Customer("customer", "bank"), Ledger("bank")), properties=())
     for _ in range(2):  # the second time, nothing changes
-        with pytest.raises(UsageError, match=r"Ledger.paid changes, and all nodes .* share it"):
+        with pytest.raises(UsageError, match=r"Ledger\.paid.*ClassVar"):
             check(shared)
 
 
@@ -269,7 +272,8 @@ def test_a_property_that_remembers_other_states_is_named() -> None:
         return len(view.outputs(Paid)) >= paid
 
     (said,) = check(world(always("never less", never_less))).warnings
-    assert "'never less' remembers most from other states and runs" in said
+    assert said.startswith("'never less' ")
+    assert " most " in said
 
 
 def test_properties_made_in_a_loop_for_the_same_node_are_named() -> None:
@@ -278,7 +282,7 @@ def test_properties_made_in_a_loop_for_the_same_node_are_named() -> None:
     bound = tuple(always(f"{n} is", lambda view, n=n: view.actors[n].me == n) for n in nodes)  # type: ignore
     for properties, count in ((late, 1), (bound, 0)):
         found = check(msgspec.structs.replace(world(), properties=properties)).warnings
-        assert sum("'customer is' and 'bank is' ask the same" in each for each in found) == count
+        assert sum("'customer is' and 'bank is'" in each for each in found) == count
 
 
 class Tired(Bank):

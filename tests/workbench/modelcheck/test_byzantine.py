@@ -225,7 +225,7 @@ def test_a_traitor_signs_only_as_itself() -> None:
         check(msgspec.structs.replace(waiting(), byzantine={"t": (("a", Wrapped(mine)),)}))
     for other in (Signed("c", Order(True)), Authenticated("c", Order(True), ("a",))):
         world = msgspec.structs.replace(waiting(), byzantine={"t": (("a", Wrapped(other)),)})
-        with pytest.raises(UsageError, match="byzantine: t cannot use the key of c"):
+        with pytest.raises(UsageError, match=r"byzantine.* t .* c$"):
             check(world)
 
 
@@ -237,7 +237,7 @@ class Wrapped(Message, frozen=True):
 def test_unknown_names_are_refused(
     byzantine: dict[NodeId, tuple[tuple[NodeId, Message], ...]],
 ) -> None:
-    with pytest.raises(UsageError, match="byzantine: there is no node 'x'"):
+    with pytest.raises(UsageError, match=r"byzantine.*'x'"):
         check(msgspec.structs.replace(waiting(), byzantine=byzantine))
 
 

@@ -247,7 +247,7 @@ class Fickle(Actor):
 
 
 def test_a_nondeterministic_handler_is_found() -> None:
-    with pytest.raises(ProtocolBug, match=r"f does not handle Start.* the same way twice"):
+    with pytest.raises(ProtocolBug, match=r" f .*Start.*ctx\.choose"):
         check(World(processes=(Fickle("f"),), properties=()))
 
 
@@ -256,7 +256,7 @@ class Watch(Timed):
 
 
 def test_an_actor_with_a_clock_is_refused() -> None:
-    with pytest.raises(UsageError, match="w is Timed"):
+    with pytest.raises(UsageError, match=r"Timed.* w "):
         check(World(processes=(Watch("w"),), properties=()))
 
 
@@ -311,7 +311,7 @@ def test_a_property_that_reads_a_stopped_node_gets_an_explanation() -> None:
     first = always("first", lambda view: view.actors["a"].hops < 3, reads_actors=True)  # type: ignore[union-attr]
     ends = at_rest("ends", lambda view: True)
     of = World(processes=ping_pong(1).processes, properties=(first, ends), crashes=1)
-    with pytest.raises(KeyError, match="a: there is no such node, or it has stopped for good"):
+    with pytest.raises(KeyError, match=r"^'a: "):
         check(of)
 
 
@@ -328,9 +328,9 @@ class Lister(Actor):
 
 def test_a_list_in_an_output_is_refused_with_its_node() -> None:
     world = World(processes=(Lister("n"),), properties=())
-    with pytest.raises(UsageError, match=r"^n: .*Listed\(items=\[1, 2\]\).*use tuple"):
+    with pytest.raises(UsageError, match=r" n .*Listed\(items=\[1, 2\]\).*tuple"):
         check(world)
-    with pytest.raises(UsageError, match=r"^n: Listed\(items=\[1, 2\]\).*use tuple"):
+    with pytest.raises(UsageError, match=r" n .*Listed\(items=\[1, 2\]\).*tuple"):
         simulate(world, seed=0, faults=Faults())
 
 
@@ -345,12 +345,12 @@ class Keeper(Actor):
 
 def test_a_list_in_a_field_is_refused_by_the_checker_and_by_the_simulator() -> None:
     world = World(processes=(Keeper("n"),), properties=())
-    with pytest.raises(UsageError, match=r"^Keeper\(me='n', kept=\[1\]\).*use tuple"):
+    with pytest.raises(UsageError, match=r"Keeper\(me='n', kept=\[1\]\).*tuple"):
         check(world)
-    with pytest.raises(UsageError, match=r"^Keeper\(me='n', kept=\[1\]\).*use tuple"):
+    with pytest.raises(UsageError, match=r"Keeper\(me='n', kept=\[1\]\).*tuple"):
         simulate(world, seed=0, faults=Faults())
 
 
 def test_a_mutable_message_is_refused() -> None:
-    with pytest.raises(UsageError, match=r"^Loose\.items has type"):
+    with pytest.raises(UsageError, match=r"^Loose\.items .*list"):
         check(World(processes=(Sender("a"), Reader("b")), properties=()))

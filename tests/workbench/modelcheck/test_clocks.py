@@ -112,7 +112,7 @@ def test_no_state_is_at_rest_before_time_ends() -> None:
 
 
 def test_timed_actors_need_clocks_which_exclude_liveness() -> None:
-    with pytest.raises(UsageError, match="t is Timed, but this world has no clocks"):
+    with pytest.raises(UsageError, match=r"Timed.* t .*World\.clocks"):
         check(clocks(0, None))
     told = eventually("told", lambda view: any(view.outputs(Apart)))
     (verdict,) = check(msgspec.structs.replace(clocks(0), properties=(told,))).verdicts
@@ -128,5 +128,5 @@ def test_timed_actors_need_clocks_which_exclude_liveness() -> None:
 def test_invalid_clocks_are_refused(
     wrong: dict[str, int],
 ) -> None:
-    with pytest.raises(UsageError, match="clocks"):
+    with pytest.raises(UsageError, match="tick_ms"):
         Clocks(**{"tick_ms": 1, "ticks": 1, "drift_ppm": 0} | wrong)

@@ -187,12 +187,12 @@ class Growing(tuple[int, ...]):
 
 
 def test_a_value_that_is_changed_in_place_is_found() -> None:
-    with pytest.raises(ProtocolBug, match=r"s changed a value in place while handling Timeout"):
+    with pytest.raises(ProtocolBug, match=r"mutate.* s .*Timeout"):
         check(World(processes=(Sly("s"),), properties=()))
 
 
 def test_a_mutable_value_is_named() -> None:
-    with pytest.raises(UsageError, match=r"number={1}.*unhashable type: 'set'; use tuple, froz"):
+    with pytest.raises(UsageError, match=r"number={1}.*'set'.*frozenset"):
         check(World(processes=(Counter("c", 5, number={1}),), properties=()))  # type: ignore[arg-type]
 
 
@@ -248,11 +248,9 @@ def test_a_violation_found_before_a_limit_counts() -> None:
 
 
 def test_unknown_engines_and_invalid_limits_are_refused() -> None:
-    with pytest.raises(
-        UsageError, match="there is no engine 'steam'; there is: auto, numpy, plain"
-    ):
+    with pytest.raises(UsageError, match=r"auto, numpy, plain.*'steam'"):
         check(counting(), engine="steam")
-    with pytest.raises(UsageError, match="crashes must lie between 0 and 255, not 256"):
+    with pytest.raises(UsageError, match=r"crashes.*255.*256"):
         check(counting(), crashes=256)
 
 

@@ -403,7 +403,7 @@ def test_ballots_that_do_not_grow_leave_a_clear_verdict() -> None:
 
 
 def test_a_protocol_that_depends_on_absolute_rounds_is_refused() -> None:
-    with pytest.raises(UsageError, match="behaves differently when 1000000 is added"):
+    with pytest.raises(UsageError, match=r"World\.rounds.*1000000"):
         check(climbing(1_000, "round"), states_max=100)
 
 
@@ -416,7 +416,7 @@ def test_proposers_of_paxos_can_duel_forever() -> None:
     assert verdict.trace is not None
     again = replay(world, verdict.trace)
     assert (again.violated, again.difference) == ("termination", None)
-    with pytest.raises(UsageError, match="repeats itself"):
+    with pytest.raises(UsageError, match="quorate replay"):
         shrink_in(lambda _: world, verdict.trace)
     alone = replay(msgspec.structs.replace(world, rounds=frozenset()), verdict.trace)
     assert alone.difference == "the end: it is not as it was before record 11"

@@ -216,7 +216,7 @@ _calls: list[NodeId] = []
 
 
 def test_a_nondeterministic_observer_is_found() -> None:
-    with pytest.raises(ProtocolBug, match=r"odd does not see Enter\(\) the same way twice"):
+    with pytest.raises(ProtocolBug, match=r"odd .*Enter\(\)"):
         check(heralds(Fickle("odd")))
 
 
@@ -225,9 +225,9 @@ class Leaky(Observer, frozen=True):
 
 
 def test_invalid_observers_are_refused() -> None:
-    with pytest.raises(UsageError, match=r"Leaky\.seen has type list.*may hold a mutable value"):
+    with pytest.raises(UsageError, match=r"Leaky\.seen .*list"):
         heralds(Leaky("leaky"))
-    with pytest.raises(UsageError, match="two roles share the name 'h0'"):
+    with pytest.raises(UsageError, match=r"roles.*'h0'"):
         heralds(Order("h0"))
 
 

@@ -26,5 +26,5 @@ def test_unchanged_counts_pass() -> None:
 
 def test_counts_of_an_incomplete_search_are_refused() -> None:
     result = check(build_world("paxos", "small"), states_max=100)
-    with pytest.raises(pytest.fail.Exception, match="cut off at 100 states"):
+    with pytest.raises(pytest.fail.Exception, match="100 states"):
         counts(result)

@@ -210,7 +210,7 @@ def test_a_node_that_keeps_sending_is_not_at_rest(to: NodeId) -> None:
 
 
 def test_a_search_uses_reduction_or_symmetry_but_not_both() -> None:
-    with pytest.raises(UsageError, match="choose one"):
+    with pytest.raises(UsageError, match=r"reduce.*symmetry"):
         search(World(processes=(Door("door"),), properties=()), reduce=True, symmetry=True)
 
 

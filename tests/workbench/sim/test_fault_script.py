@@ -125,5 +125,5 @@ def test_a_fault_that_never_happens_is_refused(fault: Fault) -> None:
 
 
 def test_a_world_with_clocks_is_refused() -> None:
-    with pytest.raises(UsageError, match="is Timed"):
+    with pytest.raises(UsageError, match="Timed"):
         ran(world=build_world("lease"))

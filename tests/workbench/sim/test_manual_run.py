@@ -69,7 +69,7 @@ def test_a_run_ends_with_the_step_that_violates_a_property() -> None:
 
 
 def test_an_unknown_node_is_named_with_the_known_ones() -> None:
-    with pytest.raises(UsageError, match="there is no node 'x'; there is s, c"):
+    with pytest.raises(UsageError, match=r"s, c.*'x'"):
         pings().crash("x")
 
 

@@ -80,12 +80,12 @@ def test_a_cluster_gives_the_same_result_as_one_process(scheduler: str) -> None:
 def test_an_address_without_an_answer_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(parallel, "CONNECT_S", 0.5)
     with (
-        pytest.raises(UsageError, match=r"no Dask scheduler answers at tcp://127\.0\.0\.1:9:"),
+        pytest.raises(UsageError, match=r"tcp://127\.0\.0\.1:9:"),
         executor_for(dask="tcp://127.0.0.1:9"),
     ):
         pass
     with (
-        pytest.raises(UsageError, match="no Dask scheduler answers at nowhere"),
+        pytest.raises(UsageError, match="nowhere"),
         executor_for(dask="nowhere://at all"),
     ):
         pass

@@ -243,7 +243,7 @@ def test_a_property_that_only_held_late_is_not_shrunk() -> None:
     of = World(processes=(Requester("a", "b"), AnswersOnce("b")), properties=(ANSWERED,))
     trace = traced(of, 0, Faults(delay_us=(3_000_000, 3_000_000), unsafe_ms=5, heal_ms=1))
     assert trace.header.violated == ANSWERED.name
-    with pytest.raises(UsageError, match="does not violate answered when it is run again"):
+    with pytest.raises(UsageError, match="answered"):
         shrink_in(lambda changed: of, trace)
 
 
@@ -294,15 +294,15 @@ def test_the_reason_is_given_if_a_trace_cannot_be_shrunk() -> None:
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None
-    with pytest.raises(UsageError, match="violates no property"):
+    with pytest.raises(UsageError, match="property"):
         shrink_in(lambda changed: of, trace)
     named = msgspec.structs.replace(trace.header, violated="links never wait for each other (x)")
-    with pytest.raises(UsageError, match="a deadlock of links cannot be shrunk"):
+    with pytest.raises(UsageError, match="deadlock"):
         shrink_in(lambda changed: of, Trace(named, trace.records))
     other = msgspec.structs.replace(trace.header, violated="something else")
-    with pytest.raises(UsageError, match="does not violate something else"):
+    with pytest.raises(UsageError, match="something else"):
         shrink_in(lambda changed: of, Trace(other, trace.records))
-    with pytest.raises(UsageError, match="does not replay: that message had not been sent"):
+    with pytest.raises(UsageError, match="replay"):
         shrink_in(lambda changed: of, Trace(other, trace.records[1:]))
 
 

@@ -78,10 +78,10 @@ def test_a_list_of_links_may_have_spaces_and_names_with_hyphens() -> None:
 @pytest.mark.parametrize(
     ("topology", "names", "text"),
     [
-        ("hypercube", "abcdef", "a hypercube has 2, 4, 8 … nodes, but this world has 6"),
-        ("torus", "abcde", "5 nodes make only one row; use topology=ring"),
-        ("a-b,c-d", "abcd", "leaves c, d without a route to a"),
-        ("a-x", "ab", "there is no node 'x'; there is a, b"),
+        ("hypercube", "abcdef", "hypercube.* 6$"),
+        ("torus", "abcde", " 5: .*topology=ring"),
+        ("a-b,c-d", "abcd", "a-b,c-d.* c, d .* a$"),
+        ("a-x", "ab", "a, b.*'x'"),
     ],
 )
 def test_an_invalid_graph_is_refused(topology: str, names: str, text: str) -> None:
@@ -93,9 +93,9 @@ def test_an_invalid_graph_is_refused(topology: str, names: str, text: str) -> No
 @pytest.mark.parametrize(
     ("settings", "text"),
     [
-        ({"topology": "heap"}, "topology=heap is not possible: there is full, star, line, ring"),
-        ({"link_buffer": 2}, "link_buffer bounds the links of a graph: set topology as well"),
-        ({"link_full": "cry"}, "link_full=cry is not possible: there is block, drop"),
+        ({"topology": "heap"}, "topology.*full, star, line, ring.*heap"),
+        ({"link_buffer": 2}, "link_buffer.*topology"),
+        ({"link_full": "cry"}, "link_full.*block, drop.*cry"),
     ],
 )
 def test_an_invalid_setting_is_refused(settings: dict[str, Any], text: str) -> None:

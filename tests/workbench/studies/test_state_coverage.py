@@ -156,9 +156,9 @@ def test_seeds_visit_all_states_of_a_small_world() -> None:
 
 def test_incomparable_worlds_are_refused() -> None:
     fifo = msgspec.structs.replace(build_world("paxos", "small"), network=Network.FIFO)
-    with pytest.raises(UsageError, match="network is a fifo here"):
+    with pytest.raises(UsageError, match=r"Network\.SET.*fifo"):
         Reachable(fifo, 100)
-    with pytest.raises(UsageError, match="more than 100 states"):
+    with pytest.raises(UsageError, match="100 states"):
         Reachable(build_world("paxos", "small"), 100)
-    with pytest.raises(UsageError, match="is Timed"):
+    with pytest.raises(UsageError, match="Timed"):
         Reachable(build_world("lease"), 100)

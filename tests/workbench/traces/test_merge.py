@@ -92,7 +92,7 @@ def test_a_merged_trace_cannot_be_replayed_itself(tmp_path: Path) -> None:
     trace = run(of).trace
     assert trace is not None
     merge(apart(of.processes, trace, {})).trace.write(tmp_path / "all.json")
-    with pytest.raises(UsageError, match="merged from 2 recordings: replay those"):
+    with pytest.raises(UsageError, match="2 recordings"):
         load_recording(tmp_path / "all.json")
 
 

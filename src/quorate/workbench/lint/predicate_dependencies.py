@@ -59,10 +59,13 @@ def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
     """
     for prop in properties:
         if returns_nothing(getattr(prop.holds, "__code__", None)):
-            raise UsageError(f"property {prop.name!r} gives no answer: return whether it holds")
+            raise UsageError(
+                f"property {prop.name!r} must return whether it holds, but has no return statement"
+            )
         if returns_nothing(getattr(prop.per, "__code__", None)):
             raise UsageError(
-                f"`per` of {prop.name!r} returns nothing, and so leaves out all outputs"
+                f"`per` of {prop.name!r} must return a key, but has no return statement, so no "
+                "output would be checked"
             )
     return tuple(p if p.reads_actors else _guarded(p) for p in properties)
 

@@ -23,17 +23,17 @@ _changed: set[Place] = set()
 """The places that have changed while worlds ran in this Python process."""
 
 _NO_FIELD = (
-    "{} changes, and all nodes and runs share it: make it a field, by giving it a type, as "
-    "{}: tuple[int, ...] = (), frozenset[str] = frozenset() or Map[str, int] = Map(); "
-    "a mere cache can be a ClassVar"
+    "{} is a class attribute that changes, so all nodes and runs share it: make it a field by "
+    "giving it a type, as in {}: tuple[int, ...] = (), frozenset[str] = frozenset() or "
+    "Map[str, int] = Map(); declare a cache as a ClassVar"
 )
 _SHARED_BY_ROLES = (
-    "{} uses {}, which changes and is shared by all nodes and runs: keep what a node knows in its "
-    "fields, and use functools.cache for a mere cache"
+    "{} uses {}, which changes and is shared by all nodes and runs: keep the state of a node in "
+    "its fields, and use functools.cache for a cache"
 )
 _SHARED_BY_PROPERTIES = (
-    "{!r} remembers {} from other states and runs: it may judge only the state that it is given; "
-    "use functools.cache for a mere cache"
+    "{!r} must depend only on the state that it is given, but keeps {} across states and runs: "
+    "use functools.cache for a cache"
 )
 
 

@@ -143,8 +143,9 @@ def _duplicate_predicates(world: World) -> Iterator[str]:
     for one, other in combinations(world.properties, 2):
         if one.kind is other.kind and _fingerprint(one) == _fingerprint(other) is not None:
             yield (
-                f"{one.name!r} and {other.name!r} ask the same: a function made in a loop sees the "
-                "last value of its variable, unless it is bound, as in lambda view, node=node: …"
+                f"{one.name!r} and {other.name!r} have the same predicate: a function defined in a "
+                "loop sees the last value of the loop variable; bind it, as in "
+                "lambda view, node=node: …"
             )
             return  # one warning is enough
 
@@ -215,7 +216,7 @@ def _timer_mistakes(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> I
             near = difflib.get_close_matches(name, words - fired, 1, 0.7)
             if near:
                 handler = f"{role.__name__}.on_timer"
-                yield f"{handler} knows {near[0]!r}, but the timer is called {name!r}"
+                yield f"{handler} tests for {near[0]!r}, but the timer is called {name!r}"
 
 
 def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
@@ -281,13 +282,13 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
             continue
         if own and prop.per and not prop.reads_actors and ("judged", prop.name) not in noted:
             if not _forbids(prop, world):
-                yield f"{prop.name!r} judges nothing: its `per` returns None for all outputs"
+                yield f"{prop.name!r} checks nothing: its `per` returns None for all outputs"
             continue
         probe = _Probe(world)
         if prop.kind is Kind.SOMETIMES or _answer(prop, probe) is None or probe.reads_state:
             continue
         if not probe.asked:
-            yield f"{prop.name!r} reads nothing"
+            yield f"{prop.name!r} reads no output and no actor, so it checks nothing"
         elif not any(_class_names(kind) & there for kind in probe.asked) and (
             not issubclass(probe.asked[0], Output | Actor | Observer)  # such a thing cannot exist
             or not _forbids(prop, world)

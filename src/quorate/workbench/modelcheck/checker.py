@@ -146,13 +146,13 @@ def _validate(
 ) -> None:
     messages_of(tuple(world.processes))  # refuses invalid classes of actors and messages
     if engine not in ENGINES:
-        raise UsageError(f"there is no engine {engine!r}; there is: {', '.join(ENGINES)}")
+        raise UsageError(f"engine must be one of {', '.join(ENGINES)}, got {engine!r}")
     if not isinstance(network, Network):
-        raise UsageError(f"network={network!r} takes one of {', '.join(map(str, Network))}")
+        raise UsageError(f"network must be one of {', '.join(map(str, Network))}, got {network!r}")
     if symmetry and reduce:
-        raise UsageError("a search can use reduction or symmetry, not both: choose one")
+        raise UsageError("reduce and symmetry cannot be combined: choose one")
     if not 0 <= crashes <= CRASHES_MAX:
-        raise UsageError(f"crashes must lie between 0 and {CRASHES_MAX}, not {crashes}")
+        raise UsageError(f"crashes must be between 0 and {CRASHES_MAX}, got {crashes}")
 
 
 def _run(search: Search, limits: Limits, progress: Progress | None) -> SearchStats:

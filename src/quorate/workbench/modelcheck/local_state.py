@@ -107,7 +107,8 @@ def _require_hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tu
             hash(effect)
         except TypeError as error:
             raise UsageError(
-                f"{step[0].me}: {effect!r}: {error}; use tuple, frozenset or Map"
+                f"messages and outputs must be immutable, but {step[0].me} produced {effect!r} "
+                f"({error}): use tuple, frozenset or Map"
             ) from error
     return step
 
@@ -125,7 +126,13 @@ def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...],
     except Exception as error:
         return actor, (), f"{type(error).__name__}: {error}"
     if first != again:
-        raise ProtocolBug(f"{actor.me} does not handle {event!r} the same way twice")
+        raise ProtocolBug(
+            f"handlers must be deterministic, but {actor.me} handled {event!r} in two different "
+            "ways: use ctx.choose and timers instead of randomness and clocks"
+        )
     if hash(actor) != was:
-        raise ProtocolBug(f"{actor.me} changed a value in place while handling {event!r}")
+        raise ProtocolBug(
+            f"handlers must not mutate values, but {actor.me} did while handling {event!r}: "
+            "assign a new value to the field"
+        )
     return *first, ""

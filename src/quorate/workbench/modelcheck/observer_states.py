@@ -61,6 +61,9 @@ def _after(observer: Observer, emitted: Emitted) -> Observer:
         after = observer.see(node, output)
         again = observer.see(node, output)
         if after != again or hash(observer) != was:
-            raise ProtocolBug(f"{observer.me} does not see {output!r} the same way twice")
+            raise ProtocolBug(
+                f"Observer.see must be deterministic and have no side effects, but {observer.me} "
+                f"gave two different results for {output!r}"
+            )
         observer = after
     return observer

@@ -46,17 +46,23 @@ class Reachable:
     ) -> None:
         if world.network is not Network.SET:
             raise UsageError(
-                f"the checker's network is a {world.network.value} here, unlike the simulator's: "
-                "choose a world whose network is a set"
+                f"coverage requires a world with Network.SET, got {world.network.value}: choose "
+                "another world"
             )
         model = Model(world, world.network, world.crashes if crashes is None else crashes)
         if model.timed:
-            raise UsageError("a node is Timed, but a run does not record its clock")
+            raise UsageError(
+                "coverage requires a world without Timed actors, because a run does not record "
+                "their clocks"
+            )
         self._views = Views(model)
         search = NumpySearch(self._views, Evaluator(model, ()), keep_going=True)
         stop_reason = search.run(Limits(states_max)).stop_reason
         if stop_reason is not None:
-            raise UsageError(f"the checker reaches more than {stop_reason}: take a smaller world")
+            raise UsageError(
+                f"coverage requires a complete search, but it ended at {stop_reason}: choose a "
+                "smaller world"
+            )
         self._numbers: dict[Row, int] = {}
         for row in search.rows(list(range(len(search)))):
             self._numbers.setdefault(_uncounted(self._views, row), len(self._numbers))

@@ -100,7 +100,10 @@ class Model:
         )
         if self.timed and world.clocks is None:
             timed = self.initials[self.timed[0]].me
-            raise UsageError(f"{timed} is Timed, but this world has no clocks: simulate it")
+            raise UsageError(
+                f"checking the Timed actor {timed} requires World.clocks: set it, or use the "
+                "simulator"
+            )
         self.steps = 0
         self.locals: list[list[LocalState]] = [[] for _ in self.initials]
         # By process and local state: the number of its outputs.

@@ -66,10 +66,10 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
         for _ in range(AGAIN_MAX):
             drawn = random.getstate()
             if different := _first_difference(steps, _steps(task, seed)):
-                usual = "time and chance must come to an actor as events (set_timer, choose)"
+                usual = "use ctx.set_timer and ctx.choose instead of clocks and randomness"
                 raise ProtocolBug(
-                    f"the same run differs the second time: {different[0][2]}, and then "
-                    f"{different[1][2]}; {next(shared_state_warnings(task.build()), usual)}"
+                    f"runs must be deterministic, but the same seed gave {different[0][2]}, and "
+                    f"then {different[1][2]}; {next(shared_state_warnings(task.build()), usual)}"
                 )
             if random.getstate() == drawn:  # otherwise the runs may be equal by chance
                 break
@@ -135,7 +135,10 @@ def _summaries(records: list[Record]) -> Steps:
         try:
             hash(each.event)
         except TypeError as error:
-            raise UsageError(f"{each.line}: {error}; use tuple, frozenset or Map") from error
+            raise UsageError(
+                f"messages must be immutable, got {each.line} ({error}): use tuple, frozenset or "
+                "Map"
+            ) from error
     return [(each.node, each.digest, each.line) for each in records]
 
 

@@ -150,14 +150,17 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
 def _refuse_unknown(simulation: Simulation, act: Act) -> None:
     what = f"the scenario's {act.do.value}"
     if act.do is Action.PARTITION and len(act.sides) < 2:
-        raise UsageError(f'{what} needs two sides, as in sides = [["n1"], ["rest"]]')
+        raise UsageError(
+            f'{what} must have at least two sides, got {len(act.sides)}: write sides = [["n1"], '
+            '["rest"]]'
+        )
     if act.do not in (Action.PARTITION, Action.HEAL, Action.SAY) and not act.nodes:
-        raise UsageError(f'{what} needs a node, as in nodes = ["n1"]')
+        raise UsageError(f'{what} must name at least one node: write nodes = ["n1"]')
     known = [node.me for node in simulation.nodes]
     sides = {name for side in act.sides for name in side} - {"rest"}
     roles = {SENDER, RECEIVER} if act.once else set()
     for name in sorted({*act.nodes, *sides} - {*known, *roles}):
         raise UsageError(
-            f"{what} names {name!r}; there is {', '.join(known)}"
-            + ("" if act.once else ", and sender or receiver where it says `once`")
+            f"{what} names the unknown node {name!r}; the nodes are {', '.join(known)}"
+            + ("" if act.once else ", and sender or receiver if `once` is set")
         )

@@ -151,7 +151,10 @@ def run_scripted(
     such a run would show nothing.
     """
     if is_timed(world):
-        raise UsageError("a role of this world is Timed: its clock would have to be random")
+        raise UsageError(
+            "a fault script requires a world without Timed actors, whose clocks would have to be "
+            "random"
+        )
     run = _Run(world, tuple(faults))
     run.run(until_ms)
     idle = [fault for fault in run.faults if fault not in run.struck]

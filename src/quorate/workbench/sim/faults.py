@@ -146,21 +146,26 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             value = getattr(self, name)
             if name in RANGES:
                 if not 0 <= value[0] <= value[1]:
-                    raise UsageError(f"{name}={value[0]},{value[1]} is no range: give least,most")
+                    raise UsageError(
+                        f"{name} must be a range MIN,MAX with 0 <= MIN <= MAX, got "
+                        f"{value[0]},{value[1]}"
+                    )
             elif value is None or isinstance(value, (enum.Enum, str, tuple)):
                 continue
             elif value < 0 or (name in PROBABILITIES and value > 1):
-                most = "from 0 to 1" if name in PROBABILITIES else "0 or more"
-                raise UsageError(f"{name}={value} is not possible: it must be {most}")
+                most = "between 0 and 1" if name in PROBABILITIES else "at least 0"
+                raise UsageError(f"{name} must be {most}, got {value}")
         if self.drift_ppm >= 1_000_000:
-            raise UsageError(f"drift_ppm={self.drift_ppm} would stop clocks: stay below 1000000")
+            raise UsageError(f"drift_ppm must be below 1000000, got {self.drift_ppm}")
         if not self.partition_shapes:
-            raise UsageError("partition_shapes is empty: name one, or set partition_rate=0")
+            raise UsageError(
+                "partition_shapes must not be empty: name a shape, or set partition_rate=0"
+            )
         if not is_topology(self.topology):
             known = ", ".join((FULL, *GRAPHS))
             raise UsageError(
-                f"topology={self.topology} is not possible: there is {known}, or a list of links "
-                "such as n1-n2,n2-n3"
+                f"topology must be one of {known}, or a list of links such as n1-n2,n2-n3; got "
+                f"{self.topology}"
             )
         self._refuse_contradictions()
 
@@ -169,18 +174,26 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         if self.timing is Timing.SYNCHRONOUS:
             for name in ("delay", "slow_nodes", "pause_rate"):
                 if getattr(self, name):
-                    raise UsageError(f"timing=synchronous bounds every delay: leave {name} at 0")
+                    raise UsageError(
+                        f"{name} must be 0 with timing=synchronous, which bounds every delay; got "
+                        f"{getattr(self, name)}"
+                    )
             if self.strobe_ms and self.delay_us[1] + self.disk_us >= self.strobe_ms * 1000:
                 raise UsageError(
-                    f"strobe_ms={self.strobe_ms} is too short for rounds: a message may take "
-                    f"{self.delay_us[1] + self.disk_us} µs, disk_us included"
+                    "strobe_ms must exceed the longest delay of a message "
+                    f"({self.delay_us[1] + self.disk_us} µs, including disk_us), got "
+                    f"{self.strobe_ms}"
                 )
         if self.scheduler is Scheduler.PCT and self.topology != FULL:
-            raise UsageError("scheduler=pct needs a link between all nodes: leave out topology")
+            raise UsageError(f"scheduler=pct requires topology=full, got topology={self.topology}")
         if self.link_buffer and self.topology == FULL:
-            raise UsageError("link_buffer bounds the links of a graph: set topology as well")
+            raise UsageError(
+                "link_buffer requires a topology other than full, such as topology=ring"
+            )
         if self.strobe_ms and (self.drift_ppm or self.skew_ms):
-            raise UsageError("with a strobe all clocks agree: leave drift_ppm and skew_ms at 0")
+            raise UsageError(
+                "drift_ppm and skew_ms must be 0 with strobe_ms, which makes all clocks agree"
+            )
 
     @classmethod
     def swarm(
@@ -242,7 +255,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         for name, value in settings.items():
             if name not in self.__struct_fields__:
                 known = ", ".join(self.__struct_fields__)
-                raise UsageError(f"there is no fault setting {name!r}; there are {known}")
+                raise UsageError(f"unknown fault setting {name!r}; the settings are {known}")
             if name in ENUMS:
                 _refuse_unknown(name, value)
             if isinstance(value, str):
@@ -250,11 +263,11 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
         try:
             return msgspec.convert(msgspec.structs.asdict(self) | given, Faults, strict=False)
         except msgspec.ValidationError as error:
-            raise UsageError(f"fault settings: {error}") from error
+            raise UsageError(f"invalid fault setting: {error}") from error
 
 
 def _refuse_unknown(name: str, value: object) -> None:
     known = [each.value for each in ENUMS[name]]
     for word in map(str.strip, format_setting(value).split(",")):
         if word not in known:
-            raise UsageError(f"{name}={word} is not possible: there is {', '.join(known)}")
+            raise UsageError(f"{name} must be one of {', '.join(known)}; got {word}")

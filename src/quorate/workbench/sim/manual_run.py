@@ -156,7 +156,10 @@ class Sandbox:
                     simulation.queue.now_us = end_us
                 return bool(condition())
             if simulation.steps > most:
-                raise UsageError(f"{STEPS_MAX:,} steps did not reach {end_us // 1000} ms")
+                raise UsageError(
+                    f"the run did not reach {end_us // 1000} ms within {STEPS_MAX:,} steps: check "
+                    "for messages or timers that repeat without delay"
+                )
         return True
 
     # Inspection.
@@ -246,5 +249,5 @@ class Sandbox:
         node = self._simulation.hosts.get(name)
         node = node or next((n for n in self._simulation.nodes if n.me == name), None)
         if node is None:
-            raise UsageError(f"there is no node {name!r}; there is {', '.join(self.actors)}")
+            raise UsageError(f"node must be one of {', '.join(self.actors)}; got {name!r}")
         return node

@@ -98,7 +98,10 @@ class Monitor:
             nodes = self._emitters.get(output)
             emitted = (node, output)
         except TypeError as error:
-            raise UsageError(f"{node}: {output!r}: {error}; use tuple, frozenset or Map") from error
+            raise UsageError(
+                f"outputs must be immutable, but {node} emitted {output!r} ({error}): use tuple, "
+                "frozenset or Map"
+            ) from error
         if nodes is None:
             self._emitters[output] = [node]
             self._judge(self._by_output, emitted)

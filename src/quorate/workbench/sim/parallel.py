@@ -108,8 +108,11 @@ def _cluster(address: str) -> Iterator[Executor]:
     try:
         client = distributed.Client(address, timeout=CONNECT_S)
     except (OSError, ValueError) as error:
-        raise UsageError(f"no Dask scheduler answers at {address}: {error}") from None
+        raise UsageError(f"cannot connect to a Dask scheduler at {address}: {error}") from None
     with client:
         if not client.scheduler_info()["workers"]:
-            raise UsageError(f"the Dask scheduler at {address} has no workers: start some")
+            raise UsageError(
+                f"the Dask scheduler at {address} has no workers: start one with `dask worker "
+                f"{address}`"
+            )
         yield client.get_executor(pure=False)

@@ -124,15 +124,21 @@ def load_recording(path: Path) -> tuple[Actor, Trace]:
     """
     settings = read_header(path).settings
     if "nodes" in settings:  # see traces.merge
-        raise UsageError(f"{path} is merged from {settings['nodes']} recordings: replay those")
+        raise UsageError(
+            f"expected the recording of one node, but {path} was merged from {settings['nodes']} "
+            "recordings: replay the original files"
+        )
     if not {"initial", "durable"} <= settings.keys():
-        raise UsageError(f"{path} is not the recording of a node")
+        raise UsageError(
+            f"expected the recording of a node, got {path}: record one with Node(record=…) or "
+            "`quorate serve --record`"
+        )
     try:
         image = Image(recording.from_plain(settings["initial"], class_at))
     except (TypeError, KeyError) as error:
         raise UsageError(
-            f"{path} is of another version of Quorate, or of this protocol: replay it with that "
-            f"one ({error})"
+            f"{path} was recorded by another version of Quorate or of this protocol ({error}): "
+            "replay it with that version"
         ) from error
     image.apply(base64.b64decode(settings["durable"]))
     actor = image.restore()

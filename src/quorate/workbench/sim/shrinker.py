@@ -122,11 +122,19 @@ class _Search:
     ) -> None:
         name = trace.header.violated
         if name is None:
-            raise UsageError("this trace violates no property: there is nothing to shrink")
+            raise UsageError(
+                "only a trace that violates a property can be shrunk, and this one violates none"
+            )
         if name.startswith(NO_DEADLOCK):
-            raise UsageError("a deadlock of links cannot be shrunk: it has no steps of its own")
+            raise UsageError(
+                "a deadlock of links cannot be shrunk, because a trace does not record what "
+                "happens in the network"
+            )
         if trace.header.loop is not None:
-            raise UsageError("a run that repeats itself forever cannot be shrunk: see it whole")
+            raise UsageError(
+                "a trace that ends in a loop cannot be shrunk: use `quorate replay` to see all "
+                "of it"
+            )
         self._build = build
         self._trace = trace
         self._progress = progress

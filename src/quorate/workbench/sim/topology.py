@@ -34,7 +34,7 @@ def _tree(count: int) -> Iterable[Edge]:
 
 def _hypercube(count: int) -> Iterable[Edge]:
     if count & (count - 1):
-        raise UsageError(f"a hypercube has 2, 4, 8 … nodes, but this world has {count}")
+        raise UsageError(f"topology=hypercube requires 2, 4, 8, … nodes, got {count}")
     bits = range(count.bit_length() - 1)
     return ((node, node ^ 1 << bit) for node in range(count) for bit in bits)
 
@@ -43,7 +43,8 @@ def _torus(count: int) -> Iterable[Edge]:
     rows = next(each for each in range(math.isqrt(count), 0, -1) if count % each == 0)
     if rows == 1 and count > 3:
         raise UsageError(
-            f"a torus has rows and columns, and {count} nodes make only one row; use topology=ring"
+            f"topology=torus requires a number of nodes that is not prime, got {count}: use "
+            "topology=ring"
         )
     columns = count // rows
     for node in range(count):
@@ -84,7 +85,8 @@ def neighbours(topology: str, names: Sequence[NodeId]) -> tuple[tuple[int, ...],
     away = [names[node] for node, hop in enumerate(_ways(graph, 0)) if hop is None]
     if away:
         raise UsageError(
-            f"topology={topology} leaves {', '.join(away)} without a route to {names[0]}"
+            f"topology must connect all nodes, but {topology} has no route from {', '.join(away)} "
+            f"to {names[0]}"
         )
     return graph
 
@@ -122,7 +124,9 @@ def _listed(topology: str, names: Sequence[NodeId]) -> Iterable[Edge]:
         for end in (a, b):
             if end not in names:
                 known = ", ".join(names)
-                raise UsageError(f"topology={topology}: there is no node {end!r}; there is {known}")
+                raise UsageError(
+                    f"topology must name only the nodes {known}; got {end!r} in {topology}"
+                )
         yield names.index(a), names.index(b)
 
 

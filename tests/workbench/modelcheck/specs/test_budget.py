@@ -110,7 +110,7 @@ def test_a_wrong_name_is_refused_without_tables() -> None:
         def up(self) -> Any:
             return self.replace(n=1) if self.n == 0 else self.replace(m=1)
 
-    with pytest.raises(UsageError, match="no variable 'm'"):
+    with pytest.raises(UsageError, match="'m'"):
         check_with({(budget, "LEARNING_COST"): 1e18}, Typo())
 
 

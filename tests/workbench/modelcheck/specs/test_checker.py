@@ -196,7 +196,7 @@ def test_arguments_may_come_from_a_constant_set() -> None:
             return self.replace(nodes=self.nodes | {"c"})
 
     assert check_spec(Fixed()).distinct == 4
-    with pytest.raises(UsageError, match="depend on 'nodes', which changes"):
+    with pytest.raises(UsageError, match="'nodes'"):
         check_spec(Joined())
 
 
@@ -254,15 +254,15 @@ def test_errors_name_what_was_wrong() -> None:
         def up(self, k: int) -> Any:
             return self.replace(n=min(self.n + 1, 3))
 
-    with pytest.raises(UsageError, match="depend on 'n', which changes"):
+    with pytest.raises(UsageError, match="'n'"):
         check_spec(Bad())
-    with pytest.raises(UsageError, match="no variable 'm'; it has: n"):
+    with pytest.raises(UsageError, match=r"'m'.* n$"):
         Bad(m=1)
-    with pytest.raises(UsageError, match="no variable 'm'"):
+    with pytest.raises(UsageError, match="'m'"):
         check_spec(type("Worse", (Bad,), {"up": action(lambda self: self.replace(m=1))})())
-    with pytest.raises(UsageError, match="not a pair of a text and"):
+    with pytest.raises(UsageError, match=r"^next "):
         check_spec(type("Odd", (Bad,), {"up": 0, "next": lambda self: [(("up", 1), self)]})())
-    with pytest.raises(UsageError, match="next hides a part of Spec"):
+    with pytest.raises(UsageError, match=r"\.next .*Spec"):
         type("Hiding", (Spec,), {"next": action(lambda self: self)})
 
 
@@ -306,7 +306,7 @@ def test_different_records_that_compare_equal_are_refused(first: Any) -> None:
             many = isinstance(self.said, frozenset)
             return self.replace(said=self.said | {Pong("a")} if many else Pong("a"))
 
-    with pytest.raises(UsageError, match="instead of named tuples"):
+    with pytest.raises(UsageError, match="dataclasses"):
         check_spec(Talk())
 
 
@@ -335,7 +335,7 @@ def test_growing_and_unused_variables_are_named(
     assert [said.split()[0] for said in check_spec(short()).warnings] == ["never", "'anything'"]
     nothing = type("Nothing", (Spec,), {})
     no_action = type("Still", (Spec,), {"__annotations__": {"n": int}, "n": 0})
-    for bad, problem in ((nothing, "no variables"), (no_action, "no @action")):
+    for bad, problem in ((nothing, "n: int = 0"), (no_action, "@action")):
         with pytest.raises(UsageError, match=problem):
             check_spec(bad())
     file = tmp_path / "typo.py"
@@ -361,7 +361,7 @@ def test_symmetry_counts_orbits_and_refuses_what_is_not_symmetric() -> None:
         def prefer(self) -> Any:
             return self.replace(below=self.below.put("a1", 1))
 
-    with pytest.raises(UsageError, match="not symmetric"):
+    with pytest.raises(UsageError, match="`symmetric`"):
         check_spec(Odd(ballots=2), symmetry=True)
 
 

@@ -47,7 +47,7 @@ def generator(self: Any) -> Iterator[bool]:
 )
 def test_a_property_that_is_always_true_is_refused(kind: Any, holds: Callable[[Any], Any]) -> None:
     spec = with_(up=action(lambda self: self.replace(n=min(self.n + 1, 3))), p=kind(holds))
-    with pytest.raises(UsageError, match="which is always true"):
+    with pytest.raises(UsageError, match="bool"):
         check_spec(spec)
 
 
@@ -62,7 +62,7 @@ def test_vacuous_properties_of_runs_are_reported() -> None:
     assert found.exit_code == 0
     assert verdict_of(found, "idle") == ("holds", "no state asks for it")
     assert verdict_of(found, "resting") == ("holds", "no state is at rest")
-    assert "'blind' reads nothing" in found.warnings
+    assert "'blind'" in [warning.split()[0] for warning in found.warnings]
 
 
 def test_unknown_names_are_reported() -> None:
@@ -75,17 +75,18 @@ def test_unknown_names_are_reported() -> None:
         def down(self) -> Any:
             return self.replace(n=0)
 
-    told = "\n".join(check_spec(Typo()).warnings)
-    assert "'stpe' is fair, but never happens; did you mean step?" in told
-    assert "up is fair with @action(fair=True)" in told
-    assert "down is never called" in told
-    assert "Typo has no properties" in told
+    misspelled, not_fair, no_properties, unused = check_spec(Typo()).warnings
+    assert misspelled.startswith("'stpe' ")
+    assert misspelled.endswith(" step?")
+    assert " up @action(fair=True)" in not_fair
+    assert no_properties.startswith("Typo ")
+    assert unused.startswith("down ")
 
 
 def test_a_specification_that_depends_on_more_than_the_state_is_refused() -> None:
     numbers = itertools.count()
     spec = with_(up=action(lambda self: self.replace(n=next(numbers) % 1_000)))
-    with pytest.raises(UsageError, match="does not do the same twice"):
+    with pytest.raises(UsageError, match="deterministic"):
         check_spec(spec, states_max=20)
 
 
@@ -142,10 +143,10 @@ def test_symmetry_hides_no_property_of_a_single_node() -> None:
         try:
             return str(check_spec(with_(Talk, first=first), symmetry=True).exit_code)
         except UsageError as error:
-            return str(error)[:24]
+            return str(error).split()[0]
 
     # One node represents the others, and is found to be first.
-    assert sorted(map(ends, "abc")) == ["'first' is not symmetric"] * 2 + ["1"]
+    assert sorted(map(ends, "abc")) == ["'first'"] * 2 + ["1"]
 
 
 def test_states_may_be_created_in_any_way_and_true_is_not_1() -> None:
@@ -167,14 +168,14 @@ def test_states_may_be_created_in_any_way_and_true_is_not_1() -> None:
 
 
 def test_an_incomplete_declaration_is_refused() -> None:
-    with pytest.raises(UsageError, match="n has no initial value"):
+    with pytest.raises(UsageError, match=r"\.n .*`n: "):
         type("Bad", (Spec,), {"__annotations__": {"n": int}})
-    with pytest.raises(UsageError, match=r"write .*,\)"):
+    with pytest.raises(UsageError, match=r"\(.*,\)"):
         action(node="ann")(lambda self, node: None)
     for given in ({}, {"other": (1,)}):
-        with pytest.raises(UsageError, match="needs each argument"):
+        with pytest.raises(UsageError, match=r"missing.*argument|unexpected keyword"):
             action(**given)(lambda self, node: None)
-    with pytest.raises(UsageError, match="can change"):
+    with pytest.raises(UsageError, match="frozenset"):
         check_spec(with_(up=action(lambda self: self.replace(n=[]))))
 
 
@@ -188,7 +189,7 @@ def test_a_state_that_an_action_changes_in_place_is_refused() -> None:
             yield self  # the same list three times
 
     for more in ({"up": action(up)}, {"initial": initial}):
-        with pytest.raises(UsageError, match=r"return self\.replace\(n=…\)"):
+        with pytest.raises(UsageError, match=r"self\.replace\(n=…\)"):
             check_spec(with_(**more))
 
 
@@ -214,7 +215,7 @@ def test_a_forgotten_return_is_reported() -> None:
     def lower(self: Any) -> None:
         self.replace(n=0)
 
-    with pytest.raises(UsageError, match="'p' gives no answer: return whether it holds"):
+    with pytest.raises(UsageError, match=r"'p'.*return"):
         check_spec(with_(p=always(small)))
     (said,) = check_spec(with_(lower=action(lower), p=always(lambda self: self.n < 9))).warnings
     assert said == "lower is never taken: it never returns a state"

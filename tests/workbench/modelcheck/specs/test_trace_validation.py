@@ -197,10 +197,10 @@ def test_only_unlogged_actions_happen_between_lines() -> None:
     told = [{"total": 5}, {"total": 0}, {"total": 2}, {"total": 1}]
     assert followed(told, Till()).line == 4
     assert followed(told, Till(), unlogged=["empty"]).line == 0
-    with pytest.raises(UsageError, match="there is no action 'emty'"):
+    with pytest.raises(UsageError, match="'emty'"):
         followed(told, Till(), unlogged=["emty"])
     without_next = type("Plain", (Till,), {"next": Spec.next})()
-    with pytest.raises(UsageError, match="there is no action 'pya'"):
+    with pytest.raises(UsageError, match="'pya'"):
         followed([{"action": "pya(2, bob)"}], without_next)
 
 
@@ -220,8 +220,8 @@ def test_an_irrelevant_log_is_no_success(
     log = tmp_path / "log"
     model = f"{GALLERY / 'hour_clock.py'}"
     for text, why in (
-        ("", "says nothing about this specification"),
-        ('{"level": "info"}\n', "says nothing about this specification"),
+        ("", "Spec.from_log"),
+        ('{"level": "info"}\n', "Spec.from_log"),
         ('{"hour": 3}\nnot JSON\n', "line 2: not a JSON object"),
         ('{"user": "Ren\udce9"}\n', "line 1: not a JSON object"),  # in Latin-1
     ):

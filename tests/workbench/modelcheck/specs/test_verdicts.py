@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -115,26 +116,29 @@ def test_properties_in_collections_and_with_arguments_each_get_a_verdict() -> No
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("@always\ndef small(self): return self.n < 2", "small is outside every specification"),
-        ("ALL = [always(lambda self: self.n < 2)]", "ALL[0] is outside every specification"),
-        ("@action\ndef down(self): return self", "down is outside every specification"),
-        ("    always(lambda self: self.n < 2)", "from line 10"),
-        ("    for k in (2, 9): p = always(lambda self, k=k: self.n < k)", "Count loses"),
-        ("    @action\n    def up(self): return self", "Count loses up"),
-        ("    p = staticmethod(always(lambda self: self.n < 2))", "Count loses"),
-        ("    p = (always(lambda self: self.n < k) for k in (2, 9))", "make it a list"),
-        ("    p = [always(lambda self: self.n < k) for k in (2, 9)]", "ask the same"),
-        ("    p = always(eventually(lambda self: self.n < 2))", "not from a Property"),
-        ("    p = always(k=())(lambda self, k: self.n < k)", "would check nothing"),
-        ("    p = always(k=lambda self: [self.n])(lambda self, k: self.n <= k)", "which changes"),
+        ("@always\ndef small(self): return self.n < 2", "small .*Count"),
+        ("ALL = [always(lambda self: self.n < 2)]", r"ALL\[0\] .*Count"),
+        ("@action\ndef down(self): return self", "down .*Count"),
+        ("    always(lambda self: self.n < 2)", "line 10"),
+        (
+            "    for k in (2, 9): p = always(lambda self, k=k: self.n < k)",
+            "Count .*<lambda>.*line 10",
+        ),
+        ("    @action\n    def up(self): return self", "Count .*up.*line 6"),
+        ("    p = staticmethod(always(lambda self: self.n < 2))", "Count .*<lambda>.*line 10"),
+        ("    p = (always(lambda self: self.n < k) for k in (2, 9))", r"Count\.p .*iterator"),
+        ("    p = [always(lambda self: self.n < k) for k in (2, 9)]", r"'p\[0\]'.*'p\[1\]'"),
+        ("    p = always(eventually(lambda self: self.n < 2))", "function.*Property"),
+        ("    p = always(k=())(lambda self, k: self.n < k)", "argument.*'p'"),
+        ("    p = always(k=lambda self: [self.n])(lambda self, k: self.n <= k)", "'n'"),
         ("    p = every_step(lambda self: self.n < 2)", "too many positional arguments"),
-        ("    p = refines(Spec)", "takes an instance"),
-        ("    up: int", "a variable and an action"),
-        ("    allows_deadlock = 'no'", "True or False"),
-        ("    strongly_fair = True", "takes a tuple"),
-        ("    a = action(fair='very')(lambda self: self)", "not 'very'"),
-        ("    a = action(fair_per=())(lambda self: self)", "no effect without fair"),
-        ("    a = action(fair=True, fair_per=('k',))(lambda self: self)", "a tuple of names"),
+        ("    p = refines(Spec)", r"@refines\(Abstract\(\)\)"),
+        ("    up: int", r"Count\.up "),
+        ("    allows_deadlock = 'no'", "allows_deadlock.*'no'"),
+        ("    strongly_fair = True", "strongly_fair.*True"),
+        ("    a = action(fair='very')(lambda self: self)", "fair.*'very'"),
+        ("    a = action(fair_per=())(lambda self: self)", "fair_per.*fair=True"),
+        ("    a = action(fair=True, fair_per=('k',))(lambda self: self)", r"fair_per.*\('k',\)"),
     ],
 )
 def test_a_declaration_that_would_be_ignored_is_refused(
@@ -142,11 +146,11 @@ def test_a_declaration_that_would_be_ignored_is_refused(
 ) -> None:
     code, said = check_file(HEAD + text)
     assert code == 254
-    assert message in said
+    assert re.search(message, said)
 
 
 def test_a_property_for_actors_is_refused() -> None:
-    with pytest.raises(UsageError, match="is a property for actors"):
+    with pytest.raises(UsageError, match=r"quorate\.workbench\.spec"):
         count(p=workbench.always("p", lambda view: False))
 
 
@@ -270,7 +274,7 @@ def test_symmetry_hides_nothing_about_steps_or_states_at_rest() -> None:
     # One state at rest represents both, so a property that holds in it must be refused.
     winner = vars(violation(Pair(), symmetry=True).steps[-1].state)["winner"]
     resting = type("Resting", (Pair,), {"p": at_rest(lambda self: self.winner == winner)})
-    with pytest.raises(UsageError, match="not symmetric"):
+    with pytest.raises(UsageError, match="`symmetric`"):
         check_spec(resting(), symmetry=True)
 
 
@@ -306,5 +310,5 @@ def test_an_exception_in_a_property_of_a_world_comes_with_its_steps(check_file: 
 
 def test_a_network_that_is_not_understood_is_refused() -> None:
     world = workbench.World(processes=(workbench.Actor("a"),), properties=())
-    with pytest.raises(UsageError, match="takes one of"):
+    with pytest.raises(UsageError, match=r"network.*Network\.FIFO"):
         workbench.check(world, network="fifo")  # type: ignore[arg-type]

@@ -116,9 +116,9 @@ def test_an_exception_is_a_violation_with_its_steps() -> None:
 
 
 def test_a_mutable_value_and_no_seeds_are_refused() -> None:
-    with pytest.raises(UsageError, match="use a tuple"):
+    with pytest.raises(UsageError, match="frozenset"):
         simulate_spec(Drunkard(at=[]))  # type: ignore[arg-type]
-    with pytest.raises(UsageError, match="no seed"):
+    with pytest.raises(UsageError, match="seeds"):
         simulate_spec(Drunkard(), ())
 
 

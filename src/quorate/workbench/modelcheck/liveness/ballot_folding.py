@@ -116,8 +116,9 @@ class BallotFolding:
                 moved = [self.moved(envelope, by) for envelope in sent]
                 if (again, others) != (self.moved(after, by), moved):
                     raise UsageError(
-                        f"{after.actor.me} behaves differently when {by} is added to every "
-                        f"round; World.rounds is {sorted(self._fields)}"
+                        "behaviour must not depend on the absolute value of the fields in "
+                        f"World.rounds ({sorted(self._fields)}), but {after.actor.me} behaves "
+                        f"differently when {by} is added to every round"
                     )
             here[process] = after
 

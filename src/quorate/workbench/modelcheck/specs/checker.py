@@ -78,7 +78,7 @@ def check_spec(
     """
     began = time.perf_counter()
     if not isinstance(spec, Spec):
-        raise UsageError(f"check_spec takes an instance of a specification, not {spec!r}")
+        raise UsageError(f"spec must be an instance of a specification, got {spec!r}")
     require_all_declared(type(spec))
     limits = Limits(states_max, depth_max, memory_max_bytes)
     whole: frozenset[str] = frozenset()
@@ -133,14 +133,16 @@ def _check(
 def _views(spec: Spec, whole: frozenset[str]) -> SpecViews:
     kind = type(spec)
     if not kind.__variables__:
-        raise UsageError(f"{kind.__name__} has no variables: declare them as in `n: int = 0`")
+        raise UsageError(
+            f"{kind.__name__} must have at least one variable: declare one, as in `n: int = 0`"
+        )
     inside: list[Spec] = []
     outside: list[Spec] = []
     for state in initial_states(spec):
         side = inside if truth("within", kind.within(state)) else outside
         side.append(state)
     if not inside:
-        raise UsageError(f"{kind.__name__} has no initial state within its limits")
+        raise UsageError(f"{kind.__name__} must have an initial state for which `within` is true")
     return SpecViews(inside, outside, Variables(kind, whole))
 
 

@@ -28,8 +28,8 @@ def require_all_declared(spec: type[Spec]) -> None:
             for each, name in outside.items():
                 if each not in inside:
                     raise UsageError(
-                        f"{name} is outside every specification, so it would be ignored: "
-                        f"move it into {spec.__name__}"
+                        f"{name} must be declared in a specification, or it is ignored: move it "
+                        f"into {spec.__name__}"
                     )
     seen: dict[tuple[object, ...], str] = {}
     for prop in declared(spec, Property):
@@ -37,9 +37,9 @@ def require_all_declared(spec: type[Spec]) -> None:
             other = seen.setdefault((prop.name.partition("[")[0], *_fingerprint(prop)), prop.name)
             if other != prop.name:
                 raise UsageError(
-                    f"{other!r} and {prop.name!r} ask the same, because a function made in a loop "
-                    "sees the last value of its variable: use an argument, as in "
-                    "always(lambda self, node: …, node=NODES)"
+                    f"{other!r} and {prop.name!r} have the same predicate, because a function "
+                    "defined in a loop sees the last value of the loop variable: use an "
+                    "argument, as in always(lambda self, node: …, node=NODES)"
                 )
 
 
@@ -73,7 +73,7 @@ def find_warnings(
     actions = {action.name: action.function for action in declared(spec, Action)}
     for name in sorted(actions.keys() - {*taken}):
         function = actions[name]
-        why = "it is possible in no state"
+        why = "it is not enabled in any state"
         if returns_nothing(getattr(function, "__code__", None)) and not inspect.isgeneratorfunction(
             function
         ):
@@ -81,18 +81,18 @@ def find_warnings(
         yield f"{name} is never taken: {why}"
     for name in (*spec.fair, *spec.strongly_fair):
         if name in actions:
-            yield f"fair is about `next`: {name} is fair with @action(fair=True)"
+            yield f"`fair` applies only to steps from `next`: give {name} @action(fair=True)"
         elif name not in taken:
             near = difflib.get_close_matches(name, taken, 1, 0.5)
-            yield f"{name!r} is fair, but never happens" + "".join(
+            yield f"{name!r} is declared fair, but no step has that name" + "".join(
                 f"; did you mean {each}?" for each in near
             )
     for name in vacuous:
-        yield f"{name!r} reads nothing"
+        yield f"{name!r} reads no variable, so it checks nothing"
     if not declared(spec, Property):
         yield f"{spec.__name__} has no properties: only deadlocks and exceptions are found"
     for name in _unused(spec):
-        yield f"{name} is never called: does it lack @action, or @always?"
+        yield f"{name} is never called: add @action or @always, or remove it"
 
 
 def _unused(spec: type[Spec]) -> list[str]:

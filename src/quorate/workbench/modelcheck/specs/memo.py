@@ -34,8 +34,8 @@ VALUES_MAX = 256
 PLAIN_MAX = 1 << 10
 """The most rows that are turned into ordinary states at a time."""
 NONDETERMINISTIC = (
-    "{} does not do the same twice in one state: make chance an argument, with all its values, and "
-    "anything else that matters a variable"
+    "{} must be deterministic, but gave two results for the same state: make each random choice an "
+    "argument, and keep everything else that matters in variables"
 )
 _UNKNOWN = -1
 _ANSWERS = -2  # and below: the edge leads to an answer
@@ -425,4 +425,4 @@ def require_answer(name: str, holds: Callable[..., Any]) -> None:
     """Raise UsageError if a predicate lacks a return statement."""
     function = getattr(holds, "func", holds)  # of a partial
     if returns_nothing(getattr(function, "__code__", None)) and not isgeneratorfunction(function):
-        raise UsageError(f"{name!r} gives no answer: return whether it holds")
+        raise UsageError(f"{name!r} must return whether it holds, but has no return statement")

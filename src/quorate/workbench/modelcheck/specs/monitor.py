@@ -42,10 +42,12 @@ class StepRelation:
         self.kind = type(spec)
         self.initials = initial_states(spec)
         if not self.initials:
-            raise UsageError(f"{self.kind.__name__} has no initial state")
+            raise UsageError(f"{self.kind.__name__} must have at least one initial state")
         self._actions = declared(self.kind, Action)
         if not self._actions and self.kind.next is Spec.next:
-            raise UsageError(f"{self.kind.__name__} has no @action")
+            raise UsageError(
+                f"{self.kind.__name__} must have at least one @action, or override `next`"
+            )
 
     def moves(self, state: Spec) -> list[Move]:
         """All steps from a state, including those that change nothing."""
@@ -58,7 +60,9 @@ class StepRelation:
         found += named_steps(self.kind, state)
         for label, after in found:
             if not isinstance(after, self.kind):
-                raise UsageError(f"{label.name} gives {after!r}, not a state: use self.replace")
+                raise UsageError(
+                    f"{label.name} must return a state, got {after!r}: use self.replace(…)"
+                )
         return found
 
 
@@ -67,7 +71,7 @@ class Rules:
 
     def __init__(self, spec: Spec) -> None:
         if not isinstance(spec, Spec):
-            raise UsageError(f"this takes an instance of a specification, not {spec!r}")
+            raise UsageError(f"spec must be an instance of a specification, got {spec!r}")
         require_all_declared(type(spec))
         self.relation = StepRelation(spec)
         self.properties = properties_of(type(spec), self.relation.initials[0])
@@ -77,7 +81,9 @@ class Rules:
             if prop.kind is PropertyKind.REFINES:
                 other = prop.abstract(spec) if callable(prop.abstract) else prop.abstract
                 if not isinstance(other, Spec):
-                    raise UsageError(f"{prop.name!r} refines {other!r}, not a specification")
+                    raise UsageError(
+                        f"{prop.name!r} must refine an instance of a specification, got {other!r}"
+                    )
                 self.abstract[prop.name] = StepRelation(other)
 
     def of_kind(self, *kinds: PropertyKind) -> list[Property]:
@@ -184,7 +190,9 @@ class Monitor:
         image = prop.holds(state)
         abstract = self._rules.abstract[prop.name].kind
         if not isinstance(image, abstract):
-            raise UsageError(f"{prop.name!r} gives {image!r}, not a state of {abstract.__name__}")
+            raise UsageError(
+                f"{prop.name!r} must return a state of {abstract.__name__}, got {image!r}"
+            )
         return image
 
     def _violate(self, name: str, kind: PropertyKind, reason: str = "", **how: Any) -> None:
@@ -217,7 +225,7 @@ def _require_immutable(state: Spec) -> None:
         hash(state)
     except TypeError as error:
         raise UsageError(
-            f"a variable of {state!r} can change: use a tuple, frozenset or Map"
+            f"variables must be immutable, got {state!r}: use tuple, frozenset or Map"
         ) from error
 
 

@@ -39,7 +39,9 @@ class Refinement:
     def __init__(self, prop: Property, spec: Spec, variables: Variables) -> None:
         abstract = prop.abstract(spec) if callable(prop.abstract) else prop.abstract
         if not isinstance(abstract, Spec):
-            raise UsageError(f"{prop.name!r} refines {abstract!r}, which is not a specification")
+            raise UsageError(
+                f"{prop.name!r} must refine an instance of a specification, got {abstract!r}"
+            )
         self.name = prop.name
         self.abstract = type(abstract)
         self.is_fair = bool(fairness_of(self.abstract))
@@ -57,7 +59,7 @@ class Refinement:
         image = self._mapping(state)
         if not isinstance(image, self.abstract):
             raise UsageError(
-                f"{self.name!r} gives {image!r}, not a state of {self.abstract.__name__}"
+                f"{self.name!r} must return a state of {self.abstract.__name__}, got {image!r}"
             )
         names = self.abstract.__variables__
         return self.abstract(**{name: untracked(getattr(image, name)) for name in names})
@@ -105,7 +107,9 @@ class Refinement:
 
     def _number(self, state: Spec) -> int:
         if not isinstance(state, self.abstract):
-            raise UsageError(f"{self.abstract.__name__} gives {state!r}, not a state")
+            raise UsageError(
+                f"the actions of {self.abstract.__name__} must return states, got {state!r}"
+            )
         number = self._numbers.setdefault(state, len(self._states))
         if number == len(self._states):
             self._states.append(state)

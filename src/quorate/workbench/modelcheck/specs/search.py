@@ -50,7 +50,10 @@ class SpecViews:
     def use_symmetry(self) -> None:
         """Let one state represent all that differ by a permutation of interchangeable values."""
         if not self.spec.symmetric:
-            raise UsageError(f"{self.spec.__name__} names no symmetric values")
+            raise UsageError(
+                f"symmetry reduction requires {self.spec.__name__}.symmetric: declare it, as in "
+                "symmetric = (('a', 'b'),)"
+            )
         self.canonicalizer = Canonicalizer(self.actions, self.spec.symmetric)
         self.canonicalizer.require_symmetric_actions(self._initials[:SAMPLE])
 

@@ -83,7 +83,10 @@ class Actions:
         if variables.spec.next is not Spec.next:
             self._asks.append(("next", self._ask_next))
         if not self._asks:
-            raise UsageError(f"{variables.spec.__name__} has no @action, or no choice for one")
+            raise UsageError(
+                f"{variables.spec.__name__} must have at least one @action whose arguments all "
+                "have values, or override `next`"
+            )
         self.tables = [MemoTable(variables, *each) for each in self._asks]
 
     def constants(self) -> Any:
@@ -105,8 +108,9 @@ class Actions:
         for column, count in Counter(column for column, _ in held).items():
             if count > 1:
                 raise UsageError(
-                    f"the arguments of an action or property depend on {looked_at[column]!r}, "
-                    "which changes: list all values that they may take, and test the state inside"
+                    "the arguments of actions and properties must depend only on constants, but "
+                    f"{looked_at[column]!r} changes: list all values that they may take, and test "
+                    "the state in the method"
                 )
 
     def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
@@ -119,7 +123,9 @@ class Actions:
 
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
-            raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
+            raise UsageError(
+                f"{label.name} must return a state, got {state!r}: use self.replace(…)"
+            )
         is_plain = type(before) is self.variables.plain_kind
         if not is_plain and "_read_set" not in vars(state):  # it was not made by `replace`
             state = replace_tracked(before, **variables_of(state))

@@ -35,16 +35,25 @@ class Canonicalizer:
         self._actions = actions
         self._variables = actions.variables
         if any(isinstance(some, str) for some in sets):
-            raise UsageError("symmetric takes groups of texts, as in symmetric = (('a', 'b'),)")
+            raise UsageError(
+                f"symmetric must be a tuple of groups, got {sets!r}: write symmetric = (('a', "
+                "'b'),)"
+            )
         choices = [
             [dict(zip(some, other, strict=True)) for other in permutations(some)]
             for some in map(tuple, sets)
         ]
         if any(not isinstance(value, str) for some in choices for value in some[0]):
-            raise UsageError("symmetric values must be texts: numbers could mean something else")
+            raise UsageError(
+                "symmetric values must be str, because a number could also be a count or an "
+                f"index; got {sets!r}"
+            )
         every = [{k: v for part in chosen for k, v in part.items()} for chosen in product(*choices)]
         if len(every) > PERMUTATIONS_MAX:
-            raise UsageError(f"{len(every):,} permutations are more than {PERMUTATIONS_MAX:,}")
+            raise UsageError(
+                f"symmetric must have at most {PERMUTATIONS_MAX:,} permutations, got "
+                f"{len(every):,}: use smaller groups"
+            )
         self._renamings = every[1:]  # the first is the identity
         self._groups = [tuple(some[0]) for some in choices]
         self._images: list[Images] = [{} for _ in self._renamings]
@@ -73,7 +82,10 @@ class Canonicalizer:
                 image = self._image([np.array([value]) for value in row], renaming, images)
                 if self._after(tuple(int(column[0]) for column in image)) != own:
                     state = self._variables.state(self._variables.spec, row)
-                    raise UsageError(f"not symmetric: exchanging {renaming} matters in {state}")
+                    raise UsageError(
+                        "actions must treat the values in `symmetric` alike, but the permutation "
+                        f"{renaming} changes the successors of {state}"
+                    )
 
     def require_symmetric_predicates(
         self, tables: Iterable[MemoTable], columns: list[Numbers]
@@ -119,7 +131,8 @@ class Canonicalizer:
             for table, before, now in zip(tables, said, found, strict=True):
                 if (before != now).any():
                     raise UsageError(
-                        f"{table.name!r} is not symmetric: exchanging {renaming} matters to it"
+                        f"{table.name!r} must treat the values in `symmetric` alike, but the "
+                        f"permutation {renaming} changes its result: check without symmetry"
                     )
 
     def orbits(self, rows: list[Row]) -> list[Row]:

@@ -71,7 +71,7 @@ def read_spec_trace(path: Path) -> SpecTrace:
         raise UsageError(f"{path} has trace format {trace.format}; this version reads {FORMAT}")
     steps = trace.steps
     if not steps:
-        raise UsageError(f"{path} has no steps")
+        raise UsageError(f"a trace must have at least one step, but {path} has none")
     if trace.loop is not None and not (
         0 < trace.loop < len(steps) and steps[trace.loop - 1].state == steps[-1].state
     ):
@@ -85,8 +85,8 @@ def check_spec_trace_name(path: Path) -> None:
 
     if path.suffix not in (".html", ".txt") and not is_replayable(path):
         raise UsageError(
-            f"{path}: that format is for nodes and messages; a specification has .html, .txt, and "
-            ".json, which can be replayed"
+            "the trace of a specification must be written as .html, .txt or .json (which can be "
+            f"replayed), got {path}"
         )
 
 

@@ -97,7 +97,10 @@ def validate_log(
             if not states:
                 return Validation(count, number, prop.name, broken)
     if not count or not reader.read:
-        raise UsageError("the log says nothing about this specification: see Spec.from_log")
+        raise UsageError(
+            "the log must mention an action or a variable of the specification: override "
+            "Spec.from_log to translate its lines"
+        )
     unchecked = tuple(prop.name for prop in properties if prop not in invariants)
     return Validation(count, unread=reader.unread, unchecked=unchecked)
 
@@ -115,7 +118,7 @@ class _Reader:
             self._refuse(name)
 
     def _refuse(self, name: str) -> None:
-        raise UsageError(f"there is no action {name!r}; there is: {', '.join(self.actions)}")
+        raise UsageError(f"action must be one of {', '.join(self.actions)}; got {name!r}")
 
     @property
     def unread(self) -> tuple[str, ...]:

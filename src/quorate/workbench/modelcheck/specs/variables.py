@@ -56,7 +56,7 @@ class Values:
             first = self._numbers.setdefault(value, len(self.values))
         except TypeError as error:
             raise UsageError(
-                f"a variable holds {value!r}, which can change: use a tuple, frozenset or Map"
+                f"variables must be immutable, got {value!r}: use tuple, frozenset or Map"
             ) from error
         if first == len(self.values):
             self.values.append(with_sets_as(SortedSet, value))
@@ -85,7 +85,8 @@ def _require_distinct_types(one: Any, other: Any) -> None:
     """Raise UsageError for named tuples of two kinds that Python considers equal."""
     if type(one) is not type(other) and hasattr(one, "_fields") and hasattr(other, "_fields"):
         raise UsageError(
-            f"{one!r} equals {other!r}: use frozen dataclasses instead of named tuples"
+            f"values of different classes must not be equal, but {one!r} equals {other!r}: use "
+            "frozen dataclasses instead of named tuples"
         )
 
 

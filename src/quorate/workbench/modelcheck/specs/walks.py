@@ -110,7 +110,7 @@ def simulate_spec(
         if progress is not None:
             progress(counts["walks"])
     if run is None:
-        raise UsageError("there is no seed, so there would be no walk")
+        raise UsageError("seeds must not be empty")
     found = {name: _shrunk(rules, v) if shrink else v for name, v in run.violations.items()}
     verdicts = [found.pop(p.name, _unrefuted(p, witnessed)) for p in rules.properties]
     return Walks(**counts, seed=seed, last=tuple(run.steps), verdicts=(*verdicts, *found.values()))
@@ -160,7 +160,10 @@ def _shrunk(rules: Rules, violation: Verdict) -> Verdict:
     while places[run.steps[-1].state] < len(steps) - 2:
         known = [(label.name, after) for label, after in run.moves if after in places]
         if not known:
-            raise UsageError("an action does not do the same twice in one state")
+            raise UsageError(
+                "actions must be deterministic, but one gave different results for the same "
+                "state: make each random choice an argument"
+            )
         run.take(*max(known, key=lambda move: places[move[1]]))
     run.take(steps[-1].action, steps[-1].state)
     return run.violations.get(violation.name, violation)

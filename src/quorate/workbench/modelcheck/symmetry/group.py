@@ -52,7 +52,9 @@ class Permutation:
         index = {initial.me: number for number, initial in enumerate(model.initials)}
         for initial in model.initials:
             if renaming(initial.me) not in index:
-                raise UsageError(f"symmetry: there is no process {renaming(initial.me)}")
+                raise UsageError(
+                    f"symmetry must exchange processes with processes, got {renaming(initial.me)}"
+                )
         self.process = tuple(index[renaming(initial.me)] for initial in model.initials)
         self._locals: list[dict[int, int]] = [{} for _ in model.initials]
         self._envelopes: dict[int, int] = {}
@@ -86,7 +88,9 @@ class Permutation:
             renamed = {(one := self.renaming(old)).me: one for old in known.states[observers]}
             names = [one.me for one in known.states[0]]
             if set(names) != set(renamed):
-                raise UsageError(f"symmetry: there are no observers {sorted(renamed)}")
+                raise UsageError(
+                    f"symmetry must exchange observers with observers, got {sorted(renamed)}"
+                )
             self._observers[observers] = known.intern(tuple(renamed[name] for name in names))
         return self._observers[observers]
 
@@ -234,12 +238,13 @@ class Symmetry:
             renamed = permutation.renaming(initial)
             if renamed != target:
                 raise UsageError(
-                    f"{permutation}: {_difference(renamed, target)}; a block must have all names "
-                    "that belong together"
+                    f"{permutation}: {_difference(renamed, target)}; a block of World.symmetry "
+                    "must list all names that belong together"
                 )
             if self._model.crashable[number] != self._model.crashable[permutation.process[number]]:
                 raise UsageError(
-                    f"{permutation}: only one of {initial.me} and {target.me} may crash"
+                    f"interchangeable nodes must both be crashable or both not, but {initial.me} "
+                    f"and {target.me} differ ({permutation})"
                 )
         if permutation.observers(0) != 0:
             raise UsageError(f"{permutation}: the observers differ once renamed; {SYMMETRY_ADVICE}")
@@ -258,15 +263,18 @@ def compose(second: Element, first: Element) -> Element:
 def _validate_groups(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> None:
     if not groups:
         raise UsageError(
-            "this world does not say which nodes are interchangeable: set World.symmetry"
+            "symmetry reduction requires World.symmetry: list the interchangeable nodes there"
         )
     names = [name for group in groups for block in group for name in block]
     twice = sorted({name for name in names if names.count(name) > 1})
     if twice:
-        raise UsageError(f"symmetry: {twice[0]!r} is named twice")
+        raise UsageError(f"symmetry must name each node only once, got {twice[0]!r} twice")
     for group in groups:
         if len({len(block) for block in group}) > 1 or not all(group):
-            raise UsageError(f"symmetry: the blocks of {group!r} must name equally many nodes")
+            raise UsageError(
+                "the blocks of a group in symmetry must be non-empty and of equal length, got "
+                f"{group!r}"
+            )
 
 
 def _difference(renamed: Actor, target: Actor) -> str:

@@ -38,7 +38,8 @@ class Orbits:
         for element in self.symmetry.generators:
             if any(self.image(element, row) not in initials for row in initials):
                 raise UsageError(
-                    f"{self.symmetry.at(element)}: not at the start; {SYMMETRY_ADVICE}"
+                    f"{self.symmetry.at(element)}: the initial states must be symmetric, but are "
+                    f"not; {SYMMETRY_ADVICE}"
                 )
 
     def canonical(self, row: Row) -> Row:

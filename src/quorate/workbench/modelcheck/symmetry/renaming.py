@@ -121,8 +121,8 @@ class Renaming:
         """A name that a role gave to a timer or choice. Raises UsageError if a node has it too."""
         if name in self.names:
             raise UsageError(
-                f"a timer or choice and an interchangeable node are both called {name!r}: name a "
-                f"timer about a node ('wait', {name!r}), and give others a name that no node has"
+                "a timer or choice must not have the name of an interchangeable node, got "
+                f"{name!r}: name a timer about that node ('wait', {name!r}), and rename any other"
             )
         return name
 

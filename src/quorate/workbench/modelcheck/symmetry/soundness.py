@@ -147,9 +147,8 @@ class SymmetricModel(Model):
         here = self._line(process, asked, missing)
         there = self._line(self._process(renamed), renamed, extra)
         raise UsageError(
-            f"{permutation}: where “{here}” can happen, “"
-            f"{permutation.renaming.text(here)}” should when renamed, but it is “{there}”; "
-            f"{SYMMETRY_ADVICE}"
+            f"{permutation}: the step “{here}” must have the counterpart "
+            f"“{permutation.renaming.text(here)}”, got “{there}”; {SYMMETRY_ADVICE}"
         )
 
     def _compare_observers(
