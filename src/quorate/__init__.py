@@ -59,6 +59,9 @@ if TYPE_CHECKING:
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.tokens import Fenceable as Fenceable
     from quorate.service.client.fencing.tokens import fence_headers as fence_headers
+    from quorate.service.client.health.problems import Health as Health
+    from quorate.service.client.health.problems import HealthProblem as HealthProblem
+    from quorate.service.client.health.problems import HealthReason as HealthReason
     from quorate.service.client.jobs.context import JobRun as JobRun
     from quorate.service.client.jobs.context import SingletonRun as SingletonRun
     from quorate.service.client.jobs.status import JobKind as JobKind
@@ -92,6 +95,7 @@ _EXPORTS = {
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("Fenceable", "fence_headers"),
     "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
+    "quorate.service.client.health.problems": ("Health", "HealthProblem", "HealthReason"),
     "quorate.service.client.jobs.context": ("JobRun", "SingletonRun"),
     "quorate.service.client.jobs.status": (
         "JobKind",

@@ -48,12 +48,15 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.client": {*API, "service.targets"},
     "service.client.etcd": {*API, "service.client.rpc", "service.etcd"},
     "service.client.fencing": API,
-    "service.client.recipes": {*API, "service.client.rpc.watch", "service.client.core"},
+    "service.client.health": API,
+    "service.client.recipes": {
+        *API, "service.client.rpc.watch", "service.client.core", "service.client.health",
+    },
     "service.client.jobs": {*API, "service.client"},
     "service.client.rpc": API,
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
-    "service.client.core": {*API, "service.client.rpc", "service.targets"},
+    "service.client.core": {*API, "service.client.health", "service.client.rpc", "service.targets"},
     # A target loads its administrative procedures on demand. None of those imports a target.
     "service.targets": {
         *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.findings",

@@ -25,10 +25,14 @@ class TaskSet:
         task.add_done_callback(self._tasks.discard)
         return task
 
-    async def cancel(self) -> None:
-        """Cancel all tasks, and wait until they have ended."""
+    def cancel_soon(self) -> None:
+        """Cancel all tasks, without waiting for them."""
         for task in self._tasks:
             task.cancel()
+
+    async def cancel(self) -> None:
+        """Cancel all tasks, and wait until they have ended."""
+        self.cancel_soon()
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
 

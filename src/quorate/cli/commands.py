@@ -34,6 +34,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Run the jobs of a Python module.",
             ["quorate worker app:client", "quorate worker shop.jobs:client --grace 60"],
         ),
+        "health": Command(
+            f"{SERVICE}.health:health_command",
+            "Check the workers of this container, as a probe.",
+            ["quorate health", "quorate health --live", "quorate health --dir /run/app --json"],
+        ),
         "jobs": Command(
             f"{SERVICE}.jobs:jobs_command",
             "List, trigger and pause singletons and scheduled jobs.",

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import functools
-from collections.abc import Callable, Coroutine
+import logging
+from collections.abc import Callable, Coroutine, Iterator
 from contextlib import AbstractContextManager
 from typing import Any
 from unittest import mock
 
 import msgspec
+
+from quorate import HealthProblem
 
 
 def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., None]:
@@ -25,6 +29,25 @@ def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., N
 def spy(cls: type, method: str) -> AbstractContextManager[Any]:
     """Count the calls of a method within a `with` block, and leave its behaviour as it is."""
     return mock.patch.object(cls, method, autospec=True, side_effect=getattr(cls, method))
+
+
+@contextlib.contextmanager
+def logged_problems(attribute: str = "health_problem") -> Iterator[list[HealthProblem]]:
+    """Collect the problems that are logged within a `with` block, or with "health_recovery", the
+    problems whose end is logged."""
+    problems: list[HealthProblem] = []
+
+    def collect(record: logging.LogRecord) -> bool:
+        if hasattr(record, attribute):
+            problems.append(getattr(record, attribute))
+        return True
+
+    logger = logging.getLogger("quorate")
+    logger.addFilter(collect)
+    try:
+        yield problems
+    finally:
+        logger.removeFilter(collect)
 
 
 async def times_out() -> None:

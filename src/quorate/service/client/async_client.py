@@ -36,6 +36,7 @@ from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.problems import Health
 from quorate.service.client.jobs.scheduler import Scheduler
 from quorate.service.client.jobs.shutdown import GRACE_S, GracefulShutdown
 from quorate.service.client.jobs.status import JobKind
@@ -150,6 +151,26 @@ class AsyncClient:
         Pending and later calls fail, until the client is reopened with `async with`.
         """
         await self._store.close()
+
+    def health(self) -> Health:
+        """Return the current problems of this client's background work in this process.
+
+        That covers its jobs, mirrors, lease renewals, group memberships, outbox relays and
+        coordinators. The call makes no request and never blocks, so a health endpoint can call it
+        from any thread. A client without background work is always healthy, even during an outage.
+
+        Returns:
+            The problems, each with a reason, a cause, a remedy and a start time. The result is
+            truthy unless one of them is an error.
+
+        Example:
+            >>> health = client.health()
+            >>> health.ok
+            True
+            >>> for problem in health.problems:
+            ...     print(problem.reason, problem.cause, problem.remedy)
+        """
+        return self._store.health.snapshot()
 
     # Keys.
 

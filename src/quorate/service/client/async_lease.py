@@ -13,6 +13,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
 from quorate.service.api.values import Duration, as_int64
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.operations import milliseconds_to_live
 from quorate.service.client.recipes.lease import Renewal
 
@@ -135,7 +136,9 @@ class AsyncLease:
             sent_at,
             self._note_expiry,
             outlasts_outages=True,
+            subject=f"lease {self._id}",
         )
+        self._health = self._store.health.indicator(f"lease {self._id}")
         self._renewal.set(renewal)
         return self
 
@@ -149,6 +152,7 @@ class AsyncLease:
         if renewal is None:  # a forked child must not revoke the lease that its parent still uses
             return
         renewal.stop()
+        self._health.close()
         if self._is_revoked:
             return
         with contextlib.suppress(ServiceError):  # the lease will expire by itself
@@ -158,6 +162,12 @@ class AsyncLease:
 
     def _note_expiry(self) -> None:
         self._has_expired = True
+        if not self._is_revoked:
+            self._health.report(
+                HealthReason.LEASE_EXPIRED,
+                "expired or was revoked during its `with` block, so its keys were deleted",
+                "leave the block and create a new lease; a longer ttl outlasts longer outages",
+            )
 
     def _granted_id(self) -> int:
         if not self._id:

@@ -37,6 +37,7 @@ class BackgroundJobs:
         with self._loop.mutex:
             if (running := self._running()) is not None:
                 return running
+            lifecycle.warn_if_idle()
             running = _BackgroundRun(lifecycle, self._loop.submit(lifecycle.run()))
             self._started.set(running)
         atexit.register(self._stop_at_exit)
@@ -48,7 +49,6 @@ class BackgroundJobs:
         if self._running() is not None:
             raise UsageError("this client's jobs are already running; call either start() or run()")
         lifecycle, call = self.start(grace)
-        lifecycle.warn_if_idle()
         with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
             try:
                 call.result()

@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import sys
 from collections.abc import AsyncIterator, Container, Iterator, Mapping
 from typing import Any, Self
 
 import msgspec
 
+from quorate._util import clock
 from quorate._util.fork import PerProcess
 from quorate._util.tasks import require_asyncio
 from quorate.errors import InvalidValue
@@ -23,6 +25,7 @@ from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import Duration, seconds
+from quorate.service.client.health.registry import HealthRegistry
 from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
@@ -45,11 +48,15 @@ class ClientCore:
         timeout: The default timeout of a call, in seconds.
         closed: Whether calls are rejected.
         target: The store, which answers everything that depends on its kind.
+        health: The problems of the client's background work.
+        renewed_at: When the store last responded to a lease renewal, according to `clock.now()`.
     """
 
     _transport: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
 
     def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
+        self.health = HealthRegistry()
+        self.renewed_at = -math.inf
         self._locate(endpoints)
         self.timeout = seconds(timeout, "timeout")
         if self.timeout < 0:
@@ -65,6 +72,7 @@ class ClientCore:
         target = find_target(endpoints)
         target.check_client()
         self.target = target
+        self.health.store_name = redact(",".join(target.endpoints))
 
     def location(self) -> Where | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""
@@ -267,7 +275,10 @@ class ClientCore:
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has expired or was revoked."""
-        return (await self.write(messages.KeepAlive(lease_id))).succeeded
+        result = await self.write(messages.KeepAlive(lease_id))
+        self.renewed_at = clock.now()
+        self.health.note_response()
+        return result.succeeded
 
     async def revoke(self, lease_id: int, timeout: float) -> None:
         """Revoke a lease and delete its keys. This works even after the client was closed."""

@@ -8,6 +8,7 @@ from unittest import mock
 import msgspec
 
 from quorate import Item, OutcomeUnknown, RunRecord
+from quorate.service.client.health.registry import HealthRegistry
 from quorate.service.client.jobs.repository import JobRepository, decode_state
 from quorate.service.client.jobs.state import JobState
 
@@ -26,6 +27,7 @@ class MemoryStore:
 
     def __init__(self, state: JobState) -> None:
         core: Any = self
+        self.health = HealthRegistry()
         self.repository = JobRepository(core, state.name)
         self.values = {self.repository.state: msgspec.json.encode(state)}
         self.revision = 1

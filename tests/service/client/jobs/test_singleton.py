@@ -6,16 +6,14 @@ import asyncio
 import itertools
 import time
 from collections.abc import Callable
-from unittest import mock
 
 import pytest
 
-from quorate import SingletonRun
+from quorate import HealthReason, SingletonRun
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.jobs import supervisor
 from quorate.testing import Host, World, simulate
-from service.client.helpers import times_out
+from service.client.helpers import logged_problems, times_out
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 2.0
@@ -143,11 +141,11 @@ async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backof
             await lock._contender.release()
         lock.check()
 
-    with mock.patch.object(supervisor, "log") as log:
+    with logged_problems() as problems:
         world.host("w1").run(worker, checks)
         await asyncio.sleep(10)
     assert len(starts) == 2
-    assert [name for name, *_ in log.method_calls] == ["warning"]
+    assert [problem.reason for problem in problems] == [HealthReason.LOCK_LOST]
 
 
 @simulate(seeds=1)

@@ -17,6 +17,7 @@ from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, first_of
 from quorate.testing import World, simulate
 from service.client.jobs.memory_store import MemoryStore
+from service.client.recipes.scripted_core import never
 
 PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
 TOKEN = 5
@@ -46,7 +47,7 @@ class Job:
         self.failures: list[BaseException] = []
         self.changed = asyncio.Event()
         self.is_active = mock.Mock(return_value=True)
-        self.follow = mock.AsyncMock(side_effect=asyncio.Event().wait)
+        self.follow = mock.AsyncMock(side_effect=never)
         self._hook_s = hook_s
         now = time.time()
         definition = Definition(JobKind.SCHEDULE, interval_s=PERIOD_S, **options)

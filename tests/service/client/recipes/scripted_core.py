@@ -10,6 +10,7 @@ from unittest import mock
 
 from quorate import WriteResult
 from quorate.service.api.items import Change, Item, KeyEvent
+from quorate.service.client.health.registry import HealthRegistry
 
 LEASE = 7
 KEY = b"queue/7"
@@ -41,8 +42,10 @@ class ScriptedCore:
     timeout = 5.0
     timeout_message = "timed out"
     is_connected = True
+    closed = False
 
     def __init__(self) -> None:
+        self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
         self.positions: list[int] = []

@@ -14,6 +14,7 @@ import msgspec
 import pytest
 
 from quorate import Item, Unavailable
+from quorate.service.client.health.registry import HealthRegistry
 from quorate.service.sql.two_phase import recovery as recovery_module
 from quorate.service.sql.two_phase.decision_log import PREFIX, CounterRecord, Decision
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
@@ -64,7 +65,7 @@ def recovery_of(decision: Decision | Exception, **options: Any) -> tuple[Recover
     database: Any = FakeDatabase(**options)
     decisions = mock.Mock()
     decisions.settle.side_effect = decisions.read.side_effect = [decision] * 2
-    return Recovery(decisions, database, DELAY_S), database
+    return Recovery(decisions, database, DELAY_S, HealthRegistry()), database
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ for the job's lock, and the holder records what it does in the job's state, one 
 | `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
 | `invocation`, `context` | calls the user's function; the argument that it receives |
 | `supervisor` | restarts background tasks after a failure |
+| `monitor`, `job_health` | notice and explain that a job is not running |
 | `shutdown`, `signals` | the grace period, and SIGTERM and Ctrl-C |
 | `control`, `status` | what operators can do and see |
 

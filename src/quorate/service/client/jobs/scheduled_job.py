@@ -14,6 +14,7 @@ import time
 from datetime import datetime
 
 from quorate.service.api.errors import LockLost, ServiceError
+from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.context import JobRun, StopReason
 from quorate.service.client.jobs.invocation import describe
 from quorate.service.client.jobs.state import WORKER_LOST, JobState, Run
@@ -143,12 +144,18 @@ class ScheduledJob:
         if limit_s is None:
             now = self._clock.now()
             await asyncio.sleep(next(self._definition.schedule.times_after(now)) - now)
-            message = "job %r: run %s is still executing and is delaying the next run"
-            log.warning(message, self._name, context.id)
+            self._worker.health.duration.report(
+                HealthReason.RUN_OVERDUE,
+                f"run {context.id} is still executing and is delaying the next run",
+                "check whether it hangs, and set time_limit= or a longer interval",
+            )
         else:
             await asyncio.sleep(limit_s)
-            message = "job %r: run %s exceeded its time limit of %g s; asking it to stop"
-            log.warning(message, self._name, context.id, limit_s)
+            self._worker.health.duration.report(
+                HealthReason.RUN_OVERDUE,
+                f"run {context.id} exceeded its time limit of {limit_s:g} s, and is asked to stop",
+                "raise time_limit=, or restart this process if the function hangs",
+            )
             hold.cancel(StopReason.TIME_LIMIT)
         with contextlib.suppress(ServiceError):
             await self._worker.update_run(hold, JobState.mark_overdue)

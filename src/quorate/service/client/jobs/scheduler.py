@@ -14,6 +14,7 @@ from quorate._util.fork import PerProcess
 from quorate.errors import InvalidValue, UsageError
 from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.status import JobKind
 
 if TYPE_CHECKING:
@@ -45,6 +46,8 @@ class Scheduler:
         self._specs: dict[str, JobSpec] = {}
         self._wrappers: list[Wrapper] = []
         self._running = PerProcess[_Running | None]()
+        self._denial = store.health.indicator("jobs")
+        self._idleness = store.health.indicator("jobs")
 
     @property
     def is_empty(self) -> bool:
@@ -90,32 +93,55 @@ class Scheduler:
         """Enter `factory()` around each call of a plain `def`, in its thread."""
         self._wrappers.append(factory)
 
+    def warn_if_empty(self) -> None:
+        """Report it if there is no job to run."""
+        if self.is_empty:
+            self._idleness.report(
+                HealthReason.NO_JOBS,
+                "there are none to run",
+                "decorate a function with this client's singleton(), cron() or every(), and import "
+                "its module before starting the client",
+            )
+
     async def run(self) -> None:
         """Run the jobs until `stop` finishes. Cancellation stops them without a grace period.
 
         Raises Unavailable when the client is closed, and Unauthenticated or PermissionDenied when
         the client's user lacks permission to run one of the jobs.
         """
+        from quorate.service.client.jobs.monitor import JobMonitor
+
         closed = self._store.when_closed()
         if self._is_running:
             raise UsageError("this client's jobs are already running")
         stopped = asyncio.get_running_loop().create_future()
         running = _Running(self._start_workers(), stopped)
         self._running.set(running)
+        self._denial.close()
+        monitor = JobMonitor(self._store, running.workers)
+        monitor.start()
         try:
             denials = [worker.denial for worker in running.workers]
             ends: list[asyncio.Future[Any]] = [closed, stopped, *denials]
             await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
             if not stopped.done():
-                for denial in denials:
-                    if denial.done():
-                        raise denial.result()
+                for worker in running.workers:
+                    if worker.denial.done():
+                        # This problem outlives the workers. After `start` or in `lifespan`, nobody
+                        # receives the exception, and the program goes on without its jobs.
+                        effect = f"all stopped, because access to {worker.spec.name!r} was denied"
+                        self._denial.report_error(worker.denial.result(), effect)
+                        raise worker.denial.result()
                 raise Unavailable("the client was closed", retryable=False)
         except (asyncio.CancelledError, RequestFailed):
             await running.stop_workers(0)
             raise
         finally:
             self._running.set(None)
+            self._idleness.close()
+            for worker in running.workers:
+                worker.health.close()
+            monitor.stop(has_failed=self._denial.reason is not None)
 
     async def stop(self, grace_s: float) -> None:
         """Start no new runs, ask running functions to stop, and let `run` return.

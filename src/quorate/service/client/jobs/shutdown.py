@@ -41,11 +41,7 @@ class GracefulShutdown:
 
     def warn_if_idle(self) -> None:
         """Log a warning if there is no job."""
-        if self._scheduler.is_empty:
-            log.warning(
-                "no jobs to run; decorate a function with this client's singleton(), cron() or "
-                "every() before starting it"
-            )
+        self._scheduler.warn_if_empty()
 
     async def run(self) -> None:
         """Run until the jobs have stopped. A cancellation counts as `interrupt`, and is raised."""

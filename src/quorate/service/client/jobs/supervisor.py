@@ -3,21 +3,21 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 import random
 from collections.abc import Awaitable, Callable
 
 from quorate._util.backoff import Backoff
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
-
-log = logging.getLogger("quorate")
+from quorate.service.client.health.registry import HealthIndicator
 
 RETRY_S = 1.0
 RETRY_MAX_S = 60.0
 
 
-async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
-    """Retry `work` until it returns, with a delay after each failure. Raises ACCESS_ERRORS."""
+async def supervise(
+    work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
+) -> None:
+    """Retry `work` until it returns, and report each failure. Raises ACCESS_ERRORS."""
     loop = asyncio.get_running_loop()
     task = asyncio.current_task()
     assert task is not None
@@ -31,11 +31,10 @@ async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
         except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
             if task.cancelling():  # even if `work` has turned the cancellation into an error
                 raise asyncio.CancelledError from error
+            health.report_error(error, effect)
             if isinstance(error, ServiceError):  # an outage: resume promptly when it is over
-                log.warning("%s failed, retrying: %s: %s", name, type(error).__name__, error)
                 await asyncio.sleep(random.uniform(0, RETRY_S))
                 continue
-            log.exception("%s failed unexpectedly, retrying", name)
             if loop.time() - began > RETRY_MAX_S:
                 backoff.reset()
             await backoff.wait()

@@ -61,6 +61,11 @@ class JobVersions:
         """The latest known state, or None unless this worker's version is active."""
         return self._state if self._state and self.is_active(self._state) else None
 
+    @property
+    def stored_state(self) -> JobState | None:
+        """The latest known state, whichever version is active."""
+        return self._state
+
     def is_active(self, state: JobState) -> bool:
         """Whether this worker's version is the active one, so that it may start runs."""
         return state.definition == self._definition
@@ -70,7 +75,7 @@ class JobVersions:
         while self.state is None or not condition(self.state):
             await self.changed.wait()
 
-    async def follow(self) -> None:
+    async def follow(self, on_registered: Callable[[], None]) -> None:
         """Register, and activate this worker's version whenever it is the newest. Never returns."""
         try:
             with self._store.watching(
@@ -78,10 +83,14 @@ class JobVersions:
             ) as watch:
                 await self._read(watch)
                 self._mine = self._mine or Registration(self._definition, self._generation())
-                async with presence(self._store, self._repository.workers, self._mine, self._ttl_s):
+                prefix = self._repository.workers
+                subject = f"job {self._job!r}"
+                async with presence(self._store, prefix, self._mine, self._ttl_s, subject):
                     while True:
                         if self.state is None and self._is_newest(self._mine):
                             await self._install(self._mine)
+                        if self._state is not None:
+                            on_registered()
                         await self._read(watch)
         finally:
             self._state = None

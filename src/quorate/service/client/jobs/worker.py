@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 import inspect
 import logging
 import os
@@ -15,11 +16,14 @@ import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Sequence
 from typing import Any, NamedTuple
 
+from quorate._util import clock as boot_clock
 from quorate.errors import InvalidType
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.registry import HealthIndicator
 from quorate.service.client.jobs.context import RunContext, StopReason, StopSignal
 from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, accepts
+from quorate.service.client.jobs.job_health import JobHealth
 from quorate.service.client.jobs.repository import JobRepository
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.jobs.supervisor import supervise
@@ -112,6 +116,7 @@ class Worker:
         clock: The time of day.
         repository: The job's state in the store.
         versions: The latest known state, and whether this worker's definition is active.
+        health: Why the job is not running, if it should be.
         stopping: Set when `stop` begins.
         denial: Resolves to the error if the client's user lacks permission to run the job.
     """
@@ -122,10 +127,12 @@ class Worker:
         self.clock = clock
         self.repository = JobRepository(store, spec.name)
         self.versions = JobVersions(store, spec.name, spec.definition, spec.lock.ttl_s, clock)
+        self.health = JobHealth(store.health, spec.name, spec.definition, spec.lock.ttl_s)
         self.stopping = asyncio.Event()
         self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
         self._wrappers = wrappers
         self._hold: LockHold | None = None
+        self._queued_at: float | None = None
 
     def start(self, run_once: Callable[[], Awaitable[None]]) -> None:
         """Register this worker, and call `run_once` repeatedly until `stop`."""
@@ -134,25 +141,35 @@ class Worker:
             try:
                 while not self.stopping.is_set():
                     await run_once()
+                    self.health.work.recover()
             except ServiceError:
                 if not self.stopping.is_set():
                     raise
 
-        label = f"job {self.spec.name!r}"
+        health = self.health
+        health.start()
+        follow = functools.partial(self.versions.follow, health.registration.recover)
         self._following = asyncio.create_task(
-            self._supervise(f"the watch of {label}", self.versions.follow)
+            self._supervise(follow, health.registration, "cannot register this worker")
         )
-        self._working = asyncio.create_task(self._supervise(label, run_until_stopped))
+        self._working = asyncio.create_task(
+            self._supervise(run_until_stopped, health.work, "cannot run")
+        )
 
-    async def _supervise(self, label: str, work: Callable[[], Awaitable[None]]) -> None:
+    async def _supervise(
+        self, work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
+    ) -> None:
         try:
-            await supervise(label, work)
+            await supervise(work, health, effect)
         except ACCESS_ERRORS as error:
             if not self.denial.done():
-                log.error(
-                    "stopping all jobs: access to job %r was denied: %s", self.spec.name, error
-                )
                 self.denial.set_result(error)
+
+    def check_health(self) -> None:
+        """Report what keeps the job from running, or that nothing does any more."""
+        if not self.stopping.is_set():
+            self.health.check_requests(self.spec.lock.store.renewed_at)
+            self.health.check(self.versions.stored_state, self._queued_at)
 
     async def stop(self, grace_s: float) -> None:
         """Start no new runs, and give a running function `grace_s` seconds to finish.
@@ -191,7 +208,11 @@ class Worker:
     async def hold_lock(self) -> AsyncIterator[LockHold]:
         """Wait for the job's lock, and hold it for an `async with` block."""
         contender = Contender(self.spec.lock)
-        await contender.acquire()
+        self._queued_at = boot_clock.now()
+        try:
+            await contender.acquire()
+        finally:
+            self._queued_at = None
         hold = self._hold = LockHold(contender)
         try:
             yield hold
@@ -241,6 +262,7 @@ class Worker:
         self, hold: LockHold, run: RunContext, *monitors: Coroutine[Any, Any, None]
     ) -> BaseException | None:
         """Call the function while `monitors` run concurrently. Returns its exception, if any."""
+        self.health.work.recover()
         function = self.spec.function
         tasks = [asyncio.create_task(each) for each in (self._cancel_if_lost(hold), *monitors)]
         call = hold.call = JobInvocation(
@@ -258,6 +280,7 @@ class Worker:
         finally:
             for task in tasks:
                 task.cancel()
+            self.health.duration.close()
         return call.error
 
     async def _cancel_if_lost(self, hold: LockHold) -> None:
@@ -266,7 +289,9 @@ class Worker:
         hold.cancel(StopReason.LOCK_LOST)
 
     async def report_failure(self, run: RunContext, error: BaseException) -> None:
-        """Call the job's `on_failure` callback. An exception from the callback is only logged."""
+        """Report a failure, and call `on_failure`. An exception from that is only logged."""
+        if not self.stopping.is_set():
+            self.health.report_failure(error)
         if self.spec.on_failure is None:
             return
         call = JobInvocation(self.spec.on_failure, [run, error], self._wrappers)

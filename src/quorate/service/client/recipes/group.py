@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
 from collections.abc import AsyncIterator
 from typing import Any
 
 import msgspec
 
-from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 
-log = logging.getLogger("quorate")
-
 NAMESPACE = "quorate/groups/"
 RETRY_S = 1.0
+UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 
 def group_prefix(group: str) -> bytes:
@@ -29,45 +27,57 @@ def membership(
     store: ClientCore, group: str, info: Any, ttl_s: float
 ) -> contextlib.AbstractAsyncContextManager[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
-    return presence(store, group_prefix(group), info, ttl_s)
+    return presence(store, group_prefix(group), info, ttl_s, f"group {group!r}")
 
 
 @contextlib.asynccontextmanager
 async def presence(
-    store: ClientCore, prefix: bytes, info: Any, ttl_s: float
+    store: ClientCore, prefix: bytes, info: Any, ttl_s: float, subject: str
 ) -> AsyncIterator[None]:
-    """Maintain a leased key under `prefix`, and create a new one whenever its lease expires."""
+    """Maintain a leased key under `prefix`, and create a new one whenever its lease expires.
+
+    Failures to do so are reported as health problems of `subject`.
+    """
     value = msgspec.json.encode(info)
-    lease = await _join(store, prefix, value, ttl_s)
+    lease = await _join(store, prefix, value, ttl_s, subject)
+    health = store.health.indicator(subject)
 
     async def keep_rejoining() -> None:
         nonlocal lease
         while True:
             await lease.expired.wait()
+            if not (store.is_connected or store.closed or health.reason):
+                health.report_error(Unavailable(store.timeout_message), UNLISTED)
             # The client treats a lease as expired before the store does. Revoke the old lease
             # first, or this process would be listed twice until the store expires it.
             await lease.end()
             try:
-                lease = await _join(store, prefix, value, ttl_s)
-            except ACCESS_ERRORS as error:
-                log.error("cannot rejoin the group, because access was denied: %s", error)
-                return
-            except ServiceError:
+                lease = await _join(store, prefix, value, ttl_s, subject)
+            except ServiceError as error:
+                if not store.closed:
+                    health.report_error(error, UNLISTED)
+                if isinstance(error, ACCESS_ERRORS):
+                    return
                 await asyncio.sleep(RETRY_S)
+            else:
+                health.recover()
 
     rejoining = asyncio.create_task(keep_rejoining())
     try:
         yield
     finally:
         rejoining.cancel()
+        health.close()
         try:
             await asyncio.gather(rejoining, return_exceptions=True)
         finally:
             await lease.end()
 
 
-async def _join(store: ClientCore, prefix: bytes, value: bytes, ttl_s: float) -> LeasedKey:
-    lease = LeasedKey(store, ttl_s)
+async def _join(
+    store: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
+) -> LeasedKey:
+    lease = LeasedKey(store, ttl_s, subject)
     try:
         await lease.begin(prefix, value)
     except BaseException:

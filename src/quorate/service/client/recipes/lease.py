@@ -67,15 +67,6 @@ def key_prefix(namespace: str, name: str) -> bytes:
     return f"{namespace}{quoted}/".encode()
 
 
-async def _keep_alive(store: ClientCore, lease_id: int) -> bool:
-    """Renew a lease. Returns False if it has expired or the user lacks permission to renew it."""
-    try:
-        return await store.keep_alive(lease_id)
-    except ACCESS_ERRORS as error:
-        log.error("cannot renew a lease, so it will expire: %s", error)
-        return False
-
-
 class Renewal:
     """Renews a lease in the background until `stop` is called or the lease expires.
 
@@ -87,6 +78,7 @@ class Renewal:
         on_expiry: Called when the lease expires. It is not called after `stop`.
         outlasts_outages: If True, keep retrying until the store reports that the lease has expired.
             If False, also treat the lease as expired once the local deadline has passed.
+        subject: What the lease is for, to name in health problems.
 
     Attributes:
         noticed_late: Whether the lease expired while the event loop or the process was blocked.
@@ -101,6 +93,7 @@ class Renewal:
         on_expiry: Callable[[], None],
         *,
         outlasts_outages: bool = False,
+        subject: str = "a lease",
     ) -> None:
         self.noticed_late = False
         self._store = store
@@ -108,6 +101,7 @@ class Renewal:
         self._ttl_s = ttl_s
         self._on_expiry = on_expiry
         self._outlasts_outages = outlasts_outages
+        self._subject = subject
         self._deadline = sent_at + SAFE_FRACTION * ttl_s
         # Most locks are released before their first renewal, and need no task.
         self._pending: asyncio.TimerHandle | asyncio.Task[None]
@@ -136,7 +130,11 @@ class Renewal:
         self._pending = asyncio.create_task(self._run())
 
     async def _run(self) -> None:
-        await self._renew()
+        self._health = self._store.health.indicator(self._subject)
+        try:
+            await self._renew()
+        finally:
+            self._health.close()
         self._on_expiry()
 
     async def _renew(self) -> None:
@@ -153,7 +151,7 @@ class Renewal:
             # cancel the code that the lock guards until long after the next holder had started.
             with contextlib.suppress(ServiceError, TimeoutError):
                 async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
-                    if not await _keep_alive(self._store, self._lease_id):
+                    if not await self._keep_alive():
                         self._deadline = sent_at
                         return
                     self._deadline = sent_at + SAFE_FRACTION * self._ttl_s
@@ -161,6 +159,20 @@ class Renewal:
         # A responsive event loop gets here at the deadline. If the safety margin has passed as
         # well, the loop was blocked, and the error message for the user says so.
         self.noticed_late = self.remaining_s < (SAFE_FRACTION - 1) * self._ttl_s
+
+    async def _keep_alive(self) -> bool:
+        """Renew the lease once. Returns False if it has expired or the user lacks permission."""
+        try:
+            is_live = await self._store.keep_alive(self._lease_id)
+        except ServiceError as error:
+            if not self._store.closed:
+                self._health.report_error(error, "cannot renew the lease")
+            if isinstance(error, ACCESS_ERRORS):
+                return False
+            raise
+        if is_live:
+            self._health.recover()
+        return is_live
 
 
 class LeasedKey:
@@ -174,7 +186,7 @@ class LeasedKey:
         on_end: Called when the lease expires, and when `end` is first called.
     """
 
-    def __init__(self, store: ClientCore, ttl_s: float) -> None:
+    def __init__(self, store: ClientCore, ttl_s: float, subject: str = "a lease") -> None:
         self.id = 0
         self.key = b""
         self.value = b""
@@ -182,6 +194,7 @@ class LeasedKey:
         self.on_end: Callable[[], None] | None = None
         self._store = store
         self._ttl_s = seconds(ttl_s)
+        self._subject = subject
         self._process = this_process()
         self._wait_until = 0.0  # on the boot clock: until when `end` waits for the revocation
         self._creation: asyncio.Future[WriteResult] | None = None
@@ -226,7 +239,9 @@ class LeasedKey:
         self.id = result.lease
         self.key = self._store.queue_key(prefix, result)
         self.value = value
-        self._renewal = Renewal(self._store, self.id, self._ttl_s, sent_at, self._expire)
+        self._renewal = Renewal(
+            self._store, self.id, self._ttl_s, sent_at, self._expire, subject=self._subject
+        )
         return result
 
     def watch_key(self) -> None:
@@ -247,7 +262,7 @@ class LeasedKey:
             if not await self._store.keep_alive(self.id):
                 self._expire()
         except ACCESS_ERRORS as error:
-            log.error("abandoning a lock, because access to it was denied: %s", error)
+            log.error("abandoning %s, because access to it was denied: %s", self._subject, error)
             self._expire()
         except ServiceError:
             pass  # the watch is an optimization: the next renewal also detects a revocation

@@ -178,7 +178,7 @@ class Contender:
     async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
         """Join the queue and wait for the lock. Returns False if the lease expired first."""
         spec = self.spec
-        lease = LeasedKey(spec.store, spec.ttl_s)
+        lease = LeasedKey(spec.store, spec.ttl_s, f"lock {spec.name!r}")
         self.lease = lease
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))

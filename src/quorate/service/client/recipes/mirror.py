@@ -4,20 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
 from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
 from quorate._util import clock
 from quorate._util.fork import this_process
 from quorate.errors import InvalidType
-from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError, Unavailable
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.rpc.watch import WatchSpec
-
-log = logging.getLogger("quorate")
 
 T = TypeVar("T")
 BlockingRunner = Callable[[Coroutine[Any, Any, None]], None]
@@ -26,6 +25,8 @@ CONFIRM_S = 1.0
 """The interval at which a mirror confirms with the store that its value is current."""
 STALE_S = 5.0
 """How long a mirror may be read without a warning after its event loop has ended."""
+SUSPECTS_MAX = 5
+"""The maximum number of keys that a decoding error names."""
 
 
 class Mirror(Generic[T]):
@@ -35,6 +36,9 @@ class Mirror(Generic[T]):
 
     Reading a mirror does no I/O and works during an outage; `age` tells how stale the value may be.
     The value always reflects one revision, so it never shows part of a transaction.
+
+    While a key cannot be decoded, the mirror keeps its last valid value and shows no changes, not
+    even to other keys. Its `age` grows, and the log and `client.health()` name the key.
 
     Example:
         >>> revision = client.put("limits/uploads", "20")
@@ -51,14 +55,17 @@ class Mirror(Generic[T]):
 
     @property
     def value(self) -> T:
-        """The latest value that could be decoded as the type. Decoding errors are logged."""
+        """The latest value that could be decoded as the type."""
         self._resume_after_fork()
         self._follower.warn_if_abandoned()
         return self._follower.value
 
     @property
     def age(self) -> float:
-        """Seconds since the value was last confirmed as current; about 1, except in an outage."""
+        """Seconds since the value was last confirmed as current.
+
+        This is about 1, except during an outage and while a key cannot be decoded.
+        """
         self._resume_after_fork()
         return clock.now() - self._follower.confirmed_at
 
@@ -111,6 +118,7 @@ class Decoder(Generic[T]):
         self._raw: dict[str, bytes] = {}
         self._decoded: dict[str, Any] = {}  # for a dict
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
+        self._decoding: str | None = None
 
     def apply(self, change: Change) -> None:
         """Apply the events of one revision, or replace all values with a snapshot."""
@@ -130,13 +138,27 @@ class Decoder(Generic[T]):
 
     def build(self) -> T:
         """Build a new value. Raises whatever the type raises for invalid fields."""
-        return self._build_dict() if self._is_dict else self._build_record()
+        self._decoding = None
+        value = self._build_dict() if self._is_dict else self._build_record()
+        self._dirty.clear()
+        return value
+
+    def suspect_keys(self) -> str:
+        """After `build` has raised: the key that is invalid, or else the keys that have changed."""
+        names = list(self._dirty) if self._decoding is None else [self._decoding]
+        keys = (self.prefix.decode(errors="replace") + name for name in names[:SUSPECTS_MAX])
+        return " or ".join(map(repr, keys)) or "the keys"
+
+    def _decode(self, name: str, value_type: Any) -> Any:
+        self._decoding = name
+        value = decode(self._raw[name], value_type)
+        self._decoding = None
+        return value
 
     def _build_record(self) -> T:
         """Decode every field from scratch, because the type may mutate its arguments."""
-        self._dirty.clear()
         fields = {
-            name: decode(self._raw[name], field_type)
+            name: self._decode(name, field_type)
             for name, field_type in self._field_types.items()
             if name in self._raw
         }
@@ -148,7 +170,7 @@ class Decoder(Generic[T]):
         value_type = arguments[1] if len(arguments) > 1 else str
         for name in list(self._dirty):
             if name in self._raw:
-                self._decoded[name] = decode(self._raw[name], value_type)
+                self._decoded[name] = self._decode(name, value_type)
             else:
                 self._decoded.pop(name, None)
             del self._dirty[name]
@@ -168,7 +190,10 @@ class _Follower(Generic[T]):
         self._store = store
         self._decoder = decoder
         self._keep_alive = keep_alive  # a blocking client ends when it is garbage-collected
-        self._label = decoder.prefix.decode(errors="replace")
+        subject = f"mirror {decoder.prefix.decode(errors='replace')!r}"
+        self._connection = store.health.indicator(subject)
+        self._decoding = store.health.indicator(subject)
+        self._is_decodable = True
         self._tasks: list[asyncio.Task[None]] = []
 
     @property
@@ -180,11 +205,19 @@ class _Follower(Generic[T]):
         try:
             self._decoder.apply(await self._watch.next())
             await self._confirm()
-            self.value = self._decoder.build()
+            self.value = self._build_first()
         except BaseException:
             self._store.end_watch(self._watch)
+            self._close_indicators()
             raise
         self._start_tasks()
+
+    def _build_first(self) -> T:
+        try:
+            return self._decoder.build()
+        except Exception as error:  # the type may raise anything
+            error.add_note(f"while decoding {self._decoder.suspect_keys()} for a mirror")
+            raise
 
     async def restart(self) -> None:
         """Start a new watch in a forked child, which inherits no tasks or connections."""
@@ -193,6 +226,7 @@ class _Follower(Generic[T]):
         await self._confirm()
 
     def stop_soon(self) -> None:
+        self._close_indicators()
         with contextlib.suppress(RuntimeError):  # the event loop has ended
             self._loop.call_soon_threadsafe(self._stop)
 
@@ -200,10 +234,10 @@ class _Follower(Generic[T]):
         loop_has_ended = bool(self._tasks) and self._tasks[0].cancelled()
         if loop_has_ended and clock.now() > self.confirmed_at + STALE_S:
             self._tasks.clear()  # warn only once
-            log.warning(
-                "the mirror of %r is no longer updated, because its event loop has stopped; "
+            self._connection.report(
+                HealthReason.STALLED,
+                "no longer updated, because its event loop has stopped",
                 "use quorate.Client for a mirror that needs no event loop",
-                self._label,
             )
 
     def _begin_watch(self) -> None:
@@ -213,13 +247,21 @@ class _Follower(Generic[T]):
 
     def _start_tasks(self) -> None:
         following = self._loop.create_task(self._follow())
-        self._tasks = [following, self._loop.create_task(self._keep_confirming(following))]
+        confirming = self._loop.create_task(self._keep_confirming())
+        # Once the watch has ended, a response from the store no longer proves the value current.
+        following.add_done_callback(lambda _: confirming.cancel())
+        self._tasks = [following, confirming]
 
     def _stop(self) -> None:
         if self._tasks:
             self._store.end_watch(self._watch)
         while self._tasks:
             self._tasks.pop().cancel()
+        self._close_indicators()
+
+    def _close_indicators(self) -> None:
+        self._connection.close()
+        self._decoding.close()
 
     async def _follow(self) -> None:
         try:
@@ -227,15 +269,33 @@ class _Follower(Generic[T]):
                 self._decoder.apply(await self._watch.next())
                 await self._catch_up()
         except ACCESS_ERRORS as error:
-            log.error("the mirror of %r is no longer updated: %s", self._label, error)
-        except ServiceError:
-            pass  # the client was closed
+            self._connection.report_error(error, "no longer updated")
+        except ServiceError as error:
+            if self._store.closed:
+                self._close_indicators()
+            else:
+                self._connection.report_error(error, "no longer updated")
 
-    async def _keep_confirming(self, following: asyncio.Task[None]) -> None:
-        while not following.done():
+    async def _keep_confirming(self) -> None:
+        while True:
             await asyncio.sleep(CONFIRM_S)
-            with contextlib.suppress(RequestFailed):
+            if not self._is_decodable:
+                self._store.health.review()  # logs a reminder when one is due
+            # The client's timeout may be minutes, and an outage must be reported sooner.
+            alarm = self._loop.call_later(STALL_S, self._report_timeout)
+            try:
                 await self._confirm()
+            except RequestFailed as error:
+                if not self._store.closed:
+                    self._connection.report_error(error, "may be out of date")
+            else:
+                self._connection.recover()
+            finally:
+                alarm.cancel()
+
+    def _report_timeout(self) -> None:
+        error = Unavailable(self._store.timeout_message)
+        self._connection.report_error(error, "may be out of date")
 
     async def _confirm(self) -> None:
         """Confirm with the store that the value is current, and reset its age."""
@@ -245,7 +305,9 @@ class _Follower(Generic[T]):
         await self._store.catch_up(self._watch)
         if self._watch.changes:
             await self._catch_up()
-        if not self._watch.is_catching_up:
+        # An operator mistypes one setting, and later turns payments off. The watch is current, but
+        # the value cannot be built and still has payments on, so its age must keep growing.
+        if self._is_decodable and not self._watch.is_catching_up:
             self.confirmed_at = sent_at
 
     async def _catch_up(self) -> None:
@@ -255,4 +317,12 @@ class _Follower(Generic[T]):
         try:
             self.value = self._decoder.build()
         except Exception as error:  # the type may raise anything
-            log.error("cannot decode the mirror of %r as its type: %s", self._label, error)
+            self._is_decodable = False
+            self._decoding.report(
+                HealthReason.INVALID_VALUE,
+                f"no longer updated, because {self._decoder.suspect_keys()} is invalid: {error}",
+                "write a valid value with `quorate put`",
+            )
+        else:
+            self._is_decodable = True
+            self._decoding.recover()

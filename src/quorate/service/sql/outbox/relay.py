@@ -22,6 +22,8 @@ from typing import NamedTuple
 from quorate._util.backoff import Backoff
 from quorate.errors import InvalidType
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, describe
 from quorate.service.sql.connection import resolve
@@ -91,9 +93,12 @@ class Relay:
         self._wrappers = () if spec.is_async else wrappers
         self._status: OutboxStatus | None = None
         self._counted_s = -math.inf
+        self._retrying: dict[str, str] = {}  # the id and the latest error of each such message
 
     async def serve(self, store: ClientCore) -> None:
         """Deliver messages and publish the status until the singleton should stop."""
+        self._progress = store.health.indicator(f"outbox {self._spec.name!r}")
+        self._deliveries = store.health.indicator(f"outbox {self._spec.name!r}")
         publishing = asyncio.create_task(self._publish(StatusPublisher(store)))
         try:
             if self._spec.is_async:
@@ -102,6 +107,11 @@ class Relay:
                 raise error
         finally:
             publishing.cancel()
+            self._close_indicators()
+
+    def _close_indicators(self) -> None:
+        self._progress.close()
+        self._deliveries.close()
 
     async def _publish(self, publisher: StatusPublisher) -> None:
         while True:
@@ -110,17 +120,22 @@ class Relay:
                 await publisher.publish(self._status)
 
     def _work_in_thread(self) -> None:
-        with contextlib.suppress(StopIteration):
-            self._work().send(None)
+        try:
+            with contextlib.suppress(StopIteration):
+                self._work().send(None)
+        finally:
+            self._close_indicators()  # the thread may outlive `serve`
 
     async def _work(self) -> None:
         spec = self._spec
+        self._expect_response()
         opening = RelayConnection.open(spec.connect, is_async=spec.is_async, idle_s=spec.ttl_s)
         async with opening as connection:
             table = MessageTable(connection.sql, spec.name)
             async with connection.transaction():
                 await self._fence(connection)
             while not self._run.should_stop:
+                self._expect_response()
                 async with connection.transaction():
                     batch = await table.due(BATCH_MAX)
                     await self._count(table, batch)
@@ -128,9 +143,32 @@ class Relay:
                     await self._wait_for_next_poll()
                     continue
                 results = await self._deliver(batch)
+                self._expect_response()
                 async with connection.transaction():
                     await self._fence(connection)
                     await self._record(table, results)
+
+    def _expect_response(self) -> None:
+        self._progress.expect_progress(
+            HealthReason.STALLED,
+            "no messages are delivered, because the database does not respond",
+            "check the database, and look for a transaction that blocks the relay",
+            STALL_S + self._spec.poll_s,
+        )
+
+    def _report_deliveries(self, status: OutboxStatus) -> None:
+        if not status.backlog:  # an operator may have deleted the messages
+            self._retrying.clear()
+        if self._retrying:
+            error = next(reversed(self._retrying.values()))
+            cause = f"{len(self._retrying)} message(s) will be retried after {error}"
+            remedy = "check the handler and the receiver"
+        elif status.dead:
+            cause = f"{status.dead} message(s) are dead after their last attempt"
+            remedy = "list them with Outbox.dead(), and then requeue or discard them"
+        else:
+            return self._deliveries.recover()
+        self._deliveries.report(HealthReason.DELIVERY_FAILING, cause, remedy)
 
     async def _fence(self, connection: RelayConnection) -> None:
         """Raise Fenced if a newer relay has taken over."""
@@ -147,6 +185,7 @@ class Relay:
         if is_outdated or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
             self._status = await table.status()
             self._counted_s = time.monotonic()
+            self._report_deliveries(self._status)
 
     async def _wait_for_next_poll(self) -> None:
         if self._spec.is_async:
@@ -174,6 +213,11 @@ class Relay:
         return results
 
     async def _call(self, message: OutboxMessage) -> None:
+        self._progress.expect_progress(
+            HealthReason.RUN_OVERDUE,
+            f"the handler of message {message.id} is delaying all other messages",
+            "give the handler's requests a timeout",
+        )
         result = self._spec.function(message)
         if inspect.isawaitable(result):
             if not self._spec.is_async:
@@ -200,6 +244,10 @@ class Relay:
 
     async def _record(self, table: MessageTable, results: Results) -> None:
         for message in results.delivered:
+            self._retrying.pop(message.id, None)
             await table.delete(message.id)
         for failure in results.failed:
+            self._retrying.pop(failure.message.id, None)
+            if failure.due != NEVER:
+                self._retrying[failure.message.id] = failure.error
             await table.postpone(failure.message.id, failure.error, failure.due)

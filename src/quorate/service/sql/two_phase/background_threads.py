@@ -2,28 +2,50 @@
 
 from __future__ import annotations
 
-import logging
 import threading
 import time
 from collections.abc import Callable
 
-log = logging.getLogger("quorate")
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.health.registry import STALL_S, HealthIndicator, HealthRegistry
 
 STOP_WAIT_S = 2.0
+REMEDY = "check the database with `quorate doctor URL`, and the store with `quorate doctor`"
 
 
 class BackgroundThreads:
     """Runs periodic tasks, each in its own thread, so that one that hangs cannot delay another."""
 
-    def __init__(self) -> None:
+    def __init__(self, health: HealthRegistry) -> None:
+        self._health = health
+        self._indicators: list[HealthIndicator] = []
         self._stopped = threading.Event()
         self._threads: list[threading.Thread] = []
 
-    def repeat(self, name: str, interval_s: float, step: Callable[[], object]) -> None:
-        """Call `step` every `interval_s` seconds until `stop`, even if it raises."""
-        thread = threading.Thread(
-            target=self._loop, args=(name, interval_s, step), name=f"quorate {name}", daemon=True
-        )
+    def repeat(
+        self, name: str, interval_s: float, step: Callable[[], object], *, is_quick: bool = False
+    ) -> None:
+        """Call `step` every `interval_s` seconds until `stop`, and report its failures.
+
+        With `is_quick`, a call that takes longer than STALL_S is reported, too.
+        """
+        failure, progress = self._health.indicator(name), self._health.indicator(name)
+        self._indicators += failure, progress
+
+        def loop() -> None:
+            while not self._stopped.wait(interval_s):
+                if is_quick:
+                    cause = "a database or the store does not respond"
+                    progress.expect_progress(
+                        HealthReason.STALLED, cause, REMEDY, interval_s + STALL_S
+                    )
+                self._attempt(step, failure)
+                self._health.review()
+            failure.close()  # `stop` may have given up waiting for this thread
+            progress.close()
+
+        thread = threading.Thread(target=loop, name=f"quorate {name}", daemon=True)
         self._threads.append(thread)
         thread.start()
 
@@ -33,15 +55,19 @@ class BackgroundThreads:
         deadline = time.monotonic() + STOP_WAIT_S
         for thread in self._threads:
             thread.join(max(0, deadline - time.monotonic()))
+        for indicator in self._indicators:
+            indicator.close()
 
-    def _loop(self, name: str, interval_s: float, step: Callable[[], object]) -> None:
-        is_failing = False
-        while not self._stopped.wait(interval_s):
-            try:
-                step()
-            except Exception as error:
-                if not (is_failing or self._stopped.is_set()):
-                    log.warning("%s failed and will be retried: %s", name, error)
-                is_failing = True
+    def _attempt(self, step: Callable[[], object], failure: HealthIndicator) -> None:
+        try:
+            step()
+        except Exception as error:
+            if self._stopped.is_set():
+                return
+            if isinstance(error, ServiceError):
+                failure.report_error(error, "failed and will be retried")
             else:
-                is_failing = False
+                cause = f"failed and will be retried: {error}"
+                failure.report(HealthReason.RECOVERY_FAILING, cause, REMEDY)
+        else:
+            failure.recover()

@@ -126,7 +126,8 @@ class Coordinator:
         self._owns_client = isinstance(client, AsyncClient)
         self._client = _blocking_twin(client) if isinstance(client, AsyncClient) else client
         self._is_closed = False
-        self._background = BackgroundThreads()
+        self._health = store.health
+        self._background = BackgroundThreads(self._health)
         self._per_process: PerProcess[Services] = PerProcess()
         self._services()
 
@@ -319,6 +320,7 @@ class Coordinator:
         self._is_closed = True
         if services := self._per_process.get():
             self._background.stop()
+            services.recovery.close()
             for database in services.databases:
                 database.close()
         if self._owns_client:
@@ -335,10 +337,11 @@ class Coordinator:
         # of both, even if the other transaction had prepared in only one of its databases.
         decisions = DecisionLog(self._client, self._retention_s / 2)
         databases = Databases(self._sources)
-        new = Services(decisions, databases, Recovery(decisions, databases, self._recovery_delay_s))
+        recovery = Recovery(decisions, databases, self._recovery_delay_s, self._health)
+        new = Services(decisions, databases, recovery)
         services = self._per_process.get_or_create(lambda: new)
         if services is new:  # otherwise another thread was first, and starts the threads
-            self._background = BackgroundThreads()
+            self._background = BackgroundThreads(self._health)
             if self._recover:
                 self._start_recovery(services)
         return services
@@ -348,7 +351,7 @@ class Coordinator:
         maintenance_s = min(MAINTENANCE_S, self._retention_s / 4)
         for database in services.databases:
             sweep = functools.partial(services.recovery.sweep, database)
-            repeat(f"recovery of {database.name}", self._recovery_delay_s / 4, sweep)
+            repeat(f"recovery of {database.name}", self._recovery_delay_s / 4, sweep, is_quick=True)
             maintenance = functools.partial(self._maintain, database)
             repeat(f"maintenance of {database.name}", maintenance_s, maintenance)
         collector = GarbageCollector(services.decisions, services.databases, self._retention_s)

@@ -12,19 +12,18 @@ acts too early, it aborts a transaction that could have committed, but does so i
 from __future__ import annotations
 
 import enum
-import logging
 import time
 from dataclasses import dataclass
 
 from quorate.service.api.errors import ServiceError
+from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.health.registry import HealthRegistry
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.status import IDS_MAX, InDoubtStatus
 from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
-
-log = logging.getLogger("quorate")
 
 RETRY_S = 0.02
 MARKER_WAIT_S = 0.25
@@ -87,13 +86,22 @@ class Recovery:
         statuses: For each database, the overdue branches that the last sweep found.
     """
 
-    def __init__(self, decisions: DecisionLog, databases: Databases, delay_s: float) -> None:
+    def __init__(
+        self, decisions: DecisionLog, databases: Databases, delay_s: float, health: HealthRegistry
+    ) -> None:
         self.delay_s = delay_s
         self.statuses: dict[str, InDoubtStatus] = {}
         self._decisions = decisions
         self._databases = databases
         self._first_seen: dict[str, dict[str, float]] = {each.name: {} for each in databases}
-        self._reported: set[str] = set()
+        self._foreign = {
+            each.name: health.indicator(f"recovery of {each.name}") for each in databases
+        }
+
+    def close(self) -> None:
+        """End the problems that sweeps have reported."""
+        for indicator in self._foreign.values():
+            indicator.close()
 
     def sweep(self, database: Database) -> None:
         """Finish the branches in a database that have been prepared for at least `delay_s`."""
@@ -101,17 +109,19 @@ class Recovery:
         overdue = {name: (id, age) for name, (id, age) in branches.items() if age >= self.delay_s}
         self._update_status(database, list(overdue.values()))
         commits = {}
+        foreign = []
         for name, (id, _) in overdue.items():
             decision = self.settle(id)
             if decision is Decision.FOREIGN:
                 # A program that uses another store shares this database, or our store has been
                 # restored. The other store may have decided to commit, so rolling back is unsafe.
-                self._report_foreign(database, id)
+                foreign.append(id)
             else:
                 # A FORGOTTEN branch is rolled back, too. A counter is deleted only once all of its
                 # committed transactions have finished everywhere, so a branch that is still
                 # prepared belongs to an aborted one, whose PREPARE may have arrived very late.
                 commits[name] = decision is Decision.COMMITTED
+        self._report_foreign(database, foreign)
         if commits:
             database.take_over(commits)
 
@@ -202,12 +212,12 @@ class Recovery:
     def _has_commit_marker(self, id: TransactionId) -> bool:
         return self._databases.any_confirms(lambda each: each.has_commit_marker(id), MARKER_WAIT_S)
 
-    def _report_foreign(self, database: Database, id: TransactionId) -> None:
-        if str(id) not in self._reported:
-            self._reported.add(str(id))
-            log.error(
-                "transaction %s holds locks in database %r, but began with another store and "
-                "cannot be recovered here; see `quorate tx resolve --help`",
-                id,
-                database.name,
-            )
+    def _report_foreign(self, database: Database, ids: list[TransactionId]) -> None:
+        if not ids:
+            return self._foreign[database.name].recover()
+        self._foreign[database.name].report(
+            HealthReason.WRONG_STORE,
+            f"transaction {ids[0]} holds locks, but began with another store, so it cannot be "
+            "recovered here",
+            "see `quorate tx resolve --help`",
+        )

@@ -1,0 +1,119 @@
+"""Explains why one worker is not running its job, from the latest known state of the job."""
+
+from __future__ import annotations
+
+import shlex
+
+from quorate._util import clock
+from quorate.service.api.errors import Fenced, WrongStore
+from quorate.service.client.health.problems import HealthReason, diagnose
+from quorate.service.client.health.registry import STALL_S, HealthRegistry
+from quorate.service.client.jobs.invocation import describe
+from quorate.service.client.jobs.state import Definition, JobState
+from quorate.service.client.jobs.status import JobKind
+from quorate.service.client.jobs.supervisor import RETRY_S
+
+SETTLE_S = 5.0
+"""How long a state must last before it counts. A new worker, for example, is briefly inactive."""
+STABLE_S = 15.0
+"""How long a restarted singleton must run before it counts as recovered."""
+
+
+class JobHealth:
+    """The health indicators of one worker.
+
+    Attributes:
+        registration: Whether the worker is registered and follows the job's state.
+        work: Whether the worker's requests for the lock and for the job's runs succeed.
+        duration: Whether the current run takes too long.
+    """
+
+    def __init__(
+        self, registry: HealthRegistry, job: str, definition: Definition, ttl_s: float
+    ) -> None:
+        subject = f"job {job!r}"
+        self.registration = registry.indicator(subject)
+        self.work = registry.indicator(subject)
+        self.duration = registry.indicator(subject)
+        self._obstacle = registry.indicator(subject)
+        self._outcome = registry.indicator(subject)
+        self._registry = registry
+        self._argument = shlex.quote(job)
+        self._definition = definition
+        self._is_singleton = definition.kind is JobKind.SINGLETON
+        self._ttl_s = ttl_s
+        self._state: JobState | None = None
+        self._unchanged_since = clock.now()
+        self._active_at = clock.now()
+
+    def start(self) -> None:
+        """Count the worker as not ready until it has registered."""
+        self.registration.report(HealthReason.STARTING, "not registered yet", "wait a few seconds")
+
+    def close(self) -> None:
+        """End all problems, because the worker has stopped."""
+        for each in self.registration, self.work, self.duration, self._obstacle, self._outcome:
+            each.close()
+
+    def report_failure(self, error: BaseException) -> None:
+        """Record that a singleton has failed, or that a run has failed its last attempt."""
+        reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED
+        remedy = f"see the logged traceback, and `quorate jobs show {self._argument}`"
+        if self._is_singleton and isinstance(error, Fenced | WrongStore):
+            reason, remedy = diagnose(error, self._registry.store_name)
+        self._outcome.report(reason, f"failed with {describe(error)}", remedy)
+
+    def check_requests(self, renewed_at: float) -> None:
+        """End the problem of `work` if its retry has not failed, given the last lease renewal."""
+        # A standby's retry neither fails nor returns: it waits for the lock indefinitely.
+        failed_at = self.work.reported_at
+        if self.work.reason is not HealthReason.INTERNAL_ERROR and (
+            renewed_at > failed_at + 2 * RETRY_S or clock.now() > failed_at + STALL_S
+        ):
+            self.work.recover()
+
+    def check(self, state: JobState | None, queued_at: float | None) -> None:
+        """Report what keeps the job from running, given when the worker queued for the lock."""
+        now = clock.now()
+        if state != self._state:
+            self._state = state
+            self._unchanged_since = now
+        if state is None or state.definition == self._definition:
+            self._active_at = now
+        if state is None:  # `registration` has the cause
+            return
+        is_running = any(run.attempt is not None for run in state.runs)
+        is_stable = now > self._unchanged_since + STABLE_S
+        # The function may have recovered in another worker, so this follows the shared state.
+        is_working = not state.failures or (self._is_singleton and is_running and is_stable)
+        if is_working and now > self._outcome.reported_at + SETTLE_S:
+            self._outcome.recover()
+
+        if state.definition != self._definition:
+            self._report_inactive(state.definition)
+        elif state.is_paused:
+            remedy = f"resume it with `quorate jobs resume {self._argument}`"
+            self._obstacle.report(HealthReason.JOB_PAUSED, "paused by an operator", remedy)
+        elif queued_at is not None and not is_running and self._is_locked_out(state, queued_at):
+            self._obstacle.report(
+                HealthReason.LOCK_HELD,
+                "is due, but a process that is not running it holds the lock of the same name",
+                "find that process with `quorate locks`; rename the job if a lock has its name",
+            )
+        else:
+            self._obstacle.recover()
+
+    def _report_inactive(self, active: Definition) -> None:
+        if clock.now() > self._active_at + SETTLE_S:
+            self._obstacle.report(
+                HealthReason.VERSION_INACTIVE,
+                f"not run by this worker, because another definition is active: {active}",
+                "this is normal during a deployment; otherwise deploy the same code everywhere",
+            )
+
+    def _is_locked_out(self, state: JobState, queued_at: float) -> bool:
+        # A worker legitimately holds the lock of a singleton that has returned or is backing off.
+        if self._is_singleton and state.recorded:
+            return False
+        # The lock of a dead worker is released after one TTL.
+        return clock.now() > max(queued_at, self._unchanged_since) + self._ttl_s + SETTLE_S

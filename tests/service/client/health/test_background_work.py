@@ -1,0 +1,233 @@
+"""Each kind of background work reports why it is not happening, and reports its recovery."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass
+
+import pytest
+
+from quorate import AsyncClient, HealthProblem, HealthReason, LeaseExpired, Mirror, SingletonRun
+from quorate.testing import World, simulate, start_service
+from service.client.helpers import logged_problems
+from waiting import eventually
+
+LIMIT_S = 20.0
+Work = Callable[[AsyncClient], AbstractAsyncContextManager[object]]
+
+
+async def forever() -> None:
+    await asyncio.Event().wait()
+
+
+async def problem_of(client: AsyncClient, reason: HealthReason) -> HealthProblem:
+    """Wait until the client has a problem with this reason."""
+
+    def find() -> HealthProblem | None:
+        return next((each for each in client.health().problems if each.reason is reason), None)
+
+    problem: HealthProblem = await eventually(find, LIMIT_S)
+    return problem
+
+
+async def without_problems(client: AsyncClient) -> None:
+    await eventually(lambda: not client.health().problems, LIMIT_S)
+
+
+def leader(client: AsyncClient) -> AbstractAsyncContextManager[object]:
+    client.singleton("mailer")(forever)
+    return client.lifespan(grace=0)
+
+
+@contextlib.asynccontextmanager
+async def standby(client: AsyncClient) -> AsyncIterator[None]:
+    async with leader(AsyncClient()):
+        await asyncio.sleep(2)
+        async with leader(client):
+            yield
+
+
+def nightly(client: AsyncClient) -> AbstractAsyncContextManager[object]:
+    client.every(10**7, ttl=3600)(forever)
+    return client.lifespan(grace=0)
+
+
+@contextlib.asynccontextmanager
+async def mirror(client: AsyncClient) -> AsyncIterator[None]:
+    with contextlib.closing(await client.mirror("config/", dict[str, int])):
+        yield
+
+
+WORK: dict[str, Work] = {
+    "leader": leader,
+    "standby": standby,
+    "nightly": nightly,
+    "mirror": mirror,
+    "lease": lambda client: client.lease(ttl=30),
+    "group": lambda client: client.join_group("web", {}, ttl=6),
+}
+
+
+@pytest.mark.parametrize("work", WORK)
+@simulate(seeds=1)
+async def test_a_paused_store_is_reported_and_so_is_its_return(world: World, work: str) -> None:
+    start_service(world, ["n1"])
+    client = AsyncClient(timeout=600 if work in ("nightly", "mirror") else 5)
+    with logged_problems() as logged, logged_problems("health_recovery") as recovered:
+        async with client, WORK[work](client):
+            await asyncio.sleep(8)
+            assert (client.health().problems, logged) == ((), [])
+            world.host("n1").pause()
+            problem = await problem_of(client, HealthReason.STORE_UNAVAILABLE)
+            assert "n1:7001" in problem.remedy
+            assert not client.health()
+            await asyncio.sleep(3)
+            assert not [each for each in recovered if each.reason is problem.reason]
+            world.host("n1").resume()
+            await without_problems(client)
+    assert problem.reason in {each.reason for each in logged} & {each.reason for each in recovered}
+
+
+@simulate(seeds=1)
+async def test_a_worker_is_not_ready_before_it_has_registered(world: World) -> None:
+    start_service(world, ["n1"])
+    world.host("n1").pause()
+    async with leader(client := AsyncClient()):
+        await problem_of(client, HealthReason.STARTING)
+        assert not client.health()
+    assert client.health().problems == ()
+
+
+@simulate(seeds=1)
+async def test_an_inactive_version_and_a_paused_job_are_warnings(world: World) -> None:
+    start_service(world, ["n1"])
+    old, new = AsyncClient(), AsyncClient()
+    old.every(3600)(forever)
+    new.every(1800)(forever)
+    async with old.lifespan(grace=0):
+        await asyncio.sleep(2)
+        async with new.lifespan(grace=0):
+            assert "1800" in (await problem_of(old, HealthReason.VERSION_INACTIVE)).cause
+            assert old.health().ok
+            assert new.health().problems == ()
+        await without_problems(old)
+        await old.jobs.pause("forever")
+        assert "jobs resume forever" in (await problem_of(old, HealthReason.JOB_PAUSED)).remedy
+        await old.jobs.resume("forever")
+        await without_problems(old)
+
+
+@simulate(seeds=1)
+async def test_a_failing_singleton_is_an_error_until_it_keeps_running(world: World) -> None:
+    start_service(world, ["n1"])
+    client = AsyncClient()
+    errors = [OSError("no route to smtp")] * 2
+
+    @client.singleton("mailer")
+    async def mailer(run: SingletonRun) -> None:
+        if errors:
+            raise errors.pop()
+        await forever()
+
+    async with client.lifespan(grace=0):
+        assert "smtp" in (await problem_of(client, HealthReason.SINGLETON_FAILING)).cause
+        await asyncio.sleep(10)
+        assert not client.health()
+        await without_problems(client)
+
+
+@simulate(seeds=1)
+async def test_failed_and_overdue_runs_are_warnings_until_a_run_succeeds(world: World) -> None:
+    start_service(world, ["n1"])
+    client = AsyncClient()
+    is_broken = True
+
+    @client.every(5, attempts=1)
+    async def report() -> None:
+        if is_broken:
+            await asyncio.sleep(8)
+            raise OSError
+
+    async with client.lifespan(grace=0):
+        await problem_of(client, HealthReason.RUN_OVERDUE)
+        await problem_of(client, HealthReason.RUN_FAILED)
+        assert client.health().ok
+        is_broken = False
+        await without_problems(client)
+
+
+@simulate(seeds=1)
+async def test_a_process_that_was_blocked_says_so_afterwards(world: World) -> None:
+    start_service(world, ["n1"])
+
+    async def worker() -> None:
+        async with nightly(AsyncClient()):
+            await forever()
+
+    with logged_problems() as logged:
+        world.host("w1").run(worker)
+        await asyncio.sleep(3)
+        world.host("w1").pause()
+        await asyncio.sleep(12)
+        world.host("w1").resume()
+        await asyncio.sleep(2)
+    assert [each.reason for each in logged] == [HealthReason.STALLED]
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_ends_inside_its_block_is_reported(world: World) -> None:
+    start_service(world, ["n1"])
+    async with AsyncClient() as client:
+        with contextlib.suppress(LeaseExpired):
+            async with client.lease(ttl=3) as lease:
+                await client.lease(ttl=3, id=lease.id).revoke()
+                problem = await problem_of(client, HealthReason.LEASE_EXPIRED)
+        assert str(lease.id) in problem.subject
+        assert client.health().problems == ()
+
+
+@dataclass
+class Settings:
+    port: int
+    workers: int = 1
+    payments: bool = True
+
+    def __post_init__(self) -> None:
+        if self.workers < 1:
+            raise ValueError("too few")
+
+
+@pytest.mark.parametrize(
+    ("kind", "key", "value"),
+    [
+        (Settings, "workers", "eight"),
+        (Settings, "workers", "0"),
+        (Settings, "port", None),
+        (dict[str, int], "workers", "eight"),
+    ],
+)
+@simulate(seeds=1)
+async def test_a_mirror_that_cannot_decode_ages_and_names_the_key(
+    world: World, kind: type, key: str, value: str | None
+) -> None:
+    start_service(world, ["n1"])
+    async with AsyncClient() as client:
+        await client.put("config/port", "80")
+        config: object = await client.mirror("config/", kind)
+        assert isinstance(config, Mirror)
+        before = config.value
+        name = f"config/{key}"
+        await (client.delete(name) if value is None else client.put(name, value))
+        await client.put("config/payments", "0")
+        await asyncio.sleep(8)
+        (problem,) = client.health().problems
+        assert (problem.reason, config.value) == (HealthReason.INVALID_VALUE, before)
+        assert name in problem.cause
+        assert config.age >= 8
+        await client.put(name, "8")
+        await asyncio.sleep(2)
+        assert (client.health().problems, config.age < 2) == ((), True)
+        assert config.value != before
