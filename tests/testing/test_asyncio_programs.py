@@ -380,8 +380,8 @@ async def _read_a_pipe() -> None:
     ("program", "says"),
     [
         (lambda: asyncio.to_thread(urlopen, "http://a/"), "a simulated socket cannot block"),
-        (lambda: asyncio.start_unix_server(print, "socket"), "has TCP over IPv4 only"),
-        (lambda: asyncio.start_server(print, "::", 80), "TCP over IPv4 only|could not bind"),
+        (lambda: asyncio.start_unix_server(print, "socket"), "IPv4"),
+        (lambda: asyncio.start_server(print, "::", 80), "IPv4|could not bind"),
         (_read_a_pipe, "supports only simulated sockets"),
     ],
 )

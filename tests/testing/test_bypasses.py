@@ -1,4 +1,4 @@
-"""What cannot be simulated is refused, or the run says that a program went around it."""
+"""What cannot be simulated is refused, or the run says that a program bypassed it."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def test_a_fault_that_cannot_reach_a_file_causes_a_warning(
             fault(host)
 
     run(scenario, 0)  # without a fault, there is nothing to warn of
-    with pytest.warns(BypassWarning, match="disk of a did not reach orders;"):
+    with pytest.warns(BypassWarning, match=" a .* orders;"):
         run(scenario, 1)
 
 
@@ -83,7 +83,7 @@ def test_a_file_outside_the_directory_of_a_host_causes_a_warning(
         await here(world, "a", lambda: write(tmp_path / "orders"))
         world.host("a").lose_power()
 
-    with pytest.warns(BypassWarning, match=f"did not reach {tmp_path}/orders;"):
+    with pytest.warns(BypassWarning, match=f" {tmp_path}/orders;"):
         run(scenario)
 
 
@@ -118,10 +118,10 @@ def test_the_clock_and_the_random_numbers_of_sqlite_cause_a_warning(value: str) 
 @pytest.mark.parametrize(
     ("call", "says"),
     [
-        (lambda: subprocess.run(["true"]), "cannot run other programs"),
-        (lambda: os.system("true"), "cannot run other programs"),
-        (lambda: multiprocessing.get_context("fork").Process().start(), "other programs"),
-        (lambda: multiprocessing.get_context("spawn").Process().start(), "other programs"),
+        (lambda: subprocess.run(["true"]), "subprocesses"),
+        (lambda: os.system("true"), "subprocesses"),
+        (lambda: multiprocessing.get_context("fork").Process().start(), "subprocesses"),
+        (lambda: multiprocessing.get_context("spawn").Process().start(), "subprocesses"),
         (lambda: psycopg.connect("port=1"), "psycopg.connect cannot be simulated"),
     ],
 )

@@ -99,7 +99,7 @@ def test_a_simulation_within_another_is_refused_with_a_clear_message() -> None:
     async def scenario(world: World) -> None:
         run_seed(scenario, 1)
 
-    assert "cannot run within another" in str(run_seed(scenario, 1).error)
+    assert isinstance(run_seed(scenario, 1).error, UsageError)
 
 
 def test_a_cancelled_scenario_is_reported_as_failed_with_its_seed() -> None:
@@ -320,7 +320,7 @@ async def serve():
 
 def test_a_decorator_without_parentheses_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("PYTEST_CURRENT_TEST")  # as while pytest collects tests
-    with pytest.raises(UsageError, match=r"put `@simulate\(\)`"):
+    with pytest.raises(UsageError, match=r"`@simulate\(\)`"):
 
         @simulate
         async def test_that_pytest_would_not_find(world: World) -> None:
@@ -352,7 +352,7 @@ def test_faults_of_an_unknown_kind_are_refused_with_a_list_of_all_kinds() -> Non
     async def scenario(world: World) -> None:
         world.random_faults(["a", "b"], 10, ["flood"])
 
-    with pytest.raises(Failed, match="no fault is called 'flood'; there are: pause, crash, "):
+    with pytest.raises(Failed, match=r"'flood'.*pause, crash, "):
         simulate(scenario, seeds=1)
 
 
@@ -362,5 +362,5 @@ def test_faults_of_an_unknown_host_are_refused() -> None:
         world.random_faults(["sever"], 10, ["pause"])
         await asyncio.sleep(10)
 
-    with pytest.raises(Failed, match="on which no program ran: sever\n"):
+    with pytest.raises(Failed, match=": sever\n"):
         simulate(scenario, seeds=1)

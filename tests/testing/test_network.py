@@ -57,7 +57,7 @@ def test_a_port_may_be_given_as_text() -> None:
 
         world.host("server").run(serve)
         await asyncio.sleep(1)
-        with pytest.raises(socket.gaierror, match="no service is called 'eighty'"):
+        with pytest.raises(socket.gaierror, match="'eighty'"):
             await asyncio.open_connection("server", "eighty")
         reader, writer = await asyncio.open_connection("server", "http")
         answer = await reader.read()

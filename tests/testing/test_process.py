@@ -222,7 +222,7 @@ def test_running_another_program_on_a_host_is_refused() -> None:
     async def scenario(world: World) -> None:
         await asyncio.create_subprocess_exec("true")
 
-    with pytest.raises(NotImplementedError, match="cannot run other programs"):
+    with pytest.raises(NotImplementedError, match="subprocesses"):
         run(scenario)
 
 

@@ -4,19 +4,19 @@
     from quorate.testing import World, simulate
 
     @simulate(seeds=200)
-    async def test_every_line_is_answered(world: World) -> None:
+    async def test_every_line_gets_a_response(world: World) -> None:
         world.host("server").run(serve)                   # your coroutine function, unchanged
         world.random_faults(["server", "client"], for_s=30)
-        answers = await world.host("client").run(ask, "server", 8080)
-        assert answers == [b"HELLO"] * 10
+        responses = await world.host("client").run(ask, "server", 8080)
+        assert responses == [b"HELLO"] * 10
 
 A host has an event loop, a disk, clocks and a name by which other hosts connect to it. Programs use
 `asyncio`, `time`, `datetime`, `random`, `secrets`, `uuid`, `socket` addresses, `open()`, `pathlib`
 and the file functions of `os` as usual. All hosts share one virtual time, so a minute of waiting
-costs nothing. One seed decides everything that is random, so a seed that fails will fail again.
+takes no real time. One seed determines every random choice, so a seed that fails will fail again.
 
-Give programs paths below `host.directory`, which is empty when a run begins. All other files are
-real, including those in `tmp_path`: each run finds them as the previous run left them.
+Give programs paths under `host.directory`, which is empty at the start of each run. All other files
+are real, including those in `tmp_path`, and persist from one run to the next.
 
 Random faults are of all the kinds in `DEFAULT_FAULTS`, unless you choose some, for example
 `kinds=["crash", "pause", "partition"]`. `FaultKind` has every kind. To cause faults yourself, use
@@ -41,13 +41,13 @@ Limits:
 - The timestamps of files come from the real clock.
 - A module's top-level code runs outside the simulation, even if a program imports it during a run.
 
-A run that passes issues a `BypassWarning` if a program went around the simulation:
+A run that passes issues a `BypassWarning` if a program bypassed the simulation:
 
-- Its host's disk had a fault, but it wrote files outside `host.directory`, or through SQLite,
-  `mmap` or a C library. Faults do not reach those.
-- It asked SQLite for the time or for random numbers.
-- It left threads or sockets of a C library behind. Only Linux shows these.
-- It tried to start a process or to use such a library, and carried on after the refusal.
+- The host's disk had a fault, but the program wrote files outside `host.directory`, or through
+  SQLite, `mmap` or a C library. Faults are not injected into those writes.
+- The program asked SQLite for the time or for random numbers.
+- A C library left threads or sockets open. This is detected only on Linux.
+- The program tried to start a process or to use such a library, and caught the resulting error.
 
 All processes, including restarted ones, share module variables. Keep a program's state in objects
 that the program creates.

@@ -48,11 +48,11 @@ def simulate(
 ) -> Any:
     """Run a scenario once with each seed, or turn it into a test that does.
 
-    If $QUORATE_SEED is set, as in the report of a failure, only that run is repeated.
+    If $QUORATE_SEED is set, as a failure report suggests, only that run is reproduced.
 
     Args:
         scenario: A coroutine function that takes a `World`. Leave it out to get a decorator.
-        seeds: The seeds, or how many of them, counted from 0.
+        seeds: The seeds to run, or a number n for ``range(n)``.
         limit_s: Virtual seconds after which an unfinished scenario fails.
 
     Returns:
@@ -61,8 +61,8 @@ def simulate(
 
     Raises:
         Failed: For the first seed with which the scenario, or a program in it, fails. The message
-            says which faults cause the failure, and how to repeat it.
-        UsageError: If it decorates a test without parentheses.
+            lists the faults that cause the failure, and the command that reproduces it.
+        UsageError: If it is used as a decorator without parentheses.
 
     Example:
         >>> import asyncio
@@ -84,7 +84,9 @@ def simulate(
     if scenario is None:
         return functools.partial(_as_test, seeds=seeds, limit_s=limit_s)
     if getattr(scenario, "__name__", "").startswith("test") and _collects_tests(scenario):
-        raise UsageError(f"{scenario.__name__} is not a test yet: put `@simulate()` before it")
+        raise UsageError(
+            f"{scenario.__name__} must be decorated with `@simulate()`, with parentheses"
+        )
     runs = []
     with _frozen_heap():
         for seed, only in _seeds_to_run(range(seeds) if isinstance(seeds, int) else seeds):
@@ -108,8 +110,7 @@ def _collects_tests(scenario: Program[T]) -> bool:
 
 
 def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
-    """A test function or method that simulates a scenario. Parameters after `world` are
-    fixtures."""
+    """Wrap a scenario as a test function or method. Parameters after `world` are fixtures."""
 
     @functools.wraps(scenario)
     def test(*self: Any, **fixtures: Any) -> None:
@@ -118,7 +119,7 @@ def _as_test(scenario: Program[T], **options: Any) -> Callable[..., None]:
     signature = inspect.signature(scenario)
     names = getattr(getattr(scenario, "__code__", None), "co_names", ())
     if "caplog" in signature.parameters and "set_level" not in names:  # set_level has an effect
-        raise UsageError("caplog does not see a simulation's log: use world.events, or the report")
+        raise UsageError("caplog cannot capture a simulation's log; use world.events instead")
     kept = list(signature.parameters.values())[1:]  # pytest itself drops the `self` of a method
     test.__signature__ = signature.replace(parameters=kept)  # type: ignore[attr-defined]
     return test
@@ -158,7 +159,7 @@ def _report(run: Run[T], kept: frozenset[int]) -> str:
     command = f"python -m pytest '{test}'" if test else "and the same command"
     if sets := os.environ.get("PYTHONHASHSEED"):  # it decides the order of sets
         command = f"PYTHONHASHSEED={sets} {command}"
-    return "\n".join([*lines, f"to repeat it: {SEED_VARIABLE}={seed} {command}"])
+    return "\n".join([*lines, f"to reproduce: {SEED_VARIABLE}={seed} {command}"])
 
 
 def _describe(error: BaseException | None) -> str:

@@ -60,7 +60,7 @@ class _ClientProxy(FaultProxy):
 
 
 class FaultyCluster(LocalCluster):
-    """A `LocalCluster` on free ports whose network can fail, too.
+    """A `LocalCluster` on free ports, with support for network partitions.
 
     All traffic passes through proxies in this process, including that of clients that connect to
     `endpoints`. The pytest fixture `quorate_cluster` provides a running one.
@@ -68,10 +68,10 @@ class FaultyCluster(LocalCluster):
     Args:
         directory: The directory for the configuration, data and logs of the replicas.
         nodes: The number of replicas.
-        secure: Whether it has TLS and authentication. Clients then need `connection_string`.
-        etcd: Whether the replicas serve etcd's API, too. Its clients reach `etcd_endpoints` without
-            a proxy, so partitions do not cut them off, and must not take addresses from the list of
-            members.
+        secure: Whether to enable TLS and authentication. Clients then need `connection_string`.
+        etcd: Whether the replicas also serve etcd's API. etcd clients connect to `etcd_endpoints`
+            without a proxy, so partitions do not affect them. They must not use the addresses in
+            the member list.
 
     Attributes:
         names: The names of the replicas: "n1", "n2", and so on.
@@ -103,7 +103,7 @@ class FaultyCluster(LocalCluster):
 
     @property
     def endpoints(self) -> list[str]:
-        """The addresses to give to a client. They lead through the proxies."""
+        """The addresses to pass to a client. Connections to them go through the proxies."""
         self._start_proxies()
         return [f"{host}:{port}" for host, port in self._client_proxy.peers(CLIENTS).values()]
 
@@ -139,9 +139,9 @@ class FaultyCluster(LocalCluster):
     def partition(
         self, source: str, target: str | None = None, *, one_way: bool = False
     ) -> Iterator[None]:
-        """Cut network links during a `with` block. Partitions may be nested, and add up.
+        """Cut network links during a `with` block. Nested partitions are combined.
 
-        Connections stay open, and their data arrives afterwards, as when a real network recovers.
+        Connections stay open, and their data is delivered when the partition ends, as with TCP.
 
         Args:
             source: The name of a replica, "leader" or "clients".
@@ -185,7 +185,7 @@ class FaultyCluster(LocalCluster):
     def _run(self, work: Coroutine[Any, Any, T]) -> T:
         if self._thread is None or not self._thread.is_alive():
             work.close()
-            raise UsageError("this process did not start the cluster: do this in the one that did")
+            raise UsageError("this method must be called in the process that started the cluster")
         return asyncio.run_coroutine_threadsafe(work, self._loop).result()
 
     def _start_proxies(self) -> None:

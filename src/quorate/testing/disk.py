@@ -10,7 +10,7 @@ from quorate.testing.host_os import Machine
 
 
 class Disk:
-    """The disk of a host: all files below its directory. Created by its host, as `Host.disk`."""
+    """The disk of a host: all files under its directory. Created by its host, as `Host.disk`."""
 
     def __init__(self, machine: Machine, files: FileSystem, draw: random.Random) -> None:
         self._machine = machine
@@ -57,7 +57,7 @@ class Disk:
         self._directory.mkdir()
 
     def back_up(self) -> None:
-        """Back up every file as it is now, in place of the last backup."""
+        """Back up every file as it is now, replacing the previous backup."""
         shutil.rmtree(self._backup, ignore_errors=True)
         shutil.copytree(self._directory, self._backup, symlinks=True)
 
@@ -90,7 +90,9 @@ class Disk:
     def _require_down(self) -> None:
         if self._machine.running:
             name = self._machine.name
-            raise RuntimeError(f"{name} is running: crash it before you change its disk")
+            raise RuntimeError(
+                f"cannot modify the disk while {name} is running; call crash() first"
+            )
 
     def _remove_files(self) -> None:
         self._require_down()

@@ -62,7 +62,7 @@ class EventQueue:
         self.events.append(Event(self.now, host, what))
 
     def note_bypass(self, host: str, what: str) -> None:
-        """Record, once, that a program went around the simulation."""
+        """Record, once, that a program bypassed the simulation."""
         if what not in self.bypasses:
             self.bypasses[what] = None
             self.note(host, f"bypasses the simulation: {what}")

@@ -26,7 +26,7 @@ class FaultKind(enum.StrEnum):
     CRASH = "crash"
     """The process crashes, and is later restarted."""
     POWER_LOSS = "power loss"
-    """Like a crash, but unsynced data may be lost, and other hosts are not told."""
+    """Like a crash, but unsynced data may be lost, and connections are not closed."""
     ISOLATION = "isolation"
     """A partition between the host and all others."""
     PARTITION = "partition"
@@ -36,7 +36,7 @@ class FaultKind(enum.StrEnum):
     DELAY = "delay"
     """A link delays segments by 20 to 200 ms, and drops one in ten."""
     CONNECTION_DROP = "connection drop"
-    """A link drops its connections without telling either end."""
+    """A link drops its connections without notifying either end."""
     CONNECTION_RESET = "connection reset"
     """A link resets its connections."""
     SLOW_DISK = "slow disk"
@@ -48,7 +48,7 @@ class FaultKind(enum.StrEnum):
     CLOCK_DRIFT = "clock drift"
     """The clocks run 10 % fast."""
     CLOCK_JUMP = "clock jump"
-    """The time of day jumps back by a minute."""
+    """The wall clock jumps back by a minute."""
     OUT_OF_FILES = "out of files"
     """The process cannot open more files or sockets."""
     OUT_OF_MEMORY = "out of memory"
@@ -56,7 +56,7 @@ class FaultKind(enum.StrEnum):
     DISK_LOSS = "disk loss"
     """The process crashes, and restarts with an empty disk."""
     DISK_CORRUPTION = "disk corruption"
-    """The process crashes, and restarts with one wrong byte in one file."""
+    """The process crashes, and restarts with one corrupt byte in one file."""
     DISK_ROLLBACK = "disk rollback"
     """The process crashes, and restarts with its disk as it was when the fault began."""
 
@@ -166,12 +166,12 @@ class Nemesis:
 def _possible_kinds(names: list[str], hosts: list[str]) -> list[FaultKind]:
     """The named kinds, without those that these hosts cannot have."""
     if unknown := [name for name in names if name not in list(FaultKind)]:
-        raise UsageError(f"no fault is called {unknown[0]!r}; there are: {', '.join(FaultKind)}")
+        raise UsageError(f"unknown fault kind {unknown[0]!r}; choose from: {', '.join(FaultKind)}")
     kinds = [FaultKind(name) for name in names]
     if len(hosts) == 1:
         kinds = [kind for kind in kinds if kind not in _LINK_FAULTS]
         if not kinds:
-            raise ValueError("a link fault needs two hosts")
+            raise ValueError("link faults require at least two hosts, got 1")
     return kinds
 
 

@@ -22,11 +22,11 @@ class Host:
     """A simulated computer with one process, a disk and clocks. Created by `World.host`.
 
     Attributes:
-        name: The name by which other hosts connect to it.
-        address: Its IPv4 address.
-        directory: Where its files are. Empty when a run begins.
-        disk: Its disk, with the faults of disks.
-        clocks: Its clocks, with the faults of clocks.
+        name: The hostname, by which other hosts connect to this one.
+        address: The IPv4 address.
+        directory: The directory of the simulated disk. Empty at the start of each run.
+        disk: The disk, with methods that inject disk faults.
+        clocks: The clocks, with methods that inject clock faults.
 
     Example:
         >>> import asyncio
@@ -74,15 +74,15 @@ class Host:
         return self._programs.run(program, args)
 
     def crash(self) -> None:
-        """End the process at once, as SIGKILL does. Its files and connections are closed."""
+        """Kill the process, as SIGKILL does. Its files and connections are closed."""
         self._process.crash()
 
     def restart(self) -> None:
-        """Start a new process if the host is down. It runs the unfinished programs anew."""
+        """Start a new process if the host is down. Unfinished programs restart from scratch."""
         self._process.start()
 
     def lose_power(self) -> None:
-        """Lose power until `restart`. Other hosts are not told, and unsynced data may be lost."""
+        """Cut the power until `restart`. Peers are not notified, and unsynced data may be lost."""
         self._process.lose_power()
 
     def terminate(self) -> None:
@@ -136,7 +136,7 @@ class Host:
 
     @property
     def files_max(self) -> int:
-        """How many files and sockets the process may have open. Lower it to run out of files."""
+        """The limit on open files and sockets. Lower it to exhaust the file descriptors."""
         return self._machine.files_max
 
     @files_max.setter

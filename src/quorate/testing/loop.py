@@ -20,7 +20,7 @@ from quorate.testing.sockets import Socket
 
 T = TypeVar("T")
 CLOCK_S = 1e-6  # the resolution of a host's clock
-CANNOT_SPAWN = "a simulated host cannot run other programs"
+CANNOT_SPAWN = "subprocesses are not supported on a simulated host"
 
 
 class Selector(selectors.BaseSelector):
@@ -121,7 +121,7 @@ class Future(Ordered[T]):
 
 
 class Loop(asyncio.SelectorEventLoop):
-    """The event loop of one process. The simulation runs it turn by turn."""
+    """The event loop of one process. The simulation runs it one iteration at a time."""
 
     # Attributes of the base classes that typeshed does not know.
     _ready: Any
@@ -149,8 +149,8 @@ class Loop(asyncio.SelectorEventLoop):
     def time(self) -> float:
         return self._host.monotonic()
 
-    def turn(self) -> float:
-        """Run every callback that is due, as asyncio does in one turn, but without waiting.
+    def run_once(self) -> float:
+        """Run every callback that is due, as one iteration of asyncio does, but without waiting.
 
         Returns when the next callback is due by the host's clock: 0 for at once, inf for never.
         """
@@ -242,7 +242,7 @@ class Loop(asyncio.SelectorEventLoop):
     async def create_server(self, *args: Any, **options: Any) -> asyncio.Server:
         server: asyncio.Server = await super().create_server(*args, **options)
         if not server.sockets:  # asyncio skips addresses of unsupported families
-            raise OSError(errno.EAFNOSUPPORT, "a simulated host has TCP over IPv4 only")
+            raise OSError(errno.EAFNOSUPPORT, "a simulated host supports only TCP over IPv4")
         return server
 
     async def _make_subprocess_transport(self, *_: Any, **__: Any) -> Any:

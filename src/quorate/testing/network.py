@@ -25,7 +25,7 @@ class Link:
     """The link between two hosts, in both directions. Created by `World.link`.
 
     Connections behave as TCP does: data sent during a partition arrives after the link heals,
-    unless the sender has given up by then.
+    unless the connection has timed out by then.
     """
 
     def __init__(self, forth: Wire, back: Wire, delay_s: tuple[float, float]) -> None:
@@ -34,7 +34,7 @@ class Link:
         self._delay_s = delay_s
 
     def partition(self, one_way: bool = False) -> None:
-        """Stop carrying data until `heal`. Neither end is told.
+        """Stop carrying data until `heal`. Neither end is notified.
 
         Args:
             one_way: Stop only the data from the first host to the second.
@@ -62,7 +62,7 @@ class Link:
         Args:
             low_s: The shortest delay, in seconds.
             high_s: The longest delay, in seconds.
-            drop: The fraction of segments that are dropped, and that TCP sends again.
+            drop: The fraction of segments that are dropped, which TCP then retransmits.
             bytes_per_s: The bandwidth of each connection.
         """
         for wire in (self._forth, self._back):
@@ -71,7 +71,7 @@ class Link:
             wire.bytes_per_s = bytes_per_s
 
     def drop_connections(self) -> None:
-        """Drop every connection without telling either end, as a restarted firewall does."""
+        """Drop every connection without notifying either end, as a restarted firewall does."""
         for stream in self._streams():
             stream.lost = True
             stream.stall(stream.src.keepalive_s)
@@ -152,7 +152,7 @@ class Network:
         try:
             socket.inet_aton(text)
         except OSError:
-            raise socket.gaierror(socket.EAI_NONAME, f"no host is called {text!r}") from None
+            raise socket.gaierror(socket.EAI_NONAME, f"unknown host {text!r}") from None
         return text
 
     def addresses(self, name: str | bytes | None, port: Any, *_: Any, **__: Any) -> list[Any]:
@@ -162,7 +162,7 @@ class Network:
             try:
                 number = int(number) if number.isdecimal() else socket.getservbyname(number)
             except OSError:
-                text = f"no service is called {number!r}"
+                text = f"unknown service {number!r}"
                 raise socket.gaierror(socket.EAI_SERVICE, text) from None
         address = self.resolve(name), number
         return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", address)]

@@ -20,7 +20,7 @@ from quorate.testing.thread_pools import Pools
 
 T = TypeVar("T")
 
-TURN_S = 0.000_05  # how long one turn of the event loop takes
+ITERATION_S = 0.000_05  # the virtual duration of one iteration of the event loop
 THREAD_S = 0.000_05  # how long a thread of a pool takes to start a call
 NEVER = float("inf")
 
@@ -130,7 +130,7 @@ class Process:
         self.loop = Loop(self, self._network)
         self.machine.running = True
         task = self.loop.create_task(scenario)
-        # One more turn, so that the simulation notices the end.
+        # One more iteration, so that the simulation notices the end.
         task.add_done_callback(lambda _: self.queue.at(self.machine.now, self.wake))
         self.wake()
         return task
@@ -180,7 +180,7 @@ class Process:
             self.queue.at(when, self._turn, when)
 
     def _turn(self, when: float) -> None:
-        """Run the process's event loop, unless this turn was rescheduled."""
+        """Run the process's event loop, unless this iteration was rescheduled."""
         if when != self._wake_at:
             return
         self._wake_at = NEVER
@@ -194,13 +194,13 @@ class Process:
             due = NEVER
             queue.trail = hash((queue.trail, when))
             try:
-                due = loop.turn()
+                due = loop.run_once()
             except SystemExit as exited:
                 loop.leave(partial(self._exit_normally, exited))
                 due = 0.0
             finally:
                 queue.current = None
-            machine.now += TURN_S
+            machine.now += ITERATION_S
             if due == NEVER or self.loop is not loop:
                 return
             when = max(self.clocks.virtual_time(due), machine.now) if due else machine.now

@@ -105,7 +105,7 @@ class Programs:
         self._jobs.pop(job, None)
         error = None if task.cancelled() else task.exception()
         if error is not None and not job.ended.awaited:
-            self._process.queue.fail(self._process.name, error, "a program ended with an error")
+            self._process.queue.fail(self._process.name, error, "a program raised an exception")
         schedule = job.ended.get_loop().call_soon_threadsafe
         if task.cancelled():
             schedule(job.ended.cancel)

@@ -26,7 +26,7 @@ def _quorate_processes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Fau
 def quorate_cluster(_quorate_processes: FaultyCluster) -> FaultyCluster:
     """A cluster of three processes on this machine, without any data; see `FaultyCluster`.
 
-    Tests share the processes. Those that an earlier test has killed are started again. With
+    Tests share the processes. Any that an earlier test has killed are restarted. With
     pytest-xdist, each worker has its own cluster.
     """
     _quorate_processes.start()

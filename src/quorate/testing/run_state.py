@@ -68,7 +68,7 @@ class Simulation:
         task = self._processes[SCENARIO].run_scenario(scenario)
         if not queue.run_until(task.done, limit_s):
             at = [f" {each.f_code.co_filename}:{each.f_lineno}" for each in task.get_stack()]
-            text = f"the scenario has not ended after {queue.now:.1f} s; it is waiting at"
+            text = f"the scenario timed out after {queue.now:.1f} s; it is waiting at"
             raise SimulationError("".join([text, *at]))
         result = task.result()
         # A misspelt name creates a new host, whose faults would test nothing.
@@ -76,18 +76,20 @@ class Simulation:
         idle = sorted(name for name in victims - {SCENARIO} if not self._is_used(name))
         if idle:
             names = ", ".join(idle)
-            raise SimulationError(f"random faults struck hosts on which no program ran: {names}")
+            raise SimulationError(
+                f"random faults were injected into hosts that ran no program: {names}"
+            )
         return result
 
     def bypasses(self) -> Iterator[str]:
-        """The ways in which programs have gone around the simulation."""
+        """Yield the ways in which programs have bypassed the simulation."""
         yield from self.queue.bypasses
         for name, process in self._processes.items():
             files = process.files
             if files.had_fault and (paths := files.unsimulated(self.written_inodes)):
                 yield (
-                    f"the faults of the disk of {name} did not reach {', '.join(paths)}; they "
-                    "reach only what open() and os.write write below host.directory"
+                    f"the disk faults of {name} did not affect {', '.join(paths)}; they affect "
+                    "only files written with open() or os.write under host.directory"
                 )
 
     def _is_used(self, name: str) -> bool:

@@ -31,8 +31,8 @@ def start_service(
     Args:
         world: The world of the scenario.
         names: The hosts, one for each replica.
-        cluster: The name of the cluster. Give each cluster in a world its own.
-        etcd: Whether the replicas serve etcd's API, too, on port 7301.
+        cluster: The name of the cluster, which must be unique within the world.
+        etcd: Whether the replicas also serve etcd's API, on port 7301.
 
     Returns:
         The endpoints for clients: port 7001 of each host.

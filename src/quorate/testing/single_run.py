@@ -68,12 +68,12 @@ def run_seed(
 ) -> Run[T]:
     """Run a scenario with one seed. A failure is returned, not raised.
 
-    If the run passes although a program went around the simulation, it issues a `BypassWarning`.
+    If the run passes but a program bypassed the simulation, a `BypassWarning` is issued.
 
     Args:
         scenario: A coroutine function that takes a `World`.
-        seed: Decides everything that is random.
-        only: The numbers of the random faults that happen. None for all.
+        seed: Determines every random choice.
+        only: The numbers of the random faults to inject, or None for all.
         limit_s: Virtual seconds after which an unfinished scenario fails.
 
     Returns:
@@ -93,7 +93,7 @@ def run_seed(
         ('awake', 600)
     """
     if _LOCK._is_owned():  # type: ignore[attr-defined]
-        raise UsageError("a simulation cannot run within another")
+        raise UsageError("simulations cannot be nested")
     with _LOCK, _outside_event_loop():
         where = _MEMORY if os.access(_MEMORY, os.W_OK) else None
         directory = Path(tempfile.mkdtemp(prefix="quorate-", dir=where))
@@ -129,7 +129,7 @@ def run_seed(
             shutil.rmtree(directory, ignore_errors=True)
     if error is None:  # a warning that is turned into an error must not hide a failure
         for what in bypasses:
-            warnings.warn(f"a program went around the simulation: {what}", BypassWarning, 2)
+            warnings.warn(f"a program bypassed the simulation: {what}", BypassWarning, 2)
     return run
 
 
@@ -150,8 +150,7 @@ def _outside_event_loop() -> Iterator[None]:
 
 
 def _failures() -> tuple[type[BaseException], ...]:
-    """The exceptions that fail a scenario. Those of pytest.fail and pytest.raises are no subclass
-    of Exception."""
+    """Return the exceptions that fail a scenario. pytest's do not derive from Exception."""
     pytest = sys.modules.get("pytest")
     of_pytest = () if pytest is None else (pytest.fail.Exception,)
     return Exception, asyncio.CancelledError, *of_pytest

@@ -1,9 +1,9 @@
 """The two streams of a TCP connection, over links that may be cut.
 
 Data counts against the sender's buffer until the receiving host has acknowledged it. Neither end is
-told when a link is cut. The data is sent again at growing intervals, until an attempt succeeds
-because the link has healed, or the sender gives up (after TCP_USER_TIMEOUT, keepalive, or about 15
-minutes).
+notified when a link is cut. The data is retransmitted with backoff, until an attempt succeeds
+because the link has healed, or the connection times out (after TCP_USER_TIMEOUT, keepalive, or
+about 15 minutes).
 """
 
 from __future__ import annotations

@@ -17,8 +17,8 @@ class World:
     """Simulated hosts and the links between them. Created by `simulate` for each seed.
 
     Attributes:
-        seed: The seed, which decides everything that is random.
-        draw: A generator seeded from it, for random choices of the test itself.
+        seed: The seed, which determines every random choice.
+        draw: A random number generator with that seed, for the test's own choices.
         events: What has happened to hosts so far, and what programs have logged.
         faults: The random faults drawn so far, including those still to come.
         counts: How many random faults of each kind have happened. A test may add counts of its
@@ -39,7 +39,7 @@ class World:
         return self._simulation.queue.now
 
     def host(self, name: str) -> Host:
-        """Get a host, and create it the first time.
+        """Return the host with this name, creating it on first use.
 
         Args:
             name: The name by which other hosts connect to it. The test itself runs on "scenario".
@@ -83,22 +83,22 @@ class World:
         lasts_s: Sequence[float] = LASTS_S,
         unless: Callable[[Fault], bool] = lambda _: False,
     ) -> None:
-        """Cause random faults on hosts and the links between them, one at a time, from now on.
+        """Inject random faults into hosts and the links between them, one at a time, from now on.
 
-        This returns at once. For overlapping faults, call it twice.
+        This method returns immediately. For overlapping faults, call it twice.
 
         Args:
             hosts: The names of the hosts.
             for_s: Seconds within which the last fault ends.
-            kinds: The kinds of fault. By default, all that keep synced data.
-            pause_s: The mean number of seconds between two faults.
-            lasts_s: Each fault lasts about as many seconds as one of these.
-            unless: Asked when a fault is due; True skips it. Use it to limit how many hosts are
-                down at the same time.
+            kinds: The kinds of fault. By default, all that do not lose synced data.
+            pause_s: The mean delay between two faults, in seconds.
+            lasts_s: Typical durations in seconds. Each fault lasts 0.5 to 1.5 times one of them.
+            unless: Called when a fault is due; if it returns True, the fault is skipped. Use it to
+                limit how many hosts are down at the same time.
 
         Raises:
-            UsageError: If a kind does not exist.
-            ValueError: If there is one host, and all kinds are faults of links.
+            UsageError: If a kind is unknown.
+            ValueError: If there is only one host, and all kinds are link faults.
 
         Example:
             >>> import asyncio

@@ -56,7 +56,7 @@ def _socket_class(simulation: Simulation) -> Any:
                 "Client, and await a server instead of calling `run_app`"
             )
         if family not in (-1, socket.AF_INET) or type not in (-1, socket.SOCK_STREAM):
-            raise OSError(errno.EAFNOSUPPORT, "a simulated host has TCP over IPv4 only")
+            raise OSError(errno.EAFNOSUPPORT, "a simulated host supports only TCP over IPv4")
         return Socket(process.machine, simulation.network)
 
     return stand_in(simulation, socket.socket, new, Socket)

@@ -19,7 +19,7 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
 
     def start(_: Process, *args: Any, **options: Any) -> None:
         raise UsageError(
-            "a simulated host has only the threads of asyncio.to_thread and ThreadPoolExecutor"
+            "a simulated host supports only the threads of asyncio.to_thread and ThreadPoolExecutor"
         )
 
     for name in ("_start_new_thread", "_start_joinable_thread"):  # up to Python 3.12, and later
