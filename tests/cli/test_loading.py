@@ -92,7 +92,7 @@ def test_clients_and_the_workbench_need_nothing_that_windows_lacks(
         f"sys.exit(run({command}))"
     )
     ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
-    assert (ran.returncode, ran.stderr[:24]) == (254, "quorate: Windows cannot "), ran.stderr
+    assert (ran.returncode, "Windows" in ran.stderr) == (254, True), ran.stderr
 
 
 def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:

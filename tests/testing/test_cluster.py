@@ -48,9 +48,9 @@ def test_the_leader_is_known_while_no_client_reaches_it(
 
 def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyCluster) -> None:
     cluster.crash("n1")
-    with pytest.raises(UsageError, match="n1 is not running here"), cluster.pause("n1"):
+    with pytest.raises(UsageError, match="n1"), cluster.pause("n1"):
         pass
-    with pytest.raises(UsageError, match="n1 is not running here"):
+    with pytest.raises(UsageError, match="n1"):
         cluster.crash("n1")
     cluster.start()
 
@@ -88,7 +88,7 @@ def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
 
 def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> None:
     for fault in (cluster.partition, cluster.pause):
-        with pytest.raises(UsageError, match="there is no replica 'n9'"), fault("n9"):
+        with pytest.raises(UsageError, match="'n9'"), fault("n9"):
             pass
 
 

@@ -67,7 +67,7 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     monkeypatch.setattr(admin, "send_request", AsyncMock(side_effect=Unavailable))
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == code
     assert log.exists() is (code != 0)
-    assert ("n1 is running" in capsys.readouterr().err) is ("n1" in roles)
+    assert ("stop it" in capsys.readouterr().err) is ("n1" in roles)
 
 
 def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
