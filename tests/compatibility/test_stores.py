@@ -126,6 +126,6 @@ def test_the_file_of_a_later_format_is_refused_and_left_alone(
         config = replace(load_config(tmp_path / "n1/n1.toml"), insecure=True)
         await Server(config, lambda _: None).start()
 
-    with pytest.raises(UsageError, match="a newer version of Quorate wrote this"):
+    with pytest.raises(UsageError, match=f"format {wal_segment.FORMAT + 1}"):
         asyncio.run(start_replica())
     assert data() == before

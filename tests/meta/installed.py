@@ -15,6 +15,7 @@ import re
 import subprocess
 import sys
 import threading
+import time
 import urllib.request
 import warnings
 from collections.abc import Iterator
@@ -168,6 +169,18 @@ def lab(specification: str) -> None:
     run("check", specification)  # has properties of liveness, which need scipy
     run("bench", "timeouts", "--seeds", "10", "--plot", "timeouts.png")
     assert Path("timeouts.png").read_bytes().startswith(b"\x89PNG")
+
+
+def opentelemetry() -> None:
+    from quorate.contrib.opentelemetry import instrument
+
+    with quorate.Client("store", timeout=60) as client:
+        instrument(client)
+        client.every(3600, name="report", run_at_start=True)(lambda: None)
+        client.start()
+        while not any(job.last_run for job in client.jobs.list()):
+            time.sleep(0.1)
+        assert client.jobs.runs("report")[0].outcome is quorate.RunOutcome.DONE
 
 
 def dask() -> None:

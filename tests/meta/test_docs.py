@@ -32,6 +32,8 @@ CREATED = {
 """Files that pages mention, but that exist only after a command has run."""
 KEY = re.compile(r"quorate/(store|(locks|groups|jobs|status)/\w+)")
 """Keys of the store, which look like paths."""
+TELEMETRY = (PACKAGE / "contrib/opentelemetry.py").read_text()
+"""Has the names of attributes and metrics, which look like Python's dotted names."""
 
 
 def offenders(rule: Callable[[Path], Iterable[str]]) -> list[str]:
@@ -74,7 +76,8 @@ def test_every_dotted_name_that_a_page_mentions_exists() -> None:
             try:
                 pkgutil.resolve_name(name)
             except (ImportError, AttributeError):
-                yield name
+                if f'"{name}"' not in TELEMETRY:
+                    yield name
 
     assert offenders(missing) == []
 

@@ -127,7 +127,7 @@ def main() -> None:
     assert_type(withdraw("alice", amount=5), int)
     assert_type(migrate("0007"), bool)
     assert_type(rates(), float)
-    client.wrap_jobs(contextlib.nullcontext)
+    client.add_hook(contextlib.nullcontext)
     with client as entered:
         assert_type(entered, quorate.Client).run(grace=30)
 

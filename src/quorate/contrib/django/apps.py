@@ -10,6 +10,8 @@ from django.db import connections
 from django.utils.module_loading import autodiscover_modules
 
 from quorate.contrib.django import client
+from quorate.service.client.async_client import runner_of
+from quorate.service.client.sync_client import async_client_of
 
 
 class QuorateConfig(AppConfig):
@@ -19,7 +21,7 @@ class QuorateConfig(AppConfig):
     label = "quorate"
 
     def ready(self) -> None:
-        client.wrap_jobs(_closing_connections)
+        runner_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         autodiscover_modules("jobs")
 
 

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import asyncio
-import atexit
 import contextlib
+import logging
 import sys
 from typing import NamedTuple
 
+from quorate._util import exit_hooks
 from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.client.async_client import AsyncClient, runner_of, store_of
+from quorate.service.client.jobs import reloaders
 from quorate.service.client.jobs.shutdown import GracefulShutdown
 from quorate.service.client.jobs.signals import StopSignals
 from quorate.service.client.loop_thread import LoopFuture, LoopThread
+
+log = logging.getLogger("quorate")
 
 
 class _BackgroundRun(NamedTuple):
@@ -30,7 +34,7 @@ class BackgroundJobs:
         self._client = client
         self._started = PerProcess[_BackgroundRun]()
 
-    def start(self, grace: Duration) -> _BackgroundRun:
+    def start(self, grace: Duration, *, is_foreground: bool = False) -> _BackgroundRun:
         """Start the jobs, unless they are already running in this process."""
         lifecycle = GracefulShutdown(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
@@ -38,9 +42,11 @@ class BackgroundJobs:
             if (running := self._running()) is not None:
                 return running
             lifecycle.warn_if_idle()
-            running = _BackgroundRun(lifecycle, self._loop.submit(lifecycle.run()))
+            may_reload = not is_foreground and reloaders.may_become_watcher()
+            work = _run_unless_watcher(lifecycle) if may_reload else lifecycle.run()
+            running = _BackgroundRun(lifecycle, self._loop.submit(work))
             self._started.set(running)
-        atexit.register(self._stop_at_exit)
+        exit_hooks.register(self._stop_at_exit)
         self._loop.call(asyncio.sleep(0))  # from here on, a late decorator gets its error
         return running
 
@@ -48,7 +54,7 @@ class BackgroundJobs:
         """Run the jobs until a signal or `stop`."""
         if self._running() is not None:
             raise UsageError("this client's jobs are already running; call either start() or run()")
-        lifecycle, call = self.start(grace)
+        lifecycle, call = self.start(grace, is_foreground=True)
         with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
             try:
                 call.result()
@@ -67,7 +73,7 @@ class BackgroundJobs:
                 call.call_soon(lifecycle.interrupt)
                 call.wait()
                 raise
-        atexit.unregister(self._stop_at_exit)
+        exit_hooks.unregister(self._stop_at_exit)
 
     def _stop_at_exit(self) -> None:
         with contextlib.suppress(KeyboardInterrupt, SystemExit):
@@ -76,3 +82,23 @@ class BackgroundJobs:
     def _running(self) -> _BackgroundRun | None:
         running = self._started.get()
         return None if running is None or running.call.has_ended else running
+
+
+async def _run_unless_watcher(lifecycle: GracefulShutdown) -> None:
+    """Run the jobs, but leave them to the child if this process turns out to run a reloader."""
+
+    async def stop_in_watcher() -> None:
+        while not reloaders.is_watcher():
+            await asyncio.sleep(reloaders.POLL_S)
+        log.info("this process only restarts the development server; jobs run in the server")
+        lifecycle.stop()
+
+    # Wait before the first run, because a thread that has started cannot be stopped by force. The
+    # check goes on after that, for a program that takes longer to reach its reloader.
+    detection = asyncio.create_task(stop_in_watcher())
+    try:
+        await asyncio.wait({detection}, timeout=reloaders.STARTUP_S)
+        if not detection.done():
+            await lifecycle.run()
+    finally:
+        detection.cancel()

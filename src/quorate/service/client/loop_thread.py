@@ -218,7 +218,13 @@ def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) ->
     be garbage-collected while open, which causes warnings at exit.
     """
     try:
-        loop.run_forever()
+        # asyncio lets `SystemExit` from any task end the loop, for example from a task that a job
+        # has created. Here that would end only this thread, and leave a process that renews no
+        # lease and hangs in every call. The task keeps the exception for whoever awaits it.
+        while True:
+            with contextlib.suppress(SystemExit, KeyboardInterrupt):
+                loop.run_forever()
+                break
         loop.close()
     finally:
         ended.set()

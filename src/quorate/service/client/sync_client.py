@@ -921,7 +921,7 @@ class Client:
             True
         """
         # Custom body: a blocking lock belongs to a thread, and not to a task.
-        return Lock(self._loop, LockSpec(store_of(self._async), name, ttl, wait))
+        return Lock(self, self._loop, LockSpec(store_of(self._async), name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -951,7 +951,7 @@ class Client:
             [True, True]
         """
         # Custom body: as for `lock`.
-        return Lock(self._loop, LockSpec(store_of(self._async), name, ttl, wait, permits))
+        return Lock(self, self._loop, LockSpec(store_of(self._async), name, ttl, wait, permits))
 
     def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
@@ -1090,7 +1090,7 @@ class Client:
         tz: str = "UTC",
         name: str = "",
         ttl: Duration = 10.0,
-        attempts: int = 3,
+        attempts: int = 8,
         backoff: Duration = 1.0,
         catch_up: int = 1,
         time_limit: Duration | None = None,
@@ -1099,9 +1099,11 @@ class Client:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that one of many processes runs it on a cron schedule.
 
-        Each process calls `run` or `start`. The function takes a `JobRun`, or no argument.
-        A regular function runs in its own thread. If the function raises or its process exits, the
-        run is retried. `JobRun.id` is the same for every attempt, so use it as an idempotency key.
+        Each process calls `run` or `start`. The function takes a `JobRun`, or no argument;
+        optional parameters keep their defaults. A regular function runs in its own thread. If the
+        function raises or its process exits, the run is retried.
+
+        `JobRun.id` is the same for every attempt, so use it as an idempotency key.
 
         Args:
             expression: The five fields of cron: minute, hour, day, month and day of the week. `L`
@@ -1110,7 +1112,8 @@ class Client:
             tz: The time zone of the expression, such as "Europe/Berlin".
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
-            attempts: The maximum number of attempts per run. A graceful shutdown does not count.
+            attempts: The maximum number of attempts per run. By default, retries go on for about
+                two minutes, which outlasts a database restart. A graceful shutdown does not count.
             backoff: Seconds before the first retry. The delay then doubles, up to a minute.
             catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
                 are missed if no worker is alive or an earlier run takes too long. With 0, a run is
@@ -1151,9 +1154,10 @@ class Client:
         self,
         interval: Duration,
         *,
+        run_at_start: bool = False,
         name: str = "",
         ttl: Duration = 10.0,
-        attempts: int = 3,
+        attempts: int = 8,
         backoff: Duration = 1.0,
         catch_up: int = 1,
         time_limit: Duration | None = None,
@@ -1168,9 +1172,12 @@ class Client:
 
         Args:
             interval: Seconds from one scheduled time to the next.
+            run_at_start: Also run the job when a worker starts, unless the job is paused. Workers
+                that start at the same time share one such run.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
-            attempts: The maximum number of attempts per run. A graceful shutdown does not count.
+            attempts: The maximum number of attempts per run. By default, retries go on for about
+                two minutes, which outlasts a database restart. A graceful shutdown does not count.
             backoff: Seconds before the first retry. The delay then doubles, up to a minute.
             catch_up: The maximum number of missed runs to backfill, keeping the most recent. Runs
                 are missed if no worker is alive or an earlier run takes too long. With 0, a run is
@@ -1197,6 +1204,7 @@ class Client:
         """
         return self._async.every(
             interval,
+            run_at_start=run_at_start,
             name=name,
             ttl=ttl,
             attempts=attempts,
@@ -1207,19 +1215,29 @@ class Client:
             on_failure=on_failure,
         )
 
-    def wrap_jobs(self, factory: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
-        """Enter a context manager around each job or hook that runs in a thread, in that thread.
+    def add_hook(self, hook: Callable[[Any], contextlib.AbstractContextManager[object]]) -> None:
+        """Enter a context manager around each run of a job, and each message that a relay delivers.
 
-        Each call gets a new thread, so use this to close thread-local database connections.
+        Use this for tracing, error reporting or an application context. The context manager is
+        entered in the thread or task that executes the function, and sees its exception. If the
+        hook raises, the attempt fails. `on_failure` callbacks are not wrapped.
 
         Args:
-            factory: Returns the context manager. Several are entered in the order they were added.
+            hook: Takes the `JobRun`, `SingletonRun` or `OutboxMessage`, and returns a context
+                manager, which must not block. The hook that was added first is the outermost.
+
+        Raises:
+            InvalidType: If `hook` does not take one argument, or is asynchronous.
 
         Example:
-            >>> import decimal
-            >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
+            >>> import contextlib
+            >>> @contextlib.contextmanager
+            ... def announce(subject):
+            ...     print("starting", subject)
+            ...     yield
+            >>> client.add_hook(announce)
         """
-        self._async.wrap_jobs(factory)
+        self._async.add_hook(hook)
 
     @property
     def jobs(self) -> Jobs:

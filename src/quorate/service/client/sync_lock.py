@@ -48,8 +48,8 @@ class Lock(BaseLock):
         False
     """
 
-    def __init__(self, loop: LoopThread, spec: LockSpec) -> None:
-        super().__init__(spec)
+    def __init__(self, client: object, loop: LoopThread, spec: LockSpec) -> None:
+        super().__init__(client, spec)
         self._loop = loop
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:

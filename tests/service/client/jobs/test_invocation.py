@@ -47,7 +47,7 @@ def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Pa
     seen: list[object] = []
 
     @contextlib.contextmanager
-    def wrapper() -> Iterator[None]:
+    def wrapper(_: object) -> Iterator[None]:
         seen.append(threading.current_thread())
         yield
 
@@ -58,7 +58,7 @@ def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Pa
 
     async def body() -> None:
         TENANT.set("shop")
-        client.wrap_jobs(wrapper)
+        client.add_hook(wrapper)
         async with triggered(client, "exits"):
             status = await status_when(client, "exits", lambda status: status.last_run)
         assert status.last_run is not None

@@ -7,6 +7,7 @@ import contextlib
 import itertools
 import random
 import time
+from typing import Any
 
 import pytest
 
@@ -70,7 +71,7 @@ async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(wo
         reported.append((run.attempt, str(error)))
 
     office = Office(world, fails)
-    office.hire("w1", "w2", period_s=10, backoff=2, on_failure=on_failure)
+    office.hire("w1", "w2", attempts=3, period_s=10, backoff=2, on_failure=on_failure)
     await eventually(lambda: reported)
     assert [round(b - a) for a, b in itertools.pairwise(starts)] == [2, 4]
     assert reported == [(3, "no disk")]
@@ -257,3 +258,31 @@ async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     assert f"{run.scheduled:%S %z}" == "00 +0530"
     assert run.id == time.strftime("report/%Y-%m-%dT%H:%MZ", run.scheduled.utctimetuple())
     assert run.name == "report"
+
+
+@simulate(seeds=1)
+async def test_the_default_retries_outlast_a_restart_of_a_database(world: World) -> None:
+    async def query(run: JobRun) -> None:
+        if time.time() - run.scheduled.timestamp() < 100:
+            raise ConnectionError
+
+    office = Office(world, query)
+    office.hire("w1", period_s=10**9, run_at_start=True, ttl=60)
+    await asyncio.sleep(130)
+    assert [each.outcome for each in await office.records()] == [RunOutcome.DONE]
+
+
+@simulate(seeds=3)
+async def test_workers_that_start_together_share_one_run_at_start(world: World) -> None:
+    office = Office(world)
+    options: dict[str, Any] = {"period_s": 10**9, "run_at_start": True}
+    office.hire("w1", "w2", "w3", **options)
+    await asyncio.sleep(8)
+    assert len(office.started) == 1
+    office.hire("w4", **options)
+    await asyncio.sleep(4)
+    assert len(office.started) == 2
+    await office.operator.jobs.pause("report")
+    office.hire("w5", **options)
+    await asyncio.sleep(4)
+    assert len(office.started) == 2

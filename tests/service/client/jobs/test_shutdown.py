@@ -147,7 +147,7 @@ FORK = """
     def note_end():
         print("stopped in the", "parent" if os.getpid() == parent else "child")
 
-    client.wrap_jobs(lambda: (stack := contextlib.ExitStack(), stack.callback(note_end))[0])
+    client.add_hook(lambda _: (stack := contextlib.ExitStack(), stack.callback(note_end))[0])
     client.start()
     wait_for_beat()
     if os.fork():

@@ -12,10 +12,12 @@ for the job's lock, and the holder records what it does in the job's state, one 
 | `repository` | reads and writes that state atomically |
 | `versions` | which definition of a job is active during a rolling deployment |
 | `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
-| `invocation`, `context` | calls the user's function; the argument that it receives |
+| `invocation`, `hooks` | calls the user's function; the context managers around the call |
+| `context`, `signature` | the argument that the function receives, and which parameter gets it |
 | `supervisor` | restarts background tasks after a failure |
 | `monitor`, `job_health` | notice and explain that a job is not running |
 | `shutdown`, `signals` | the grace period, and SIGTERM and Ctrl-C |
+| `reloaders` | keeps jobs out of the watcher process of a development server |
 | `control`, `status` | what operators can do and see |
 
 Invariants:

@@ -78,6 +78,14 @@ class RunContext(LockView):
         """
         return self._signal.poll()
 
+    @property
+    def interrupted(self) -> bool:
+        """Whether the function has seen a request to stop, so that it does not count as done.
+
+        This is for hooks. Unlike reading `should_stop`, reading it has no effect on the run.
+        """
+        return self._signal.is_delivered
+
     def sleep(self, seconds: Duration) -> bool:
         """Block the calling thread for a duration, or until the function should stop.
 

@@ -6,7 +6,8 @@ import asyncio
 import contextlib
 import contextvars
 import inspect
-from collections.abc import Callable, Sequence
+import threading
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import AbstractContextManager
 
 from quorate._util import greenlets
@@ -18,6 +19,11 @@ Wrapper = Callable[[], AbstractContextManager[object]]
 class JobInvocation:
     """Starts a function, and reports when it has finished executing.
 
+    Args:
+        function: The function, with its arguments already bound.
+        wrappers: Entered around the function, in the task or thread that executes it.
+        thread_wrappers: Entered around those, but only if the function runs in a thread.
+
     Attributes:
         task: Finishes with the function. Its result is the function's exception, or None. A
             separate task is used because some libraries leave a task cancelled after a timeout.
@@ -25,11 +31,14 @@ class JobInvocation:
     """
 
     def __init__(
-        self, function: Callable[..., object], args: Sequence[object], wrappers: Sequence[Wrapper]
+        self,
+        function: Callable[[], object],
+        wrappers: Sequence[Wrapper] = (),
+        thread_wrappers: Sequence[Wrapper] = (),
     ) -> None:
         self._function = function
-        self._args = args
         self._wrappers = wrappers
+        self._thread_wrappers = thread_wrappers
         self.is_in_thread = False
         self.task = asyncio.create_task(self._run())
 
@@ -43,48 +52,80 @@ class JobInvocation:
         return not self.is_in_thread and self.task.cancel()
 
     async def _run(self) -> BaseException | None:
-        result: object
         try:
             if inspect.iscoroutinefunction(self._function):
-                result = self._function(*self._args)
+                with entered(self._wrappers):
+                    await self._function()
             else:
-                result = await self._run_in_thread()
-            if inspect.isawaitable(result):  # a plain `def` may be a decorator around a coroutine
-                await result
+                await self._run_in_thread()
         except Exception as error:
             return error
+        except (asyncio.CancelledError, GeneratorExit):
+            raise
+        except BaseException as error:
+            is_main_thread = threading.current_thread() is threading.main_thread()
+            if isinstance(error, KeyboardInterrupt) and is_main_thread:
+                raise  # this is the user's Ctrl-C, which only happened to arrive during the job
+            return _as_failure(error)
         return None
 
-    async def _run_in_thread(self) -> object:
-        # A daemon thread: the interpreter would wait for any other before `atexit` can stop it.
+    async def _run_in_thread(self) -> None:
+        # A daemon thread: the interpreter would wait for any other before the jobs can be stopped.
         context = contextvars.copy_context()
         ended = asyncio.get_running_loop().run_in_executor(THREADS, context.run, self._call_wrapped)
         self.is_in_thread = True
         try:
-            return await ended
+            remainder = await ended
         finally:
             self.is_in_thread = ended.cancelled()  # as when the event loop ends before the thread
+        if remainder is not None:
+            await asyncio.create_task(_await_within(*remainder), context=context)
 
-    def _call_wrapped(self) -> object:
+    def _call_wrapped(self) -> tuple[contextlib.ExitStack, Awaitable[object]] | None:
+        """Call the function in this thread.
+
+        A plain `def` may be a decorator around a coroutine function. Its work then only begins on
+        the event loop, so the awaitable is returned together with the wrappers, which stay open.
+        """
         try:
-            with contextlib.ExitStack() as stack:
-                for wrapper in self._wrappers:
-                    stack.enter_context(wrapper())
-                return self._function(*self._args)
+            with entered(self._thread_wrappers), entered(self._wrappers) as stack:
+                result = self._function()
+                if inspect.isawaitable(result):
+                    return stack.pop_all(), result
         except (SystemExit, KeyboardInterrupt, StopIteration) as error:
             if greenlets.is_patched() and not isinstance(error, StopIteration):
                 greenlets.pass_to_main(error)
-            # The first two would end the event loop, and a future cannot carry the third.
-            raise RuntimeError(f"the function raised {error!r}") from error
+            raise _as_failure(error) from error
+        return None
 
 
-def accepts(function: Callable[..., object], count: int) -> bool:
-    """Whether `function` can be called with `count` positional arguments."""
+async def _await_within(stack: contextlib.ExitStack, work: Awaitable[object]) -> None:
     try:
-        inspect.signature(function).bind(*[None] * count)
-    except TypeError:
-        return False
-    return True
+        with stack:
+            await work
+    except SystemExit as error:
+        raise _as_failure(error) from error
+
+
+def _as_failure(error: BaseException) -> Exception:
+    """Convert an exception that must not reach asyncio into an ordinary failure of the run.
+
+    argparse and click call `sys.exit` after an error. asyncio lets `SystemExit` and
+    `KeyboardInterrupt` end the event loop, which would stop all other jobs and lease renewals too.
+    A future cannot carry `StopIteration` at all.
+    """
+    failure = RuntimeError(f"the function raised {error!r}")
+    failure.__cause__ = error
+    return failure
+
+
+def entered(wrappers: Iterable[Wrapper]) -> contextlib.ExitStack:
+    """Enter the context manager of each wrapper, and return the stack that exits them all."""
+    with contextlib.ExitStack() as stack:
+        for wrapper in wrappers:
+            stack.enter_context(wrapper())
+        return stack.pop_all()
+    raise RuntimeError("a hook failed to start, and an earlier hook suppressed its exception")
 
 
 def describe(error: BaseException) -> str:

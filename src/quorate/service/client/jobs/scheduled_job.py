@@ -33,12 +33,16 @@ class ScheduledJob:
         self._definition = worker.spec.definition
         self._clock = worker.clock
         self._knows_the_time = False
+        self._start_to_serve = worker.spec.defined_at
 
     async def run_once(self) -> None:
         """Wait until something is due, and make one attempt unless another process is faster."""
         if not self._knows_the_time:
             await self._clock.synchronize()
             self._knows_the_time = True
+        if self._start_to_serve is not None:
+            await self._request_run_at_start(self._start_to_serve)
+            self._start_to_serve = None
         await self._wait_until_due()
         async with self._worker.hold_lock() as hold:
             # Usually the previous holder has done the run. This check of the cached state only
@@ -54,6 +58,13 @@ class ScheduledJob:
             else:
                 log.error("job %r: run %s failed: %s", self._name, run.id(self._name), WORKER_LOST)
                 await self._worker.report_failure(self._context(hold, run), LockLost(WORKER_LOST))
+
+    async def _request_run_at_start(self, defined_at: float) -> None:
+        await self._worker.versions.wait_until(lambda state: True)
+        started = self._clock.now() - (time.monotonic() - defined_at)
+        await self._worker.repository.update(
+            lambda state: state.request_at_start(started, self._clock.now())
+        )
 
     async def _wait_until_due(self) -> None:
         versions = self._worker.versions

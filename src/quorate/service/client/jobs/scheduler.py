@@ -15,10 +15,10 @@ from quorate.errors import InvalidValue, UsageError
 from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.core import ClientCore
 from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.status import JobKind
 
 if TYPE_CHECKING:
-    from quorate.service.client.jobs.invocation import Wrapper
     from quorate.service.client.jobs.state import Definition
     from quorate.service.client.jobs.worker import JobSpec, Worker
 
@@ -44,7 +44,7 @@ class Scheduler:
     def __init__(self, store: ClientCore) -> None:
         self._store = store
         self._specs: dict[str, JobSpec] = {}
-        self._wrappers: list[Wrapper] = []
+        self.hooks = Hooks()
         self._running = PerProcess[_Running | None]()
         self._denial = store.health.indicator("jobs")
         self._idleness = store.health.indicator("jobs")
@@ -53,11 +53,6 @@ class Scheduler:
     def is_empty(self) -> bool:
         """Whether no function has been added."""
         return not self._specs
-
-    @property
-    def wrappers(self) -> list[Wrapper]:
-        """The context manager factories that were passed to `add_wrapper`."""
-        return self._wrappers
 
     @property
     def _is_running(self) -> bool:
@@ -69,12 +64,14 @@ class Scheduler:
         definition: Definition,
         ttl_s: float,
         on_failure: Callable[..., object] | None,
+        run_at_start: bool,
     ) -> Callable[[Function], Function]:
         """A decorator that adds a job. Without a `name`, the job has that of its function."""
         from quorate.service.client.jobs.worker import JobSpec
 
         def decorate(function: Function) -> Function:
-            self._add(JobSpec.checked(self._store, name, definition, function, ttl_s, on_failure))
+            options = ttl_s, on_failure, run_at_start
+            self._add(JobSpec.checked(self._store, name, definition, function, *options))
             return function
 
         return decorate
@@ -88,10 +85,6 @@ class Scheduler:
         if spec.name in self._specs:
             raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")
         self._specs[spec.name] = spec
-
-    def add_wrapper(self, factory: Wrapper) -> None:
-        """Enter `factory()` around each call of a plain `def`, in its thread."""
-        self._wrappers.append(factory)
 
     def warn_if_empty(self) -> None:
         """Report it if there is no job to run."""
@@ -165,7 +158,7 @@ class Scheduler:
         from quorate.service.client.jobs.worker import Worker
 
         clock = WallClock(self._store)
-        workers = [Worker(spec, clock, self._wrappers) for spec in self._specs.values()]
+        workers = [Worker(spec, clock, self.hooks) for spec in self._specs.values()]
         for worker in workers:
             is_singleton = worker.spec.definition.kind is JobKind.SINGLETON
             job = Singleton(worker) if is_singleton else ScheduledJob(worker)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import os
 import signal
+import threading
 from collections.abc import Callable
 from typing import Any, Self
 
-from quorate._util.fork import this_process
+STOP_SIGNALS = signal.SIGTERM, signal.SIGINT
 
 
 class StopSignals:
@@ -25,12 +27,12 @@ class StopSignals:
         self.received: int | None = None
         self.main_task: asyncio.Task[Any] | None = None
         self._on_signal = on_signal
-        self._process = this_process()
         self._replaced: dict[int, Any] = {}
 
     def __enter__(self) -> Self:
         self.main_task = _main_task_of(signal.getsignal(signal.SIGINT))
-        for number in (signal.SIGTERM, signal.SIGINT):
+        _active.append(self)
+        for number in STOP_SIGNALS:
             handler = signal.getsignal(number)
             if handler in (signal.SIG_DFL, signal.default_int_handler) or _main_task_of(handler):
                 self._replaced[number] = handler
@@ -44,14 +46,44 @@ class StopSignals:
         for number, handler in self._replaced.items():
             if signal.getsignal(number) == self._handle:  # the program may have replaced ours
                 signal.signal(number, handler)
+        if self in _active:  # not in a forked child, which has exited all blocks already
+            _active.remove(self)
 
     def _handle(self, number: int, _frame: object) -> None:
-        if self._process.is_current:
-            self.received = number
-            self._on_signal()
-        else:  # a job's forked child, as in a multiprocessing pool, must still end
-            self.__exit__()
-            signal.raise_signal(number)
+        self.received = number
+        self._on_signal()
+
+
+# A job's forked child, such as a worker of a multiprocessing pool, must not keep these handlers:
+# `terminate()` would not end it, and the job would wait for it forever while holding its lock.
+# Restoring them in the child is not enough. Python discards the signals that a child has caught
+# before its fork hooks run, so a `terminate()` directly after `start()` would be lost. The signals
+# are therefore blocked during the fork, and stay pending until the original handlers are back.
+_active: list[StopSignals] = []
+_forking = threading.local()  # `mask` is the signal mask of the thread before its fork
+
+
+def _block_signals() -> None:
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS) if _active else None
+
+
+def _unblock_signals() -> None:
+    if (mask := getattr(_forking, "mask", None)) is not None:
+        signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+
+
+def _restore_handlers() -> None:
+    try:
+        while _active:
+            _active[-1].__exit__()
+    finally:
+        _unblock_signals()
+
+
+if hasattr(os, "register_at_fork"):  # Windows cannot fork
+    os.register_at_fork(
+        before=_block_signals, after_in_parent=_unblock_signals, after_in_child=_restore_handlers
+    )
 
 
 def _main_task_of(handler: object) -> asyncio.Task[Any] | None:

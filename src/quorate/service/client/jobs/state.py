@@ -39,7 +39,7 @@ LEAP_MAX_S = 60.0
 """The same limit if the cursor jumped there over missed times, which suggests a clock jump."""
 REASON_MAX = 500
 
-MISSED = "missed: no worker was available at the scheduled time"
+MISSED = "missed: no worker was available, or an earlier run had not finished"
 PAUSED = "the job was paused"
 WORKER_LOST = "the worker died or lost the lock"
 
@@ -157,6 +157,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         failures: How many runs in a row have failed.
         recorded: How many records have been written.
         new_records: The records that are to be written with this state. Never stored in it.
+        start_requested: When a starting worker last requested a run; see `request_at_start`.
     """
 
     name: str
@@ -173,6 +174,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     failures: int = 0
     recorded: int = 0
     new_records: list[RunRecord] = []
+    start_requested: float = 0.0
 
     # Changes by operators and deployments.
 
@@ -206,6 +208,16 @@ class JobState(msgspec.Struct, omit_defaults=True):
             self.is_restart_due = True
         elif not any(run.trigger and run.started is None for run in self.runs):
             self.runs.append(Run(float(math.floor(now)), trigger))
+
+    def request_at_start(self, worker_started: float, now: float) -> None:
+        """Request a run for a starting worker, unless one was requested since its start."""
+        # Four workers that start together must cause one run, and not four. Each of them has
+        # started before the first request is written, so that request serves all of them. A
+        # request far in the future was made by a wrong clock, and must not suppress later ones.
+        is_served = worker_started <= self.start_requested <= now + LEAP_MAX_S
+        if not is_served and not self.is_paused:
+            self.start_requested = now
+            self.trigger(f"start-{round(now * 1000) % 2**32:08x}", now)
 
     # From the schedule to the queue.
 

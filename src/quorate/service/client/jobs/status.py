@@ -48,7 +48,7 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         worker: The process of the last attempt, as "host:pid"; empty if the run was skipped.
         outcome: Whether the run succeeded, failed or was skipped.
         reason: The exception, or why the run was skipped or stopped; otherwise empty.
-        triggered: Whether `jobs.trigger` requested the run.
+        triggered: Whether `jobs.trigger` or `run_at_start` requested the run.
         count: How many scheduled times the record stands for. Counting stops at 10,000.
         last_scheduled: The last of these times if there are several; otherwise None.
     """

@@ -13,7 +13,8 @@ import inspect
 import logging
 import os
 import socket
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Sequence
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from typing import Any, NamedTuple
 
 from quorate._util import clock as boot_clock
@@ -22,9 +23,11 @@ from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.core import ClientCore
 from quorate.service.client.health.registry import HealthIndicator
 from quorate.service.client.jobs.context import RunContext, StopReason, StopSignal
-from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, accepts
+from quorate.service.client.jobs.hooks import Hooks
+from quorate.service.client.jobs.invocation import JobInvocation
 from quorate.service.client.jobs.job_health import JobHealth
 from quorate.service.client.jobs.repository import JobRepository
+from quorate.service.client.jobs.signature import accepts, bind_run, run_parameter
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.jobs.supervisor import supervise
 from quorate.service.client.jobs.versions import JobVersions
@@ -38,13 +41,20 @@ HOOK_MAX_S = 60.0
 
 
 class JobSpec(NamedTuple):
-    """A decorated function and the arguments of its decorator."""
+    """A decorated function and the arguments of its decorator.
+
+    Attributes:
+        run_parameter: The parameter of the function that receives the run, if any.
+        defined_at: With `run_at_start`, the `time.monotonic()` of the decoration; otherwise None.
+    """
 
     name: str
     definition: Definition
     lock: LockSpec
     function: Callable[..., object]
     on_failure: Callable[..., object] | None
+    run_parameter: inspect.Parameter | None
+    defined_at: float | None
 
     @classmethod
     def checked(
@@ -55,19 +65,20 @@ class JobSpec(NamedTuple):
         function: Callable[..., object],
         ttl_s: float,
         on_failure: Callable[..., object] | None,
+        run_at_start: bool,
     ) -> JobSpec:
         """Build a spec. Raises TypeError or ValueError for a job that could never run."""
         name = name or getattr(function, "__name__", "")
         if not name:  # such as functools.partial
             raise InvalidType(f"{function!r} has no __name__; pass name= to the decorator")
-        if not (accepts(function, 1) or accepts(function, 0)):
-            raise InvalidType(f"job {name!r} must take no arguments, or one argument for its run")
+        parameter = run_parameter(name, function)
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
             raise InvalidType(f"job {name!r} must not be a generator: its body would never execute")
         if on_failure is not None and not accepts(on_failure, 2):
             raise InvalidType(f"on_failure of job {name!r} must take two arguments: run and error")
         lock = LockSpec(store, name, ttl_s)
-        return cls(name, definition, lock, function, on_failure)
+        defined_at = time.monotonic() if run_at_start else None
+        return cls(name, definition, lock, function, on_failure, parameter, defined_at)
 
 
 class LockHold:
@@ -121,7 +132,7 @@ class Worker:
         denial: Resolves to the error if the client's user lacks permission to run the job.
     """
 
-    def __init__(self, spec: JobSpec, clock: WallClock, wrappers: Sequence[Wrapper]) -> None:
+    def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks) -> None:
         store = spec.lock.store
         self.spec = spec
         self.clock = clock
@@ -130,7 +141,7 @@ class Worker:
         self.health = JobHealth(store.health, spec.name, spec.definition, spec.lock.ttl_s)
         self.stopping = asyncio.Event()
         self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
-        self._wrappers = wrappers
+        self._hooks = hooks
         self._hold: LockHold | None = None
         self._queued_at: float | None = None
 
@@ -263,10 +274,10 @@ class Worker:
     ) -> BaseException | None:
         """Call the function while `monitors` run concurrently. Returns its exception, if any."""
         self.health.work.recover()
-        function = self.spec.function
+        function = bind_run(self.spec.function, self.spec.run_parameter, run)
         tasks = [asyncio.create_task(each) for each in (self._cancel_if_lost(hold), *monitors)]
         call = hold.call = JobInvocation(
-            function, [run] if accepts(function, 1) else [], self._wrappers
+            function, self._hooks.wrappers_for(run), self._hooks.thread_wrappers
         )
         if hold.signal.reason is not None:  # shutdown began while the attempt was being recorded
             hold.cancel(hold.signal.reason)
@@ -294,7 +305,8 @@ class Worker:
             self.health.report_failure(error)
         if self.spec.on_failure is None:
             return
-        call = JobInvocation(self.spec.on_failure, [run, error], self._wrappers)
+        callback = functools.partial(self.spec.on_failure, run, error)
+        call = JobInvocation(callback, thread_wrappers=self._hooks.thread_wrappers)
         try:
             await asyncio.wait({call.task}, timeout=HOOK_MAX_S)
         finally:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import abc
 import math
-from typing import Self
+from collections.abc import Callable
+from typing import Any, Self
 
-from quorate.errors import InvalidValue
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.store_ids import lineage_of
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.recipes.lock_ownership import Hold, Holds, Owner, claim
@@ -71,8 +72,9 @@ class LockView(abc.ABC):
 class BaseLock(LockView):
     """A lock object. Each thread or task that shares the object sees its own acquisition."""
 
-    def __init__(self, spec: LockSpec) -> None:
+    def __init__(self, client: object, spec: LockSpec) -> None:
         super().__init__(spec)
+        self._client = client
         self._holds = Holds(spec)
         self._viewed: Hold | None = None  # set only in the object that `as` binds
 
@@ -80,6 +82,18 @@ class BaseLock(LockView):
         permits = f" permits={self._spec.permits}" if self._spec.permits > 1 else ""
         state = f"held token={self.token}" if self.held else "not held"
         return f"<{type(self).__name__} {self.name!r}{permits} {state}>"
+
+    def __reduce__(self) -> tuple[Callable[..., Self], tuple[object, ...]]:
+        spec = self._spec
+        # The copy would not hold the lock. A task that received it from inside a `with` block would
+        # work unprotected, or would wait forever for the parent that is waiting for the task.
+        if self._holds.is_any_held:
+            raise InvalidType(
+                f"cannot pickle lock {spec.name!r} while it is held; pass its token instead, or a "
+                "new lock object for the other process to acquire"
+            )
+        wait = None if spec.wait_s == math.inf else spec.wait_s
+        return _recreate, (self._client, spec.name, spec.permits, spec.ttl_s, wait)
 
     @property
     def expires_in(self) -> float:
@@ -107,3 +121,7 @@ class BaseLock(LockView):
         view = object.__new__(type(self))
         view.__dict__ = {**self.__dict__, "_viewed": hold}
         return view
+
+
+def _recreate(client: Any, name: str, permits: int, ttl: float, wait: float | None) -> Any:
+    return client.semaphore(name, permits, ttl=ttl, wait=wait)  # a lock has one permit

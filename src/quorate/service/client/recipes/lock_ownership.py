@@ -79,6 +79,11 @@ class Holds:
         self._holds: list[Hold] = []  # oldest first
         self._contenders: WeakSet[Any] = WeakSet()
 
+    @property
+    def is_any_held(self) -> bool:
+        """Whether any thread or task of this process holds the lock through this object."""
+        return any(hold.contender.held for hold in self._holds.copy())
+
     def note_attempt(self, owner: Owner) -> None:
         """Record that `owner` has tried to acquire the lock."""
         self._contenders.add(owner)

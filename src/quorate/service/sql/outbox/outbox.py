@@ -144,7 +144,7 @@ class Outbox:
         """
         # Imported here, so that programs that only send start faster.
         from quorate.service.client.async_client import runner_of, store_of
-        from quorate.service.client.jobs.invocation import accepts
+        from quorate.service.client.jobs.signature import accepts
         from quorate.service.client.sync_client import async_client_of
         from quorate.service.sql.outbox.relay import Relay, RelaySpec
 
@@ -174,7 +174,7 @@ class Outbox:
 
             @owner.singleton(self.name, ttl=ttl)
             async def relay(run: SingletonRun) -> None:
-                await Relay(spec, run, runner_of(owner).wrappers).serve(store_of(owner))
+                await Relay(spec, run, runner_of(owner).hooks).serve(store_of(owner))
 
             return function
 

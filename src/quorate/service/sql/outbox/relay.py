@@ -15,7 +15,7 @@ import inspect
 import logging
 import math
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -25,7 +25,8 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.jobs.context import SingletonRun
-from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, describe
+from quorate.service.client.jobs.hooks import Hooks
+from quorate.service.client.jobs.invocation import JobInvocation, describe, entered
 from quorate.service.sql.connection import resolve
 from quorate.service.sql.fence import fence
 from quorate.service.sql.outbox.relay_connection import RelayConnection
@@ -87,10 +88,10 @@ class Relay:
     drives them.
     """
 
-    def __init__(self, spec: RelaySpec, run: SingletonRun, wrappers: Sequence[Wrapper]) -> None:
+    def __init__(self, spec: RelaySpec, run: SingletonRun, hooks: Hooks) -> None:
         self._spec = spec
         self._run = run
-        self._wrappers = () if spec.is_async else wrappers
+        self._hooks = hooks
         self._status: OutboxStatus | None = None
         self._counted_s = -math.inf
         self._retrying: dict[str, str] = {}  # the id and the latest error of each such message
@@ -103,7 +104,7 @@ class Relay:
         try:
             if self._spec.is_async:
                 await self._work()
-            elif error := await JobInvocation(self._work_in_thread, (), ()).task:
+            elif error := await JobInvocation(self._work_in_thread).task:
                 raise error
         finally:
             publishing.cancel()
@@ -195,9 +196,7 @@ class Relay:
 
     async def _deliver(self, batch: list[OutboxMessage]) -> Results:
         results = Results()
-        with contextlib.ExitStack() as stack:
-            for wrapper in self._wrappers:  # such as Django's, which closes broken connections
-                stack.enter_context(wrapper())
+        with entered(() if self._spec.is_async else self._hooks.thread_wrappers):
             deadline = time.monotonic() + BATCH_MAX_S
             for message in batch:
                 if self._run.should_stop or time.monotonic() > deadline:
@@ -205,7 +204,8 @@ class Relay:
                 if results.holds_back(message):
                     continue
                 try:
-                    await self._call(message)
+                    with entered(self._hooks.wrappers_for(message)):
+                        await self._call(message)
                 except Exception as error:
                     results.failed.append(self._failure(message, error))
                 else:

@@ -35,6 +35,7 @@ class OutboxMessage(NamedTuple):
         created: When the message was sent, by the sender's clock.
         failures: How many deliveries have raised an exception since it was sent or requeued.
         error: A description of the most recent such exception, or None.
+        outbox: The name of the outbox.
     """
 
     id: str
@@ -43,6 +44,7 @@ class OutboxMessage(NamedTuple):
     created: datetime
     failures: int
     error: str | None
+    outbox: str
 
 
 class MessageTable:
@@ -92,7 +94,7 @@ class MessageTable:
             f"ORDER BY number LIMIT {limit}",
             *(self._outbox, now, self._outbox, now),
         )
-        return [_message(row) for row in rows]
+        return [_message(row, self._name) for row in rows]
 
     def _key_is_free(self) -> str:
         """Return the SQL condition that no message with the same key awaits a retry or is dead."""
@@ -124,7 +126,9 @@ class MessageTable:
     async def dead(self, limit: int) -> list[OutboxMessage]:
         """Return the oldest messages that have used up their delivery attempts."""
         query = f"{_SELECT} WHERE outbox = ? AND due = {NEVER} ORDER BY number LIMIT ?"
-        return [_message(row) for row in await self._sql.fetch(query, self._outbox, limit)]
+        return [
+            _message(row, self._name) for row in await self._sql.fetch(query, self._outbox, limit)
+        ]
 
     async def requeue(self, id: str) -> bool:
         """Make a dead message due. Return whether there was one."""
@@ -139,7 +143,7 @@ class MessageTable:
         return await self._sql.execute(statement, id, self._outbox) == 1
 
 
-def _message(row: Row) -> OutboxMessage:
+def _message(row: Row, outbox: str) -> OutboxMessage:
     id, key, payload, created, failures, error = row
     sent = datetime.fromtimestamp(created / 1000, UTC)
-    return OutboxMessage(id, key, decode_json(payload, Any), sent, failures, error)
+    return OutboxMessage(id, key, decode_json(payload, Any), sent, failures, error, outbox)

@@ -1,0 +1,69 @@
+"""Decides from a function's signature whether, and how, the function receives its run."""
+
+from __future__ import annotations
+
+import functools
+import inspect
+import re
+from collections.abc import Callable
+from inspect import Parameter
+
+from quorate.errors import InvalidType
+
+# Annotations are matched as text, because evaluating them fails for names under TYPE_CHECKING.
+_RUN_TYPE = re.compile(r"\b(JobRun|SingletonRun)\b")
+_SCALAR_TYPE = re.compile(r"(<class ')?(bool|int|float|str|bytes)\b")
+
+
+def run_parameter(job: str, function: Callable[..., object]) -> Parameter | None:
+    """The parameter that receives the run, if any. Raises InvalidType if there cannot be a call."""
+    parameters = [
+        each
+        for each in inspect.signature(function).parameters.values()
+        if each.kind not in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+    ]
+    # An optional parameter gets the run only if it asks for it. Given `def purge(dry_run=False)`,
+    # passing the run would make `dry_run` true, and each run would be recorded as done although
+    # it had purged nothing.
+    wanted = [each for each in parameters if each.default is Parameter.empty or _is_for_run(each)]
+    if not wanted:
+        return None
+    first = wanted[0]
+    is_positional = first.kind is not Parameter.KEYWORD_ONLY
+    can_be_run = _is_for_run(first) or (
+        is_positional and not _SCALAR_TYPE.match(str(first.annotation))
+    )
+    if len(wanted) > 1 or not can_be_run:
+        raise InvalidType(
+            f"job {job!r} must have no required arguments other than its run, got "
+            f"({', '.join(map(str, wanted))}); give them defaults, or use functools.partial"
+        )
+    return first
+
+
+def _is_for_run(parameter: Parameter) -> bool:
+    if parameter.annotation is Parameter.empty:
+        return parameter.name == "run" and parameter.default in (None, Parameter.empty)
+    return bool(_RUN_TYPE.search(str(parameter.annotation)))
+
+
+def bind_run(
+    function: Callable[..., object], parameter: Parameter | None, run: object
+) -> Callable[[], object]:
+    """The function with `run` bound to the result of `run_parameter`."""
+    if parameter is None:
+        return function
+    if parameter.name == next(iter(inspect.signature(function).parameters)) and (
+        parameter.kind is not Parameter.KEYWORD_ONLY
+    ):
+        return functools.partial(function, run)  # a decorator may not forward keywords
+    return functools.partial(function, **{parameter.name: run})
+
+
+def accepts(function: Callable[..., object], count: int) -> bool:
+    """Whether `function` can be called with `count` positional arguments."""
+    try:
+        inspect.signature(function).bind(*[None] * count)
+    except TypeError:
+        return False
+    return True
