@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from quorate.errors import ProtocolBug, UsageError
+from quorate.kernel import Kind
 from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Simulated, all_labs, find_lab
 from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
 from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
@@ -38,9 +39,6 @@ CORRECT_IN_THE_LAB = {
     "lease.keeps_grants",  # grants expire after 200 ms, so keeping them delays nobody for long
 }
 """The mutants whose missing check does not matter for the lab's task."""
-
-MISSED: set[str] = set()
-"""The mutants that are wrong, but pass. docs/reference/labs.md lists them."""
 
 MUTANTS = {
     f"{lab.name}.{mutant.name}": mutant
@@ -85,7 +83,8 @@ def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Pat
     lab = find_lab(name)
     file = skeleton(tmp_path, name)
     worlds = [world_for(file, case) for stage in lab.stages for case in stage.cases]
-    terms = {each.name for each in (*lab.stages, *(p for w in worlds for p in w.properties))}
+    judged = [prop for world in worlds for prop in world.properties if prop.kind != Kind.SOMETIMES]
+    terms = {each.name for each in (*lab.stages, *judged)}
     handout = starter_files(lab)[HANDOUT]
     assert [term for term in terms if f"**{term}**" not in handout] == []
 
@@ -126,6 +125,7 @@ def test_raft_passes_a_short_form() -> None:
         ("two_phase_commit.works_on", "all-schedules"),
         ("paxos.forgets_vote", "crashes"),
         ("replicated_store.forgets_votes", "crashes"),
+        ("replicated_store.accepts_late", "split-brain"),
         ("lease.without_fencing", "loss"),
         ("generals.listens_too_long", "all-schedules"),
         ("two_phase_commit.changes_its_mind", "sockets"),
@@ -133,10 +133,7 @@ def test_raft_passes_a_short_form() -> None:
 )
 def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> None:
     lab, _, name = mutant.partition(".")
-    chosen = stage_of(lab, stage)
-    if isinstance(chosen, OnSockets):
-        chosen = msgspec.structs.replace(chosen, restarts=())
-    grade = chosen.grade(write_solution(tmp_path, lab, name))
+    grade = stage_of(lab, stage).grade(write_solution(tmp_path, lab, name))
     assert (grade.mark, grade.violated) == (Mark.FAILED, MUTANTS[mutant].breaks)
 
 
@@ -145,6 +142,25 @@ def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Pat
     stage = stage_of("two_phase_commit", "all-schedules")
     assert stage.grade(file).mark is Mark.PASSED
     assert msgspec.structs.replace(stage, states_max=10).grade(file).mark is Mark.CUT_SHORT
+
+
+def test_a_search_that_runs_out_of_time_is_cut_short(tmp_path: Path) -> None:
+    endless = Exhaustive(
+        name="all", summary="", states_max=10**9, cpu_s=0.2
+    )  # ballots keep growing
+    grade = endless.grade(write_solution(tmp_path, "paxos"))
+    assert grade.mark is Mark.CUT_SHORT
+    assert "0.2 s" in grade.detail
+
+
+def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:
+    """The proposer decides after its third timeout, but the checker allows only one."""
+    timers = (PROPOSES, "ctx.set_timer('.', 1)")
+    waits = "ctx.output(Decided('red')) if timer == '...' else ctx.set_timer(timer + '.', 1)"
+    file = skeleton(tmp_path, "paxos", timers, ("pass\n", f"{waits}\n"))
+    grade = stage_of("paxos", "all-schedules").grade(file)
+    assert grade.mark is Mark.CUT_SHORT
+    assert "decision is reachable" in grade.detail
 
 
 def test_the_limit_on_messages_is_exact(tmp_path: Path) -> None:
@@ -208,8 +224,8 @@ def test_each_mutant_fails_with_the_property_that_it_breaks(mutant: str, tmp_pat
     stages = [stage for stage in find_lab(lab).stages if not isinstance(stage, OnSockets)]
     grades = ((stage.name, stage.grade(file)) for stage in stages)
     stage, grade = next((each for each in grades if not each[1].mark.passes), (None, None))
-    print(stage)
-    if mutant in CORRECT_IN_THE_LAB | MISSED:
+    print(f"{mutant} fails at {stage}")
+    if mutant in CORRECT_IN_THE_LAB:
         assert grade is None
     else:
         assert grade is not None

@@ -110,7 +110,7 @@ def grade_command(
     """Grade a solution, stage by stage. A failed stage shows a short run that breaks a property.
 
     The exit code is 0 if all stages count as passed, and 1 if one fails. A search that is cut
-    short without finding a violation counts as passed, and says how far it went.
+    short without finding a violation counts as passed, and is marked as such.
     """
     file = str(_solution_file(solution))
     expected = None if lab is None else find_lab(lab)
@@ -193,6 +193,6 @@ def _print_ending(report: LabReport) -> None:
         if stage.trace:
             print(f"Open it in the playground: quorate play {shlex.quote(stage.trace)}")
     cut_short = [stage.stage for stage in report.stages if stage.mark is Mark.CUT_SHORT]
-    caveat = f" ({', '.join(cut_short)} only as far as it was checked)" if cut_short else ""
+    caveat = f" ({', '.join(cut_short)} was cut short)" if cut_short else ""
     print()
     terminal.say(f"Stages passed: {report.score} of {len(report.stages)}{caveat}")

@@ -14,7 +14,7 @@ import os
 import signal
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from multiprocessing.connection import Connection
 from multiprocessing.process import BaseProcess
 from pathlib import Path
@@ -26,6 +26,7 @@ from quorate.cli.workbench.shrink_report import print_shrunk
 from quorate.errors import QuorateError, UsageError
 from quorate.kernel import Kind, Trace, forget, noted
 from quorate.workbench import display
+from quorate.workbench.labs.cpu_limit import CpuLimitReached, cpu_limit
 from quorate.workbench.labs.lab import lab_of
 from quorate.workbench.labs.report import StageReport
 from quorate.workbench.labs.stages import Grade, Mark
@@ -192,24 +193,10 @@ def _shrink(trace: Trace) -> Shrunk | None:
     if trace.header.executor != "sim" or trace.header.violated is None:
         return None
     try:
-        with _interrupted_after(SHRINK_CPU_S):
+        with cpu_limit(SHRINK_CPU_S):
             return shrink(trace)
-    except (UsageError, KeyboardInterrupt):  # for example, if the failure needs long delays
+    except (UsageError, CpuLimitReached):  # for example, if the failure needs long delays
         return None
-
-
-@contextlib.contextmanager
-def _interrupted_after(cpu_s: float) -> Iterator[None]:
-    """Raise KeyboardInterrupt after some processor time. `shrink` then returns its best result."""
-    if sys.platform == "win32":
-        yield
-        return
-    signal.signal(signal.SIGPROF, signal.default_int_handler)
-    signal.setitimer(signal.ITIMER_PROF, cpu_s)
-    try:
-        yield
-    finally:
-        signal.setitimer(signal.ITIMER_PROF, 0)
 
 
 def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | None) -> None:

@@ -2,7 +2,17 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, NodeId, Output, Process, World, instance
+from quorate.kernel import (
+    Actor,
+    Context,
+    Message,
+    NodeId,
+    Output,
+    Process,
+    World,
+    instance,
+    sometimes,
+)
 from quorate.properties import delivery
 from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.harness import limited
@@ -123,6 +133,12 @@ class Chatter(Actor):
             ctx.output(delivery.Delivered(1, self.delivered, output.text))
 
 
+_someone_is_reached = sometimes(
+    "n3 delivers a text",
+    lambda view: any(node == "n3" for node, _ in view.outputs(delivery.Delivered)),
+)
+
+
 def _member(roles: Roles, node: NodeId) -> Actor:
     members = tuple(instance(name, "cast") for name in NODES)
     return roles.create("member", instance(node, "cast"), members=members)
@@ -137,14 +153,14 @@ def world(roles: Roles, texts: int = 4) -> World:
 def small(roles: Roles) -> World:
     """n1 multicasts two texts and n2 one, for the checker."""
     nodes = (
-        Process(name, (Chatter(name, texts), limited(_member(roles, name), timeouts=0)))
+        Process(name, (Chatter(name, texts), limited(_member(roles, name), timeouts=1)))
         for name, texts in zip(NODES, (2, 1, 0), strict=True)
     )
     return World(
         processes=tuple(nodes),
-        properties=PROPERTIES[:-1],
+        properties=(*PROPERTIES[:-1], _someone_is_reached),
         crashable=frozenset(),
-        bounds=("no timer of a member expires",),
+        bounds=("one timeout for each member",),
     )
 
 

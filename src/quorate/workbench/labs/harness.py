@@ -56,7 +56,7 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
     return msgspec.structs.replace(prop, holds=holds)
 
 
-def limited(actor: Actor, timeouts: int, unreachable: Iterable[NodeId] = ()) -> Actor:
+def limited(actor: Actor, timeouts: int | None, unreachable: Iterable[NodeId] = ()) -> Actor:
     """Limit what an actor can do, so that the model checker has fewer states to explore.
 
     A solution that retries with ever higher numbers has infinitely many states. The limits only
@@ -65,7 +65,7 @@ def limited(actor: Actor, timeouts: int, unreachable: Iterable[NodeId] = ()) -> 
 
     Args:
         actor: One of the student's actors.
-        timeouts: How many of its timers may expire between two starts.
+        timeouts: How many of its timers may expire between two starts, or None for any number.
         unreachable: The actors to which all its messages are lost.
 
     Returns:
@@ -80,7 +80,7 @@ def limited(actor: Actor, timeouts: int, unreachable: Iterable[NodeId] = ()) -> 
 @functools.cache
 def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
     def step(self: Any, event: Event) -> tuple[Actor, tuple[Effect, ...]]:
-        if type(core(event)) is Timeout:
+        if type(core(event)) is Timeout and self.timeouts_left is not None:
             if not self.timeouts_left:
                 return self, ()
             self = msgspec.structs.replace(self, timeouts_left=self.timeouts_left - 1)
@@ -89,12 +89,12 @@ def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
             effect
             for effect in effects
             if not (type(effect) is Send and effect.to in unreachable)
-            and not (type(effect) is SetTimer and not after.timeouts_left)
+            and not (type(effect) is SetTimer and after.timeouts_left == 0)
         )
 
     return msgspec.defstruct(
         base.__name__,
-        [("timeouts_left", int, 0)],
+        [("timeouts_left", int | None, None)],
         bases=(base,),
         module=base.__module__,
         namespace={"step": step},

@@ -170,7 +170,7 @@ def small(roles: Roles, crashes: str = "a1") -> World:
     return msgspec.structs.replace(
         base,
         processes=tuple(limited(actor, timeouts=3) for actor in base.processes),
-        properties=base.properties[:-1],
+        properties=(*base.properties[:-1], lease.held),
         crashable=frozenset({crashes}),
         clocks=CLOCKS,
         bounds=("three timeouts for each node", "one crash"),
@@ -224,6 +224,7 @@ LAB = Lab(
             name="all-schedules",
             summary="Two clients, one acceptor, and one crash of the acceptor or the resource.",
             cases=(Case("small"), Case("small", {"crashes": "r"})),
+            states_max=300_000,
         ),
         MessageCost(
             name="cost",

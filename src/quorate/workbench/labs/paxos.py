@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import NodeId, View, World
+from quorate.kernel import Actor, NodeId, Send, Start, View, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped, limited, with_inputs
@@ -114,22 +114,33 @@ def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
     )
 
 
-def small(roles: Roles, retries: bool = False) -> World:
-    """Two proposers whose majorities share only a2, for the checker.
+SCENES: dict[str, dict[NodeId, tuple[int, tuple[NodeId, ...]]]] = {
+    "crash": {"p1": (0, ("a3",)), "p2": (0, ("a1",))},
+    "retries": {"p1": (1, ("a3",)), "p2": (1, ("a1",))},
+    "three": {"p1": (0, ("a1",)), "p2": (0, ()), "p3": (0, ("a1",))},
+    "triangle": {"p1": (1, ("a3",)), "p2": (0, ("a1",)), "p3": (1, ("a2",))},
+}
+"""For each proposer of a small world: its retries, and the acceptors that it cannot reach."""
 
-    Either p1 may retry once, or any node may crash once.
-    """
-    base = world(roles, proposers=2)
-    unreachable: dict[NodeId, tuple[NodeId, ...]] = {"p1": ("a3",), "p2": ("a1",)}
+
+def small(roles: Roles, scene: str = "crash") -> World:
+    """One of `SCENES`, for the checker. Only the scene "crash" has a crash."""
+    limits = SCENES[scene]
+    base = world(roles, proposers=len(limits))
+
+    def limit(actor: Actor) -> Actor:
+        if actor.me not in limits:
+            return limited(actor, timeouts=0)
+        retries, unreachable = limits[actor.me]
+        starts_at_once = any(type(effect) is Send for effect in actor.step(Start())[1])
+        return limited(actor, retries if starts_at_once else retries + 1, unreachable)
+
     return msgspec.structs.replace(
         base,
-        processes=tuple(
-            limited(actor, int(retries and actor.me in VALUES), unreachable.get(actor.me, ()))
-            for actor in base.processes
-        ),
-        properties=base.properties[:-1],
-        crashes=0 if retries else 1,
-        bounds=("each proposer reaches two acceptors", "one timeout each or one crash"),
+        processes=tuple(map(limit, base.processes)),
+        properties=(*base.properties[:-1], consensus.decision),
+        crashes=int(scene == "crash"),
+        bounds=("some links lose everything", "one crash, or at most one retry per proposer"),
     )
 
 
@@ -174,8 +185,9 @@ LAB = Lab(
         ),
         Exhaustive(
             name="all-schedules",
-            summary="Two proposers, with a timeout each or with one crash at any point.",
-            cases=(Case("small"), Case("small", {"retries": True})),
+            summary="Two or three proposers, with retries or with one crash at any point.",
+            cases=tuple(Case("small", {"scene": scene}) for scene in SCENES),
+            states_max=1_500_000,
             reduce=True,
         ),
         MessageCost(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import random
+
 import msgspec
 
 from quorate.kernel import Actor, Context, Message, NodeId, World
@@ -13,6 +15,7 @@ from quorate.workbench.labs.harness import Stopped, limited
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.sim import Faults
 
 HANDOUT = """
     Build a key-value store on three replicas that behaves like a single copy, and
@@ -178,6 +181,19 @@ def busy(roles: Roles) -> World:
     return _world(replicas, [Client("c1", 30, reads_first=False, target=0, pause_ms=(0, 0))])
 
 
+def split_brain(roles: Roles, requests: int = 12) -> World:
+    """n1 and n2 reach only n3, which never tries to lead, so they keep replacing each other."""
+    base = world(roles, requests=requests)
+    n1, n2, n3, *clients = base.processes
+    replicas = limited(n1, None, ["n2"]), limited(n2, None, ["n1"]), limited(n3, timeouts=0)
+    return msgspec.structs.replace(
+        base,
+        processes=(*replicas, *clients),
+        properties=PROPERTIES[:-1],
+        crashable=frozenset({"n3"}),
+    )
+
+
 def small(roles: Roles) -> World:
     """c1 appends at n1 and c2 reads at n2, which reach each other only by n3, for the checker."""
     replicas = [
@@ -191,6 +207,18 @@ def small(roles: Roles) -> World:
         properties=PROPERTIES[:-1],
         crashes=0,
         bounds=("one timeout at n1 and n2, which cannot reach each other", "no retries"),
+    )
+
+
+def _late_and_restarting(draw: random.Random) -> Faults:
+    """Late messages and quick restarts, but no loss, so that both leaders commit requests."""
+    return Faults(
+        delay=0.3,
+        duplicate=0.3,
+        extra_delay_us=draw.choice((100_000, 1_500_000, 1_500_000)),
+        crash_rate=draw.choice((0.0, 3.0, 10.0)),
+        down_ms=(1, 5),
+        unsafe_ms=8_000,
     )
 
 
@@ -211,7 +239,7 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("replica",),
-    worlds={"main": world, "busy": busy, "small": small},
+    worlds={"main": world, "busy": busy, "split_brain": split_brain, "small": small},
     stages=(
         Simulated(
             name="no-faults",
@@ -232,12 +260,20 @@ LAB = Lab(
             faults=crashing,
             runs=150,
         ),
+        Simulated(
+            name="split-brain",
+            summary="n1 and n2 cannot reach each other. Both reach n3, which crashes often, and "
+            "whose timers never expire; here only the invariants must hold. Every third run has a "
+            "complete network instead.",
+            cases=(Case("split_brain"), Case("split_brain"), Case()),
+            faults=_late_and_restarting,
+            runs=150,
+        ),
         Exhaustive(
             name="all-schedules",
             summary="One append and one read, at two replicas that may both try to lead.",
             cases=(Case("small"),),
-            states_max=30_000,
-            reduce=True,
+            states_max=50_000,
         ),
         MessageCost(
             name="cost",

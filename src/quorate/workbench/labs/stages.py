@@ -12,6 +12,7 @@ import msgspec
 from quorate.errors import ProtocolBug
 from quorate.kernel import Header, Kind, NodeId, Output, Trace, World
 from quorate.protocols import build_world
+from quorate.workbench.labs.cpu_limit import CpuLimitReached, cpu_limit
 from quorate.workbench.labs.fault_models import FaultModel, no_faults
 from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
 from quorate.workbench.sim import Faults, Run, simulate
@@ -138,19 +139,24 @@ class Simulated(Stage, frozen=True, kw_only=True):
 class Exhaustive(Stage, frozen=True, kw_only=True):
     """A stage that model-checks the invariants: it explores every schedule of a small world.
 
-    If the search reaches `states_max` without finding a violation, the stage is marked "cut short".
-    The student gets credit, and the report says how far the search went. The stage also simulates
-    the world "main" once without faults, so that a solution that does nothing fails.
+    If a search reaches a limit without finding a violation, the stage is marked "cut short": the
+    student gets credit, and the report says that the check is incomplete. The same happens if no
+    state satisfies a `sometimes` property, which shows that the world's bounds are too tight for
+    this design. The stage also simulates the world "main" once without faults, so that a solution
+    that does nothing fails.
 
     Attributes:
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
         cases: The configurations, each of which is searched.
         states_max: The most states to explore in each configuration.
+        cpu_s: The most seconds of processor time for each configuration. A design with expensive
+            states would otherwise fail by the stage's timeout although it is correct.
         reduce: Whether to skip the steps that no property can observe, as `check` does.
     """
 
     states_max: int = 100_000
+    cpu_s: float = 15.0
     reduce: bool = False
 
     def grade(self, file: str) -> Grade:
@@ -161,32 +167,43 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         progress = Simulated(name=self.name, summary="", faults=no_faults, runs=1).grade(file)
         if not progress.mark.passes:
             return progress
-        results = []
+        states = 0
+        bounds: dict[str, None] = {}
+        gaps = []
         for case in self.cases:
             world = world_for(file, case)
-            invariants = tuple(prop for prop in world.properties if prop.kind is Kind.ALWAYS)
-            result = check(
-                msgspec.structs.replace(world, properties=invariants),
-                header=header_for(file, case, "check"),
-                states_max=self.states_max,
-                reduce=self.reduce,
-            )
-            if result.violation is not None:
-                return violation(result.violation.name, result.violation.trace)
-            results.append(result)
-        states = sum(result.distinct for result in results)
-        bounds = dict.fromkeys(bound for result in results for bound in result.bounds)
-        within = f"; bounds: {'; '.join(bounds)}" if bounds else ""
-        if depths := [result.depth for result in results if result.exit_code]:
+            checked = (prop for prop in world.properties if prop.kind is not Kind.EVENTUALLY)
+            try:
+                with cpu_limit(self.cpu_s):
+                    result = check(
+                        msgspec.structs.replace(world, properties=tuple(checked)),
+                        header=header_for(file, case, "check"),
+                        states_max=self.states_max,
+                        reduce=self.reduce,
+                    )
+            except CpuLimitReached:
+                gaps.append(f"stopped after {self.cpu_s:g} s of processor time")
+                continue
+            for verdict in result.verdicts:
+                if verdict.trace is not None:
+                    return violation(verdict.name, verdict.trace)
+            states += result.distinct
+            bounds |= dict.fromkeys(result.bounds)
+            if result.violation is not None:  # a Sometimes property, which has no counterexample
+                gaps.append(f"never got to {result.violation.name!r} within the bounds")
+            elif result.exit_code:
+                gaps.append(f"stopped after {result.distinct:,} states")
+        if gaps:
             return Grade(
                 Mark.CUT_SHORT,
-                f"no invariant is violated in the first {states:,} states, to a depth of about "
-                f"{min(depths)}; longer schedules were not checked{within}",
+                f"no violation was found, but not all schedules were checked: {len(gaps)} of "
+                f"{len(self.cases)} searches {', or '.join(dict.fromkeys(gaps))}",
             )
+        within = f" ({'; '.join(bounds)})" if bounds else ""
         return Grade(Mark.PASSED, f"the invariants hold in all {states:,} states{within}")
 
     def extent(self) -> str:
-        return f"model checking, up to {self.states_max * len(self.cases):,} states"
+        return "model checking"
 
 
 class MessageCost(Stage, frozen=True, kw_only=True):

@@ -138,7 +138,7 @@ def small(roles: Roles, votes_no: str = "") -> World:
     return msgspec.structs.replace(
         base,
         processes=tuple(limited(actor, timeouts=2) for actor in base.processes),
-        properties=base.properties[:-1],
+        properties=(*base.properties[:-1], *(() if votes_no else (commit.nontriviality,))),
         bounds=("two timeouts for each start of a node", "one crash"),
     )
 
@@ -185,7 +185,7 @@ LAB = Lab(
             name="cost",
             summary="Three participants commit, without faults.",
             cases=(Case("calm"),),
-            messages_max=12,
+            messages_max=15,
         ),
         OnSockets(name="sockets", summary="The same actors run in real time.", restarts=("tm",)),
     ),
