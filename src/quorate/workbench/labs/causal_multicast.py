@@ -128,9 +128,10 @@ class Chatter(Actor):
             ctx.set_timer("multicast", MULTICAST_MS)
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        if isinstance(output, Deliver):
-            self.delivered += 1
-            ctx.output(delivery.Delivered(1, self.delivered, output.text))
+        if not isinstance(output, Deliver):
+            return ctx.ignore(f"expected the output Deliver, got {output!r}")
+        self.delivered += 1
+        ctx.output(delivery.Delivered(1, self.delivered, output.text))
 
 
 _someone_is_reached = sometimes(

@@ -128,7 +128,7 @@ class Application(detection.Detector):
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if not isinstance(output, Suspect | Trust):
-            return
+            return ctx.ignore(f"expected the output Suspect or Trust, got {output!r}")
         node = runner_of(output.peer)
         if isinstance(output, Suspect) != (node in self.suspected):
             self.suspected ^= {node}

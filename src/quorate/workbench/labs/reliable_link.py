@@ -129,10 +129,11 @@ class Consumer(Actor):
     counts: Map[NodeId, int] = Map()
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        if isinstance(output, Deliver):
-            node = runner_of(output.sender) or output.sender
-            self.counts = self.counts.put(node, (self.counts.get(node) or 0) + 1)
-            ctx.output(link.Delivered(node, self.counts[node], output.item))
+        if not isinstance(output, Deliver):
+            return ctx.ignore(f"expected the output Deliver, got {output!r}")
+        node = runner_of(output.sender) or output.sender
+        self.counts = self.counts.put(node, (self.counts.get(node) or 0) + 1)
+        ctx.output(link.Delivered(node, self.counts[node], output.item))
 
 
 def world(roles: Roles, senders: int = 2, items: int = 10) -> World:

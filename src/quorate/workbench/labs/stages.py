@@ -275,8 +275,10 @@ def header_for(file: str, case: Case, executor: str) -> Header:
 
 
 def violation(name: str | None, trace: Trace | None) -> Grade:
-    """Return the grade for a violated property."""
-    return Grade(Mark.FAILED, f"violates {name}", name, trace)
+    """Return the grade for a violated property, or for an exception in a handler."""
+    error = str(name).removeprefix("no step fails ")
+    detail = f"violates {name}" if error == name else f"a handler raised an exception {error}"
+    return Grade(Mark.FAILED, detail, name, trace)
 
 
 def _simulate(world: World, seed: int, faults: Faults, header: Header | None = None) -> Run:
