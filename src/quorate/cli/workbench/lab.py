@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import shlex
 from collections.abc import Iterator
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated
 
@@ -112,6 +113,8 @@ def grade_command(
     The exit code is 0 if all stages count as passed, and 1 if one fails. A search that is cut
     short without finding a violation counts as passed, and is marked as such.
     """
+    if find_spec("numpy") is None:  # the checker's stage would fail, as if by the student's fault
+        raise ModuleNotFoundError(name="numpy")
     file = str(_solution_file(solution))
     expected = None if lab is None else find_lab(lab)
     with contextlib.closing(LabWorker(file, timeout)) as worker:
