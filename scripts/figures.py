@@ -27,11 +27,12 @@ from playwright.sync_api import sync_playwright
 from docsite import DOCS, ROOT
 from docsite.diagrams import FONT, sequence
 from docsite.measurements import load_result
+from quorate.kernel import Header
+from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.playground.api import Playground
 from quorate.workbench.playground.server import PlaygroundServer
-from quorate.workbench.traces.diagram_model import build_diagram
 
 BLUE = "#4f6bed"
 GREY = "#7d8590"
@@ -130,8 +131,9 @@ def takeover() -> str:
 def counterexample() -> str:
     """The shortest run in which Paxos decides two values if proposers ignore earlier votes."""
     world = build_world("paxos", mutant="ignores_votes")
-    trace = next(verdict.trace for verdict in check(world).verdicts if verdict.trace)
-    svg = sequence(build_diagram(trace, world.processes), column=126, lost=False)
+    header = Header(protocol="paxos", mutant="ignores_votes", executor="check")
+    trace = next(each.trace for each in check(world, header=header).verdicts if each.trace)
+    svg = sequence(explained_diagram(trace), column=126, lost=False)
     return svg.replace(">", f">{THEME}", 1) + "\n"
 
 

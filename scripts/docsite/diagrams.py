@@ -8,17 +8,21 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from html import escape
-from itertools import cycle
+from itertools import cycle, groupby
 from typing import NamedTuple
 
 from quorate.kernel import Choice, Crash, Start, Timeout, brief, core
 from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
+from quorate.workbench.traces.text_diagram import FACT_MARK, step_marks
 
 ACCENTS = ("#3b82f6", "#d97706", "#a855f7", "#0d9488", "#ec4899", "#8a8f1a", "#64748b")
 GREEN = "#16a34a"
 RED = "#ef4444"
+AMBER = "#d97706"
+GUTTER = 44
+"""The width of the column with the numbers of steps, in pixels."""
 FONT = "ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace"
 LETTER = 7.3
 """The width of a letter of FONT at 12 px."""
@@ -107,16 +111,21 @@ class _Mark(NamedTuple):
 def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: bool = True) -> str:
     """A run as a sequence diagram, with a row for each event. A long run loses its middle.
 
-    `lost` says whether to draw the messages that never arrive.
+    `lost` says whether to draw the messages that never arrive. If the run has an explanation,
+    its steps are numbered, and those that the explanation refers to are highlighted.
     """
-    rows = [row for step in run.steps for row in _rows(run, step)]
-    if not lost:
-        rows = [row for row in rows if isinstance(row, _Mark) or row.received is not None]
-    x = [column // 2 + 10 + column * lane for lane in range(len(run.nodes))]
-    width = column * len(x) + 20
-    if len(rows) > rows_max:
-        omitted = _Mark(len(x) // 2, f"… {len(rows) - rows_max:,} events omitted …")
-        rows = [*rows[:4], omitted, *rows[4 - rows_max :]]
+    marks = step_marks(run)
+    numbered: list[tuple[int | None, Sent | _Mark]] = [
+        (index, row)
+        for index, step in enumerate(run.steps)
+        for row in (*_rows(run, step),) or ((_Mark(step.node, step.title),) * (index in marks))
+        if lost or isinstance(row, _Mark) or row.received is not None
+    ]
+    gutter = GUTTER if run.explanation else 10
+    x = [column // 2 + gutter + column * lane for lane in range(len(run.nodes))]
+    width = column * len(x) + gutter + 10
+    numbered = _without_middle(numbered, rows_max, marks, len(x) // 2)
+    rows = [row for _, row in numbered]
     colours = _colours(row for row in rows if isinstance(row, Sent))
     height = 24 * len(rows) + 44
 
@@ -124,8 +133,19 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
     for name, lane_x in zip(run.nodes, x, strict=True):
         shapes.append(_line(lane_x, 24, lane_x, height, opacity=0.35))
         shapes.append(_text(lane_x, 15, name, bold=True))
-    for number, row in enumerate(rows):
+    for number, (index, row) in enumerate(numbered):
         y = 52 + 24 * number
+        if index in marks:
+            colour = RED if marks[index] == FACT_MARK else AMBER
+            band = f'y="{y - 18}" width="{width}" height="24"'
+            shapes.insert(0, f'<rect {band} fill="{colour}" opacity="0.13"/>')
+        if (
+            run.explanation
+            and index is not None
+            and (not number or numbered[number - 1][0] != index)
+        ):
+            step = f"{index + 1}{marks.get(index, '')}"
+            shapes.append(_text(4, y - 2, step, anchor="start", bold=index in marks))
         if isinstance(row, _Mark):
             text = _shorten(row.text, width)
             half = len(text) * LETTER / 2
@@ -133,8 +153,11 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
             shapes.append(_text(middle, y, text, row.colour, bold=row.colour != "currentColor"))
             continue
         start, end = x[row.source], x[row.target]
-        label = brief(row.msg).removesuffix("()")
-        shapes.append(_text((start + end) / 2, y - 5, _shorten(label, abs(end - start))))
+        label, compact = run.labels(row)
+        fits = len(label) * LETTER <= abs(end - start)
+        shapes.append(
+            _text((start + end) / 2, y - 5, label if fits else _shorten(compact, abs(end - start)))
+        )
         if row.received is None:
             end += 16 if end < start else -16
             shapes.append(_line(start, y, end, y, colours[row.name], dashed=True))
@@ -142,6 +165,19 @@ def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: boo
         else:
             shapes.append(_arrow(start, y, end, y, colours[row.name], label))
     return _svg(width, height, "The events of a run, from top to bottom", shapes)
+
+
+def _without_middle(
+    rows: list[tuple[int | None, Sent | _Mark]], rows_max: int, marked: Container[int], lane: int
+) -> list[tuple[int | None, Sent | _Mark]]:
+    """Omit rows from the middle of a long run, except for those of marked steps."""
+    if len(rows) <= rows_max:
+        return rows
+    kept = rows[:4]
+    for is_marked, group in groupby(rows[4 : 4 - rows_max], key=lambda row: row[0] in marked):
+        some = list(group)
+        kept += some if is_marked else [(None, _Mark(lane, f"… {len(some):,} events omitted …"))]
+    return kept + rows[4 - rows_max :]
 
 
 def _rows(run: SpaceTime, step: Step) -> Iterator[Sent | _Mark]:
@@ -153,12 +189,12 @@ def _rows(run: SpaceTime, step: Step) -> Iterator[Sent | _Mark]:
             yield _Mark(step.node, "✖ crash", RED)
         case Start(recovered=True):
             yield _Mark(step.node, "▲ restart")
-        case Timeout(timer=timer):
+        case Timeout(timer=timer) if not step.is_byzantine:
             yield _Mark(step.node, f"timeout: {brief(timer)}")
         case Choice(key=key, value=value):
             yield _Mark(step.node, f"{key}={brief(value)}")
     for _, output in step.outputs:
-        yield _Mark(step.node, f"● {brief(output)}", GREEN)
+        yield _Mark(step.node, f"● {step.show(output)}", GREEN)
     for message in (run.messages[number] for number in step.sent):
         if message.received is None and not message.local:
             yield message

@@ -9,12 +9,14 @@ from docsite.diagrams import sequence
 from docsite.markup import block, escape, figure, fill
 from docsite.playground import play_link
 from quorate.protocols import find
+from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.playground.links import fragment_of
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
-from quorate.workbench.trace_world import world_of
-from quorate.workbench.traces.diagram_model import build_diagram
+from quorate.workbench.traces.text_explanation import explanation_text
+
+TEXT_WIDTH = 88
 
 
 def pages(should_run: Callable[[Claim], bool]) -> dict[str, str]:
@@ -74,7 +76,9 @@ def _finding(finding: Finding) -> str:
     if finding.command:
         body.append(block(finding.command, "sh"))
     if finding.trace is not None:
-        run = build_diagram(finding.trace, world_of(finding.trace.header).processes)
+        run = explained_diagram(finding.trace)
+        if run.explanation is not None:
+            body.append(block(explanation_text(run, TEXT_WIDTH, with_source=False), "text"))
         body.append(figure(sequence(run)))
     if not body:
         return f"{title}\n{{ .finding }}\n"

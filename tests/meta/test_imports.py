@@ -96,7 +96,11 @@ MAY_IMPORT: dict[str, set[str]] = {
         *CORE, "workbench.adversary", "workbench.lint", "workbench.mutants", "workbench.traces",
     },
     "workbench.display": {
-        *CATALOGUE, "workbench.trace_world", "workbench.traces",
+        *CATALOGUE, "workbench.explanation", "workbench.trace_world", "workbench.traces",
+    },
+    "workbench.explanation": {
+        "kernel", "workbench.adversary", "workbench.lint", "workbench.mutants", "workbench.sim",
+        "workbench.trace_world", "workbench.traces",
     },
     "workbench.trace_world": {*CATALOGUE, "workbench.adversary", "workbench.mutants"},
     "workbench.labs": {*CORE, "workbench"},

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -15,6 +15,7 @@ from quorate.kernel.parameters import unquoted
 
 if TYPE_CHECKING:
     from quorate.kernel import Trace
+    from quorate.workbench.traces.diagram_model import SpaceTime
 
 PROTOCOL_HELP = "One of quorate protocols, or your own FILE.py."
 
@@ -67,21 +68,27 @@ def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
     return settings
 
 
-def print_steps(lines: Sequence[str], last: int | None, hint: str, loop: int | None = None) -> None:
+def print_steps(
+    lines: Sequence[str],
+    last: int | None,
+    hint: str,
+    loop: int | None = None,
+    marks: Mapping[int, str] = {},
+) -> None:
     """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
-    on, counted from 0, they repeat forever."""
+    on, counted from 0, they repeat forever. `marks` are printed next to the numbers of steps."""
     first = 0 if last is None else max(0, len(lines) - last)
     if first:
         print(f"      … {first} earlier steps; {hint}")
     for number, line in enumerate(lines[first:], start=first + 1):
         if number - 1 == loop:
             print("   ↻  from here on, forever")
-        print_step(number, line)
+        print_step(number, line, marks.get(number - 1, " "))
 
 
-def print_step(number: int, line: str) -> None:
+def print_step(number: int, line: str, mark: str = " ") -> None:
     """Print one step of a narration."""
-    print(wrapped(f"{number:4}  {line}", " " * 8))
+    print(wrapped(f"{number:4}{mark} {line}", " " * 8))
 
 
 def print_warnings(warnings: Iterable[str]) -> None:
@@ -95,24 +102,51 @@ def lines_of(trace: Trace) -> tuple[str, ...]:
     return tuple(record.line for record in trace.records)
 
 
-def print_diagram(trace: Trace, lines_max: int = 0) -> None:
-    """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
-    from quorate.workbench.trace_world import world_of
-    from quorate.workbench.traces.diagram_model import build_diagram
+def narration(diagram: SpaceTime) -> tuple[str, ...]:
+    """The steps of a diagram for a reader, one line each."""
+    return tuple(" | ".join((step.line, *step.lost)) for step in diagram.steps)
+
+
+def print_diagram(trace: Trace, lines_max: int = 0) -> SpaceTime:
+    """Print and return a space-time diagram; with `lines_max`, only its first and last lines."""
+    from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.traces.text_diagram import text_diagram
 
-    diagram = build_diagram(trace, world_of(trace.header).processes)
+    diagram = explained_diagram(trace)
     print(text_diagram(diagram, width(), lines_max))
+    return diagram
+
+
+def print_run(trace: Trace, lines_max: int = 0, last: int | None = None, hint: str = "") -> None:
+    """Print the diagram of a run, its steps, and the explanation of its violation, if any.
+
+    `lines_max` limits the diagram as in `print_diagram`, and `last` the steps as in `print_steps`.
+    """
+    from quorate.workbench.traces.text_diagram import step_marks
+
+    diagram = print_diagram(trace, lines_max)
+    print()
+    print_steps(narration(diagram), last, hint, trace.header.loop, step_marks(diagram))
+    print_explanation(diagram)
+
+
+def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
+    """Print why a run violates its property, after an empty line. Prints nothing if it does not."""
+    from quorate.workbench.traces.text_explanation import explanation_text
+
+    if diagram.explanation is not None:
+        print(f"\n{explanation_text(diagram, width(), with_source)}")
 
 
 def write_trace(trace: Trace, path: Path) -> None:
     """Write a trace file in the format that its name sets. Warns if it cannot be replayed."""
     from quorate.kernel import messages_of
+    from quorate.workbench.explanation import explained_diagram
     from quorate.workbench.trace_world import world_of
     from quorate.workbench.traces import export, reader
 
     processes = world_of(trace.header).processes
-    export.write_trace(trace, processes, path)
+    export.write_trace(trace, processes, path, explained_diagram)
     if export.is_replayable(path):
         try:
             reader.message_union(messages_of(processes))

@@ -104,9 +104,7 @@ def _reduce_advice(result: Result) -> str:
 def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
     """Print a run that the checker has found. `reduced`: there may be a shorter one."""
     print(f"\n{verdict.name} is violated{_detail(verdict, trace, reduced)}:\n")
-    display.print_diagram(trace)
-    print()
-    display.print_steps(display.lines_of(trace), None, "", trace.header.loop)
+    display.print_run(trace)
     if path is None:
         print("\nTo save this run, add --trace T.json; to repeat it: quorate replay T.json")
     elif is_replayable(path):

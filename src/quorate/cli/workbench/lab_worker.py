@@ -211,7 +211,5 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
         verdict = Verdict(str(grade.violated), Kind.ALWAYS.value, Status.VIOLATED, trace=trace)
         print_counterexample(verdict, trace, path, reduced=True)
     else:
-        display.print_diagram(trace, LINES_DRAWN)
-        print()
-        display.print_steps(display.lines_of(trace), STEPS_SHOWN, "the playground has them all")
+        display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")
     display.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))

@@ -6,21 +6,25 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
+from msgspec.structs import replace
 
 from quorate._util import terminal
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.workbench import display
+from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replayer import load_recording, replay
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge, starts_of
+from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.reader import is_spec_trace, read_header, read_trace
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
+from quorate.workbench.traces.text_explanation import step_text
 
 STEPS_SHOWN = 60
 LINES_DRAWN = 40
@@ -43,6 +47,10 @@ def replay_command(
     everything: Annotated[
         bool, typer.Option("--all", help=f"Print every step, not only the last {STEPS_SHOWN}.")
     ] = False,
+    step: Annotated[
+        int | None,
+        typer.Option(min=1, metavar="N", help="Print only step N, with the source of its handler."),
+    ] = None,
     written: display.TraceFile = None,
     model: Model = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
@@ -59,6 +67,10 @@ def replay_command(
     With --model, the log of any system, as JSON lines, is checked against a specification. The exit
     code is 0 if it allows every line, 1 if not, 2 if that is unknown.
     """
+    if step is not None and (model or json or len(traces) > 1 or not _is_of_world(traces[0])):
+        raise UsageError(
+            "--step requires one trace of actors from check or simulate, without --model or --json"
+        )
     if model is not None:
         if len(traces) > 1 or written is not None:
             raise UsageError("--model takes one log, in the order in which it happened")
@@ -76,11 +88,20 @@ def replay_command(
         return _replay_recordings(traces, everything, written, json)
     if len(traces) > 1:
         raise UsageError("several files can be merged only if each is from a live node")
-    return _replay_trace(traces[0], headers[0], everything, written, json)
+    return _replay_trace(traces[0], headers[0], everything, step, written, json)
+
+
+def _is_of_world(path: Path) -> bool:
+    return not is_spec_trace(path) and read_header(path).executor != "runtime"
 
 
 def _replay_trace(
-    trace: Path, header: Header, everything: bool, written: Path | None, json: bool
+    trace: Path,
+    header: Header,
+    everything: bool,
+    step: int | None,
+    written: Path | None,
+    json: bool,
 ) -> int:
     if not header.protocol:
         raise UsageError(
@@ -96,6 +117,9 @@ def _replay_trace(
     # Properties that show only at the end of a run (progress, a state at rest) were checked when it
     # was recorded; equal steps lead to an equal end.
     violated = outcome.violated or header.violated
+    judged = replace(recorded, header=replace(header, violated=violated))
+    if step is not None and step > len(recorded.records):
+        raise UsageError(f"--step must be at most {len(recorded.records)}, got {step}")
     if written is not None:
         display.write_trace(recorded, written)
     if json:
@@ -108,11 +132,13 @@ def _replay_trace(
             }
         )
     else:
-        if not outcome.difference:
-            display.print_diagram(recorded, 0 if everything else LINES_DRAWN)
-            print()
         shown = None if everything else STEPS_SHOWN
-        display.print_steps(outcome.lines, shown, "--all prints them", header.loop)
+        if outcome.difference:
+            display.print_steps(outcome.lines, shown, "--all prints them", header.loop)
+        elif step is not None:
+            print(step_text(explained_diagram(judged, world), step - 1, terminal.width()))
+        else:
+            display.print_run(judged, 0 if everything else LINES_DRAWN, shown, "--all prints them")
         print()
         if outcome.difference:
             terminal.say(f"The replay differs from the trace at {outcome.difference}")
@@ -144,7 +170,7 @@ def _replay_recordings(
         terminal.print_json({"protocol": protocol, "steps": steps, "difference": where})
         return 1 if where else 0
     lines = 0 if everything else LINES_DRAWN
-    print(text_diagram(build_diagram(merged, nodes), terminal.width(), lines))
+    print(text_diagram(build_diagram(merged, nodes, Notation()), terminal.width(), lines))
     print()
     if where:
         terminal.say(f"This is not what the actors do. {where}")

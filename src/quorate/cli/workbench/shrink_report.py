@@ -12,9 +12,11 @@ from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import Trace
 from quorate.workbench import display
+from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim import Shrunk, faults_in, shrink
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.export import is_replayable
+from quorate.workbench.traces.text_diagram import step_marks, text_diagram
 
 STEPS_SHOWN = 30
 """The most steps to print after the last fault: the run may go on without end."""
@@ -59,17 +61,20 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
         + "".join(f"; {name}={value}" for name, value in header.settings.items())
     )
     print()
-    first = msgspec.structs.replace(trace, records=trace.records[: shrunk.after + STEPS_SHOWN])
-    display.print_diagram(first)
+    diagram = explained_diagram(trace)
+    shown = msgspec.structs.replace(diagram, steps=diagram.steps[: shrunk.after + STEPS_SHOWN])
+    print(text_diagram(shown, terminal.width()))
     print()
-    lines = display.lines_of(first)
-    display.print_steps(lines[: shrunk.after], None, "")
+    lines = display.narration(shown)
+    marks = step_marks(diagram)
+    display.print_steps(lines[: shrunk.after], None, "", marks=marks)
     if len(lines) > shrunk.after:
         print("      From here on, there are no faults:")
         for number, line in enumerate(lines[shrunk.after :], start=shrunk.after + 1):
-            display.print_step(number, line)
+            display.print_step(number, line, marks.get(number - 1, " "))
         if later := len(trace.records) - len(lines):
             print(f"      … {later:,} later steps; --trace FILE keeps them")
+    display.print_explanation(diagram)
     print()
     faults = faults_in(world_of(header), trace)
     print("Faults that matter:" if faults else "No fault is needed.")

@@ -270,11 +270,11 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
     else:
         if shrunk is not None:
             print_shrunk(shrunk, path)
-        elif run.violated or path is not None:
-            display.print_diagram(trace, LINES_DRAWN)
+        elif run.violated:
+            display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "--trace FILE keeps them all")
             print()
-        if run.violated and shrunk is None:
-            display.print_steps(display.lines_of(trace), STEPS_SHOWN, "--trace FILE keeps them all")
+        elif path is not None:
+            display.print_diagram(trace, LINES_DRAWN)
             print()
         verdict = f"violates {run.violated}" if run.violated else "holds"
         if run.bounded:

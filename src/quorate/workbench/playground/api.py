@@ -102,7 +102,7 @@ class Playground:
             "fragment": fragment_of(run),
             "notice": notice,
             "setup": self._setup(run.header),
-            **page_state(session),
+            **page_state(session, run.header),
         }
 
     def _admit(self, header: Header) -> None:

@@ -5,9 +5,21 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import Actor, Crash, Emit, Map, Note, brief, plan_of, roles_of, unwrapped
+from quorate.kernel import (
+    Actor,
+    Crash,
+    Emit,
+    Header,
+    Map,
+    Note,
+    brief,
+    plan_of,
+    roles_of,
+    unwrapped,
+)
 from quorate.workbench.adversary import Traitor
 from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
+from quorate.workbench.explanation import explain
 from quorate.workbench.playground.moves import (
     CrashNode,
     Cut,
@@ -23,34 +35,57 @@ from quorate.workbench.playground.moves import (
     StartNode,
 )
 from quorate.workbench.playground.session import Session
-from quorate.workbench.playground.verdicts import verdicts
+from quorate.workbench.playground.verdicts import Status, Verdict, verdicts
 from quorate.workbench.sim.trace_executor import ExecutedNode
 from quorate.workbench.traces.diagram_model import Step
+from quorate.workbench.traces.explanation import Explanation
+from quorate.workbench.traces.handler_source import handler_source
+from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.step_descriptions import describe_effects
 
 Data = dict[str, Any]
 
 
-def page_state(session: Session) -> Data:
+def page_state(session: Session, header: Header) -> Data:
     """The nodes, the messages in flight, the properties and the space-time diagram."""
+    # Use a copy, so that the names of digests depend on the moves and not on earlier requests.
+    show = session.notation.copy()
+    properties = verdicts(session)
+    last = session.log[-1] if session.log else None
     return {
         "now_ms": session.now_ms,
-        "nodes": [_node(session, node) for node in session.nodes],
-        "in_flight": [_message(session, number) for number in session.in_flight],
+        "nodes": [_node(session, node, show) for node in session.nodes],
+        "in_flight": [_message(session, number, show) for number in session.in_flight],
         "cuts": sorted(sorted(cut) for cut in session.cuts),
         "heal": _button("Repair all links", Heal()) if session.cuts else None,
-        "properties": verdicts(session),
+        "properties": properties,
+        "explanations": [
+            _explanation(session, header, verdict, show)
+            for verdict in properties
+            if verdict.status is Status.VIOLATED
+        ],
+        "source": handler_source(last.before, last.event) if isinstance(last, Step) else (),
         "broken_assumptions": list(session.broken_assumptions),
-        "rows": [_row(entry) for entry in session.log],
+        "rows": [_row(entry, show) for entry in session.log],
         "arrows": [_arrow(session, number) for number in range(len(session.messages))],
     }
+
+
+def _explanation(session: Session, header: Header, verdict: Verdict, show: Notation) -> Explanation:
+    if verdict.name in session.violations:
+        moves, actors = session.violations[verdict.name]
+    else:  # like the verdict, assume that the nodes that are down stay down
+        moves = len(session.log)
+        hosts = session.execution.hosts
+        actors = {name: role for name, role in session.execution.roles().items() if hosts[name].up}
+    return explain(session.world, header, verdict.name, session.log[:moves], actors, show)
 
 
 def _button(label: str, move: Move, obstacle: str | None = None) -> Data:
     return {"label": label, "move": move, "obstacle": obstacle}
 
 
-def _node(session: Session, node: ExecutedNode) -> Data:
+def _node(session: Session, node: ExecutedNode, show: Notation) -> Data:
     me = node.initial.me
     lane = session.nodes.index(node)
     reachable = [
@@ -75,10 +110,10 @@ def _node(session: Session, node: ExecutedNode) -> Data:
         "name": me,
         "up": node.up,
         "traitor": not is_faithful(node.actor),
-        "roles": [_role(node, role) for role in roles_of(node.actor)],
-        "output": brief(outputs[-1]) if outputs else None,
+        "roles": [_role(node, role, show) for role in roles_of(node.actor)],
+        "output": show(outputs[-1]) if outputs else None,
         "time_left": time_left,
-        "events": list(_event_buttons(session, node)),
+        "events": list(_event_buttons(session, node, show)),
         "faults": faults,
         "links": [_button(other, Cut(me, (other,))) for other in reachable],
     }
@@ -94,7 +129,7 @@ def _crash_buttons(node: ExecutedNode) -> Iterator[Data]:
         yield _button("Crash, losing lazy writes", CrashNode(me, Loss(forgets=node.losable())))
 
 
-def _event_buttons(session: Session, node: ExecutedNode) -> Iterator[Data]:
+def _event_buttons(session: Session, node: ExecutedNode, show: Notation) -> Iterator[Data]:
     def of(role: str) -> str:
         return "" if role == node.initial.me else f"{role}: "
 
@@ -106,11 +141,11 @@ def _event_buttons(session: Session, node: ExecutedNode) -> Iterator[Data]:
         label = f"Fire {brief(timer)}"
         if role in session.world.byzantine:
             to, message = session.world.byzantine[role][int(str(timer))]
-            label = f"Tell {to} {brief(message)}"
+            label = f"Tell {to} {show(message)}"
         yield _button(of(role) + label, Fire(role, timer), obstacle)
 
 
-def _role(node: ExecutedNode, role: Actor) -> Data:
+def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
     first = next(each for each in roles_of(node.initial) if each.me == role.me)
     plan = plan_of(type(role))
     hidden = {"me", *(MEMORY if isinstance(role, Strategy) else ())}
@@ -118,10 +153,12 @@ def _role(node: ExecutedNode, role: Actor) -> Data:
     defaults = len(role.__struct_defaults__)
     required = role.__struct_fields__[: len(role.__struct_fields__) - defaults]
     durability = dict.fromkeys(plan.stable, "stable") | dict.fromkeys(plan.lazy, "lazy")
+    logs = {row.field: row for row in show.logs(role)}
     fields = [
         {
             "name": name,
-            "value": _field_text(getattr(role, name)),
+            "value": _field_text(getattr(role, name), show),
+            "slots": logs.get(name),
             "durability": durability.get(name),
             # A field without a default that keeps its value is configuration, not state.
             "is_configuration": name in required
@@ -135,14 +172,14 @@ def _role(node: ExecutedNode, role: Actor) -> Data:
     return {"name": role.me, "kind": kind.__name__, "fields": fields}
 
 
-def _field_text(value: object) -> str:
+def _field_text(value: object, show: Notation) -> str:
     """A map gets a line for each entry."""
     if isinstance(value, Map) and value:
-        return "\n".join(f"{brief(key)}: {brief(item)}" for key, item in value.sorted())
-    return brief(value)
+        return "\n".join(f"{show(key)}: {show(item)}" for key, item in value.sorted())
+    return show(value)
 
 
-def _message(session: Session, number: int) -> Data:
+def _message(session: Session, number: int, show: Notation) -> Data:
     message = session.messages[number]
     sender = session.nodes[message.source].initial.me
     return {
@@ -152,7 +189,7 @@ def _message(session: Session, number: int) -> Data:
         "source": message.source,
         "target": message.target,
         "name": message.name,
-        "text": brief(message.msg),
+        "text": show(message.msg),
         "forged": number in session.forged,
         "buttons": [
             _button("Deliver", Deliver(number), session.obstacle(number)),
@@ -160,21 +197,21 @@ def _message(session: Session, number: int) -> Data:
             _button("Duplicate", Duplicate(number)),
         ],
         "lies": [
-            _button(brief(forgery), Lie(sender, number, index))
+            _button(show(forgery), Lie(sender, number, index))
             for index, forgery in enumerate(session.forgeries(number))
         ],
     }
 
 
-def _row(entry: Step | Note) -> Data:
+def _row(entry: Step | Note, show: Notation) -> Data:
     if isinstance(entry, Note):
         return {"node": None, "title": entry.note, "details": [], "outputs": [], "crash": False}
     others = (effect for effect in entry.effects if not isinstance(unwrapped(effect), Emit))
     return {
         "node": entry.node,
         "title": entry.title,
-        "details": [*entry.changes, *describe_effects(others)],
-        "outputs": [brief(output) for _, output in entry.outputs],
+        "details": [*entry.changes, *describe_effects(others, show), *entry.lost],
+        "outputs": [show(output) for _, output in entry.outputs],
         "crash": isinstance(entry.event, Crash),
     }
 

@@ -15,6 +15,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import (
+    Actor,
     At,
     Choice,
     Crash,
@@ -56,6 +57,7 @@ from quorate.workbench.playground.moves import (
 )
 from quorate.workbench.sim.trace_executor import ExecutedNode, Execution, Impossible
 from quorate.workbench.traces.diagram_model import Sent, Step
+from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.step_descriptions import Link, changes, handled, headline, role_of
 
 LATENCY_MS = 5
@@ -85,6 +87,9 @@ class Session:
         stops: Whether properties may see a node stop for good, as in the checker.
         is_lossy: Whether the world allows messages to be lost.
         broken_assumptions: What the player did although the world rules it out, in words.
+        notation: Writes the values in `log`.
+        violations: For each violated invariant, the number of moves that led to the violation, and
+            the roles after them.
     """
 
     def __init__(self, world: World, liars: Collection[NodeId] = ()) -> None:
@@ -109,6 +114,8 @@ class Session:
         self.forged: set[int] = set()
         self.cuts: set[frozenset[int]] = set()
         self.broken_assumptions: dict[str, None] = {}
+        self.notation = Notation()
+        self.violations: dict[str, tuple[int, dict[NodeId, Actor]]] = {}
         self._armed: dict[tuple[NodeId, Timer], Pending] = {}
 
     def make(self, move: Move) -> None:
@@ -121,6 +128,8 @@ class Session:
             raise UsageError(f"move {len(self.moves) + 1} is impossible: {why}") from why
         self.moves.append(move)
         self.log.append(entry)
+        for name in self.execution.monitor.broken - self.violations.keys():
+            self.violations[name] = len(self.log), self.execution.roles()
         flying = tuple(map(self.envelope, self.in_flight))
         self.execution.waiting = dict.fromkeys(flying)
         self.states.append((self.execution.state(), flying))
@@ -238,10 +247,9 @@ class Session:
         self._assume(False, f"{sender} does not lie")
         number = self._launch(msgspec.structs.replace(honest, msg=lie))
         self.forged.add(number)
+        show = self.notation
         self.execution.sent.add(self.envelope(number))
-        return self._note(
-            f"{honest.src} lies to {honest.to}: {brief(lie)}, not {brief(honest.msg)}"
-        )
+        return self._note(f"{honest.src} lies to {honest.to}: {show(lie)}, not {show(honest.msg)}")
 
     def _step(self, move: StepMove, node: ExecutedNode, event: Event, due_ms: int) -> Step:
         self.now_ms = max(self.now_ms, due_ms if move.at_ms is None else move.at_ms)
@@ -268,17 +276,26 @@ class Session:
                 least, most = effect.after_ms
                 due_ms = self.now_ms + least + self.draw(most - least + 1, (role, effect.timer))
                 self._armed[role, effect.timer] = Pending(len(self.log), self.now_ms, due_ms)
-        return Step(
+        show = self.notation
+        step = Step(
             at_us=self.now_ms * 1000,
             node=lane,
             role=role_of(handled(event), me),
             event=event,
-            title=headline(event, me) if done.error is None else done.record(0, None).line,
-            changes=() if isinstance(event, Crash) else tuple(changes(done.before, done.after)),
+            title=headline(event, me, show) if done.error is None else done.record(0, None).line,
+            changes=()
+            if isinstance(event, Crash)
+            else tuple(changes(done.before, done.after, show)),
             effects=done.left,
             received=None,
             sent=tuple(sent),
+            before=done.before,
+            after=done.after,
+            failed=done.error is not None,
+            show=show,
         )
+        step.name_digests()
+        return step.as_byzantine() if step.role in self.world.byzantine else step
 
     def _launch(self, message: Sent) -> int:
         number = len(self.messages)
@@ -304,7 +321,7 @@ class Session:
 
     def _described(self, number: int) -> str:
         src, to, message = self.envelope(number)
-        return f"{src} → {to} {brief(message)}"
+        return f"{src} → {to} {self.notation(message)}"
 
     def _note(self, text: str) -> Note:
         return Note(self.now_ms * 1000, text)

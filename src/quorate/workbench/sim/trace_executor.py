@@ -102,12 +102,13 @@ class Execution:
         self.sent: set[Envelope] = set()
         self.waiting: dict[Envelope, None] = {}
         self.emitted: list[tuple[NodeId, Output]] = []
-        self.monitor = Monitor(world, self._roles)
+        self.monitor = Monitor(world, self.roles)
         self.gone: set[NodeId] = set()  # these never return once they are down
         names = ((name, world.processes[i].me) for name, i in world.hosts().items())
         self.hosts = {name: self.processes[me] for name, me in names}
 
-    def _roles(self) -> dict[NodeId, Actor]:
+    def roles(self) -> dict[NodeId, Actor]:
+        """The roles that properties see: neither Byzantine nor stopped for good."""
         return {
             role.me: role
             for process in self.processes.values()

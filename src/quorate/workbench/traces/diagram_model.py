@@ -24,15 +24,21 @@ from quorate.kernel import (
     Output,
     Record,
     Send,
+    SetTimer,
+    Timeout,
     Trace,
     TraceEvent,
+    brief,
     by_role,
+    core,
     digest,
     roles_of,
     until_send,
     unwrapped,
 )
 from quorate.workbench.traces.crash_effects import unheard_steps
+from quorate.workbench.traces.explanation import Explanation
+from quorate.workbench.traces.notation import Notation, Show
 from quorate.workbench.traces.step_descriptions import (
     Link,
     arrival_of,
@@ -50,7 +56,8 @@ class Step(msgspec.Struct, frozen=True, gc=False):
     """One step. `node`: an index into the diagram's nodes. `role`: the role that took the step.
 
     `effects`: without those that a crash held back. `received` and `sent`: indices into the
-    diagram's messages.
+    diagram's messages. `before` and `after`: the state of the node. `failed`: whether the handler
+    raised an exception. `show` writes the values in the step's texts.
     """
 
     at_us: int
@@ -62,6 +69,11 @@ class Step(msgspec.Struct, frozen=True, gc=False):
     effects: tuple[Effect, ...]
     received: int | None
     sent: tuple[int, ...]
+    before: Actor
+    after: Actor
+    failed: bool
+    show: Show
+    is_byzantine: bool = False
 
     @property
     def outputs(self) -> tuple[tuple[NodeId, Output], ...]:
@@ -72,7 +84,28 @@ class Step(msgspec.Struct, frozen=True, gc=False):
     @property
     def done(self) -> tuple[str, ...]:
         """The effects of the step in words, except for those in `changes`."""
-        return tuple(describe_effects(self.effects))
+        return tuple(describe_effects(self.effects, self.show))
+
+    @property
+    def lost(self) -> tuple[str, ...]:
+        """The fields that a crash has reset, in words."""
+        reset = changes(self.before, self.after, self.show) if isinstance(self.event, Crash) else ()
+        return tuple(f"loses {change}" for change in reset)
+
+    def as_byzantine(self) -> Step:
+        """Return this step as that of a role in `World.byzantine`.
+
+        Such a role has a timer for each message that it may send. The timers exist only so that
+        executors can schedule those messages, and would mean nothing to a reader.
+        """
+        effects = tuple(each for each in self.effects if type(unwrapped(each)) is not SetTimer)
+        what = "sends" if isinstance(core(self.event), Timeout) else self.title.partition(" ")[2]
+        title = f"{self.role} (Byzantine) {what}"
+        return msgspec.structs.replace(self, title=title, effects=effects, is_byzantine=True)
+
+    def name_digests(self) -> None:
+        """Write the remaining texts once, so that digests are numbered in the order of the run."""
+        _ = self.done, self.lost
 
     @property
     def line(self) -> str:
@@ -112,7 +145,8 @@ class SpaceTime(msgspec.Struct, frozen=True):
     """The diagram.
 
     `nodes`: the names of the lanes. The first `inside` are the processes of the trace. The others
-    exchange messages with these, but have no steps in the trace.
+    exchange messages with these, but have no steps in the trace. `notation` is set if the diagram
+    is for a reader and not for another program, and `explanation` if it also shows a violation.
     """
 
     header: Header
@@ -121,6 +155,17 @@ class SpaceTime(msgspec.Struct, frozen=True):
     steps: tuple[Step, ...]
     messages: tuple[Sent, ...]
     notes: tuple[Note, ...]
+    notation: Notation | None = None
+    explanation: Explanation | None = None
+
+    def show(self, value: object) -> str:
+        """Write a value as the steps of this diagram do."""
+        return (self.notation or brief)(value)
+
+    def labels(self, message: Sent) -> tuple[str, str]:
+        """Return the labels for an arrow: with the names of the fields, and a shorter one."""
+        compact = self.notation.compact if self.notation else brief
+        return self.show(message.msg).removesuffix("()"), compact(message.msg).removesuffix("()")
 
     @property
     def timed(self) -> bool:
@@ -132,7 +177,9 @@ class SpaceTime(msgspec.Struct, frozen=True):
         return None if step.received is None else self.messages[step.received].sent
 
 
-def build_diagram(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
+def build_diagram(
+    trace: Trace, processes: Iterable[Actor], notation: Notation | None = None
+) -> SpaceTime:
     """The diagram of a trace; every step is repeated from the initial states of its nodes.
 
     Without causes, a trace does not say which of several equal messages on a link a step received.
@@ -141,12 +188,14 @@ def build_diagram(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
     after each crash: the recording of a killed process may lack the last steps that it wrote.
     Raises UsageError if a step differs from its record.
     """
-    return _DiagramBuilder(trace, processes).run()
+    return _DiagramBuilder(trace, processes, notation).run()
 
 
 class _DiagramBuilder:
-    def __init__(self, trace: Trace, processes: Iterable[Actor]) -> None:
+    def __init__(self, trace: Trace, processes: Iterable[Actor], notation: Notation | None) -> None:
         self.trace = trace
+        self.notation = notation
+        self.show: Show = notation or brief
         self.starts: dict[NodeId, list[Actor]] = {}
         for process in processes:
             self.starts.setdefault(process.me, []).append(process)
@@ -178,14 +227,9 @@ class _DiagramBuilder:
             crashed = isinstance(event, Crash)
             if crashed and self.starts[record.node]:
                 node.actor = self.starts[record.node].pop(0)
-            changed = () if crashed else tuple(changes(before, node.actor))
-            title = headline(event, record.node)
-            if effects is None:
-                title = record.line
-                effects = ()
-            if index in silent:  # a crash came before anything left the node
+            if effects and index in silent:  # a crash came before anything left the node
                 effects = tuple(e for e in effects if type(unwrapped(e)) not in LEAVING)
-            self._keep(record, title, changed, effects)
+            self._keep(record, before, node.actor, effects)
         names = {lane: name for name, lane in self.lanes.items()}
         return SpaceTime(
             self.trace.header,
@@ -194,6 +238,7 @@ class _DiagramBuilder:
             tuple(self.steps),
             tuple(self.messages),
             self.trace.notes,
+            self.notation,
         )
 
     def _take(
@@ -217,21 +262,38 @@ class _DiagramBuilder:
         return effects
 
     def _keep(
-        self, record: Record, title: str, changed: tuple[str, ...], effects: tuple[Effect, ...]
+        self, record: Record, before: Actor, after: Actor, effects: tuple[Effect, ...] | None
     ) -> None:
         event = record.event
+        title = record.line if effects is None else headline(event, record.node, self.show)
+        changed = () if isinstance(event, Crash) else tuple(changes(before, after, self.show))
         lane = self.lanes[record.node]
         taken = handled(event)
         role = role_of(taken, record.node)
         arrival = arrival_of(taken, record.node)
         received = None if arrival is None else self._receive(arrival, record.cause)
         sent = []
-        for src, effect in by_role(role, effects):
+        for src, effect in by_role(role, effects or ()):
             if isinstance(effect, Send):
                 sent.append(self._send((src, effect.to, effect.msg), lane))
-        self.steps.append(
-            Step(record.at_us, lane, role, event, title, changed, effects, received, tuple(sent))
+        step = Step(
+            at_us=record.at_us,
+            node=lane,
+            role=role,
+            event=event,
+            title=title,
+            changes=changed,
+            effects=effects or (),
+            received=received,
+            sent=tuple(sent),
+            before=before,
+            after=after,
+            failed=effects is None,
+            show=self.show,
         )
+        if self.notation is not None:
+            step.name_digests()
+        self.steps.append(step)
 
     def _send(self, link: Link, lane: int) -> int:
         number = len(self.messages)

@@ -12,16 +12,24 @@ from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.jepsen import edn, json_lines
 from quorate.workbench.traces.mermaid import mermaid
+from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.shiviz import shiviz
 from quorate.workbench.traces.text_diagram import text_diagram
+from quorate.workbench.traces.text_explanation import explanation_text
 
 TEXT_WIDTH = 120
 REPLAYABLE_SUFFIXES = (".json", ".jsonl", ".trace", "")
 """Quorate's own format, which can be replayed."""
 
+
+def _text(diagram: SpaceTime) -> str:
+    why = f"\n{explanation_text(diagram, TEXT_WIDTH)}\n" if diagram.explanation else ""
+    return f"{text_diagram(diagram, TEXT_WIDTH)}\n{why}"
+
+
 FORMATS: dict[str, Callable[[SpaceTime], str]] = {
     ".html": html,
-    ".txt": lambda diagram: text_diagram(diagram, TEXT_WIDTH) + "\n",
+    ".txt": _text,
     ".shiviz": shiviz,
     ".edn": edn,
     ".history.jsonl": json_lines,
@@ -29,6 +37,8 @@ FORMATS: dict[str, Callable[[SpaceTime], str]] = {
     ".mmd": mermaid,
 }
 """Other formats, by the end of the name."""
+FOR_READERS = (".html", ".txt")
+"""The formats that people read, as opposed to other programs."""
 
 
 def is_replayable(path: Path) -> bool:
@@ -46,11 +56,16 @@ def check_name(path: Path) -> Path:
     return path
 
 
-def write_trace(trace: Trace, processes: Iterable[Actor], path: Path) -> None:
+def write_trace(
+    trace: Trace,
+    processes: Iterable[Actor],
+    path: Path,
+    explain: Callable[[Trace], SpaceTime] | None = None,
+) -> None:
     """Write a trace to a file, in the format given by its name.
 
-    `processes`: the initial states of its nodes. Raises UsageError for an unknown format, and if
-    the file cannot be written.
+    `processes`: the initial states of its nodes. `explain` builds the diagram for the formats that
+    people read. Raises UsageError for an unknown format, and if the file cannot be written.
     """
     name = check_name(path).name
     try:
@@ -58,6 +73,10 @@ def write_trace(trace: Trace, processes: Iterable[Actor], path: Path) -> None:
             trace.write(path)
         else:
             write = next(FORMATS[end] for end in FORMATS if name.endswith(end))
-            path.write_text(write(build_diagram(trace, processes)), encoding="utf-8")
+            if not name.endswith(FOR_READERS):
+                diagram = build_diagram(trace, processes)
+            else:
+                diagram = explain(trace) if explain else build_diagram(trace, processes, Notation())
+            path.write_text(write(diagram), encoding="utf-8")
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error

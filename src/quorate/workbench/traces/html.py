@@ -16,12 +16,15 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Emit, Send, Start, brief, core, unwrapped
+from quorate.kernel import Emit, Send, Start, core, roles_of, unwrapped
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
+from quorate.workbench.traces.handler_source import handler_source
 from quorate.workbench.traces.step_descriptions import describe_effect
 
 KINDS = ("start", "restart", "receive", "timeout", "choice", "crash")
 """The kinds of steps; the page has a symbol for each."""
+DETAILED_STEPS = 1_000
+"""The page has the source code and the logs for this many steps at the end of a run."""
 
 
 def html(diagram: SpaceTime) -> str:
@@ -59,6 +62,8 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
     return {
         "header": {name: str(value) for name, value in _flat(header)},
         "violated": diagram.header.violated,
+        "explanation": diagram.explanation,
+        "details": _details(diagram, texts),
         "nodes": diagram.nodes,
         "inside": diagram.inside,
         "timed": diagram.timed,
@@ -69,7 +74,7 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         "kind": [_kind(step) for step in steps],
         "title": [texts[step.title] for step in steps],
         "received": [-1 if step.received is None else step.received for step in steps],
-        "changes": [[texts[text] for text in step.changes] for step in steps],
+        "changes": [[texts[text] for text in (*step.changes, *step.lost)] for step in steps],
         "done": [[texts[text] for text in _other(step)] for step in steps],
         "outputs": [[texts[text] for text in _outputs(step)] for step in steps],
         "sent": [-1 if m.sent is None else m.sent for m in messages],
@@ -78,9 +83,40 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         "target": [m.target for m in messages],
         "again": [number for number, m in enumerate(messages) if m.again],
         "name": [texts[m.name] for m in messages],
-        "text": [texts[brief(m.msg)] for m in messages],
+        "text": [texts[diagram.show(m.msg)] for m in messages],
+        "short": [texts[_short(diagram, step)] for step in steps],
         "texts": list(texts),
     }
+
+
+def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
+    """The source code and the logs of the last steps, and of those in the explanation."""
+    indices = set(range(len(diagram.steps))[-DETAILED_STEPS:])
+    if diagram.explanation is not None:
+        indices |= diagram.explanation.fact_steps | diagram.explanation.departure_steps
+    details = {}
+    for index in sorted(indices):
+        step = diagram.steps[index]
+        source = [
+            [each.name, each.file, each.first_line, texts["\n".join(each.lines)], each.ran]
+            for each in handler_source(step.before, step.event)
+        ]
+        notation = diagram.notation
+        logs = (
+            [row for role in roles_of(step.after) for row in notation.logs(role)]
+            if notation
+            else []
+        )
+        details[index] = {"source": source, "logs": logs}
+    return details
+
+
+def _short(diagram: SpaceTime, step: Step) -> str:
+    """The label of a step in a narrow lane: its outputs or its message, without field names."""
+    compact = diagram.notation.compact if diagram.notation else diagram.show
+    if step.outputs:
+        return ", ".join(compact(output) for _, output in step.outputs)
+    return "" if step.received is None else compact(diagram.messages[step.received].msg)
 
 
 def _flat(header: dict[str, Any]) -> Iterator[tuple[str, Any]]:
@@ -104,11 +140,13 @@ def _kind(step: Step) -> int:
 
 def _outputs(step: Step) -> Iterator[str]:
     for role, output in step.outputs:
-        yield brief(output) if role == step.role else f"{role}: {brief(output)}"
+        yield step.show(output) if role == step.role else f"{role}: {step.show(output)}"
 
 
 def _other(step: Step) -> Iterator[str]:
     """What a step did besides sends and outputs."""
     for effect in step.effects:
-        if not isinstance(unwrapped(effect), Send | Emit) and (line := describe_effect(effect)):
+        if not isinstance(unwrapped(effect), Send | Emit) and (
+            line := describe_effect(effect, step.show)
+        ):
             yield line

@@ -1,4 +1,7 @@
-"""Describes steps in words: what happened, what changed, and what was done."""
+"""Describes steps in words: what happened, what changed, and what was done.
+
+`show` writes the values: `brief` for the lines that a trace stores, or a `Notation` for a reader.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +39,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.kernel.maps import delta_between
+from quorate.workbench.traces.notation import Show
 
 Link = tuple[NodeId, NodeId, Message]
 """Sender, receiver, message."""
@@ -52,11 +56,11 @@ def describe(before: Actor, event: TraceEvent, after: Actor, effects: Iterable[E
     return " | ".join((headline(event, after.me), *changed, *describe_effects(effects)))
 
 
-def describe_effects(effects: Iterable[Effect]) -> Iterator[str]:
+def describe_effects(effects: Iterable[Effect], show: Show = brief) -> Iterator[str]:
     """Describe effects; a message to several nodes is mentioned once."""
     for _, alike in groupby(effects, key=_broadcast):
         some = list(alike)
-        line = describe_effect(some[0])
+        line = describe_effect(some[0], show)
         if len(some) > 1 and isinstance(unwrapped(some[0]), Send):
             nodes = [effect.to for each in some if isinstance(effect := unwrapped(each), Send)]
             line = line.replace(f"→ {nodes[0]} ", f"→ {' '.join(map(str, nodes))} ", 1)
@@ -92,19 +96,19 @@ def arrival_of(event: TraceEvent, node: NodeId) -> Link | None:
     return (inner.src, role_of(event, node), inner.msg) if isinstance(inner, Receive) else None
 
 
-def headline(event: TraceEvent, node: NodeId) -> str:
+def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
     """Describe an event at `node` in one line, with the time if the event has one."""
     if isinstance(event, At):
-        return f"{headline(event.event, node)} at {event.at_ms} ms"
+        return f"{headline(event.event, node, show)} at {event.at_ms} ms"
     inner = core(event)
     role = role_of(event, node)
     match inner:
         case Receive(src, msg):
-            return f"{role} ← {src} {brief(msg)}"
+            return f"{role} ← {src} {show(msg)}"
         case Timeout(timer):
-            return f"{role} timeout {brief(timer)}"
+            return f"{role} timeout {show(timer)}"
         case Choice(key, value):
-            return f"{role} chose {key}={brief(value)}"
+            return f"{role} chose {key}={show(value)}"
         case Crash(None, _, forgets, undone):
             lost = f", {forgets + undone} writes lost" if forgets + undone else ""
             return f"{role} crash{lost}"
@@ -114,46 +118,48 @@ def headline(event: TraceEvent, node: NodeId) -> str:
             return f"{role} {'restart' if inner.recovered else 'start'}"
 
 
-def changes(before: Actor, after: Actor) -> Iterable[str]:
+def changes(before: Actor, after: Actor, show: Show = brief) -> Iterable[str]:
     """The fields that differ, with their old and new values; "log" marks forced writes."""
     for old, new in zip(roles_of(before), roles_of(after), strict=True):
         plan = plan_of(type(new))
         for field in new.__struct_fields__:
             name = f"log {field}" if field in plan.stable else field
-            yield from _describe_field(name, getattr(old, field), getattr(new, field))
+            yield from _describe_field(name, getattr(old, field), getattr(new, field), show)
 
 
-def _describe_field(name: str, was: Any, now: Any) -> Iterator[str]:
+def _describe_field(name: str, was: Any, now: Any, show: Show) -> Iterator[str]:
     """Describe the change of a field, if any. Maps are described by entry, also inside a value."""
     if was is now:
         return
     if type(now) is Map and isinstance(was, Map):
         delta = delta_between(was, now)
         for key, item in delta.updated:
-            yield from _describe_change(f"{name}[{brief(key)}]", was.get(key), item, "=")
-        yield from (f"{name}[{brief(key)}] gone" for key in delta.removed)
+            yield from _describe_change(f"{name}[{show(key)}]", was.get(key), item, show, "=")
+        yield from (f"{name}[{show(key)}] gone" for key in delta.removed)
     elif type(was) is type(now) and _has_map(now):
         for field, old, new in _parts(was, now):
-            yield from _describe_field(f"{name}.{field}", old, new)
+            yield from _describe_field(f"{name}.{field}", old, new, show)
     elif was != now:
-        yield from _describe_change(name, was, now)
+        yield from _describe_change(name, was, now, show)
 
 
 def _has_map(value: Any) -> bool:
     return isinstance(value, msgspec.Struct) and Map in map(type, msgspec.structs.astuple(value))
 
 
-def _describe_change(name: str, was: Any, now: Any, sign: str = "→") -> Iterator[str]:
+def _describe_change(name: str, was: Any, now: Any, show: Show, sign: str = "→") -> Iterator[str]:
     """Describe a change by the old and the new value or, if these are long, by their differences.
 
     With the sign "=", only the new value is shown.
     """
-    whole = partial(_whole, name, was, now, sign)
+    whole = partial(_whole, name, was, now, show, sign)
     many = isinstance(now, tuple | frozenset) and len(now) > WHOLE_MAX
     long = type(was) is type(now) and (many or len(whole()) > WHOLE_MAX)
     if long and isinstance(now, frozenset):
-        yield from (f"{name} with {each}" for each in sorted(map(brief, now - was)))
-        yield from (f"{name} without {each}" for each in sorted(map(brief, was - now)))
+        yield from (
+            f"{name} with {each}" for each in sorted(map(show, sorted(now - was, key=brief)))
+        )
+        yield from (f"{name} without {each}" for each in sorted(map(show, was - now)))
         return
     parts = _parts(was, now) if long else []
     changed = [each for each in parts if each[1] != each[2]]
@@ -163,15 +169,15 @@ def _describe_change(name: str, was: Any, now: Any, sign: str = "→") -> Iterat
     for place, old, new in changed:
         part = f"{name}.{place}" if isinstance(place, str) else f"{name}[{place}]"
         if old is None:
-            yield f"{part}={brief(new)}"
+            yield f"{part}={show(new)}"
         elif new is None:
             yield f"{part} gone"
         else:
-            yield from _describe_change(part, old, new)
+            yield from _describe_change(part, old, new, show)
 
 
-def _whole(name: str, was: Any, now: Any, sign: str) -> str:
-    return f"{name}={brief(now)}" if sign == "=" else f"{name} {brief(was)}→{brief(now)}"
+def _whole(name: str, was: Any, now: Any, show: Show, sign: str) -> str:
+    return f"{name}={show(now)}" if sign == "=" else f"{name} {show(was)}→{show(now)}"
 
 
 def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
@@ -184,23 +190,23 @@ def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
     return []
 
 
-def describe_effect(effect: Effect) -> str:
+def describe_effect(effect: Effect, show: Show = brief) -> str:
     """Describe an effect in one line; "" if `changes` covers it."""
     match effect:
         case By(role, inner):
-            line = describe_effect(inner)
+            line = describe_effect(inner, show)
             return f"{role}: {line}" if line else ""
         case Send(to, msg):
-            return f"→ {to} {brief(msg)}"
+            return f"→ {to} {show(msg)}"
         case SetTimer(timer, after_ms):
-            return f"timer {brief(timer)} {after_ms[0]}–{after_ms[1]} ms"
+            return f"timer {show(timer)} {after_ms[0]}–{after_ms[1]} ms"
         case Choose(key, options):
-            return f"choose {key} of {brief(options)}"
+            return f"choose {key} of {show(options)}"
         case Emit(output):
-            return f"! {brief(output)}"
+            return f"! {show(output)}"
         case Ignore(reason):
             return f"ignored: {reason}"
         case Persist():
             return ""
         case _:
-            return f"cancel timer {brief(effect.timer)}"
+            return f"cancel timer {show(effect.timer)}"

@@ -4,13 +4,14 @@
 │ ── ✗   a message that no step of the trace received
 ●        an output                             ◷      a timer that expired
 ✖ ▲      a crash, a restart                    ┊      a node that is down
+*        a step that violates the property     ≠      a step in which a mutant differs
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from itertools import pairwise
+from itertools import groupby, pairwise
 
 from quorate.kernel import Choice, Crash, Receive, Start, Timeout, brief, core
 from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
@@ -18,20 +19,28 @@ from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
 COLUMN_MAX = 18
 COLUMN_MIN = 4
 COLUMN_FOR_TIME = 11
-WHOLE_MAX = 24
+WHOLE_MAX = 48
 HEAD = 4
+FACT_MARK = "*"
+DEPARTURE_MARK = "≠"
 
 
 def text_diagram(diagram: SpaceTime, width: int, lines_max: int = 0) -> str:
     """The diagram in lines of `width` columns.
 
     With `lines_max`, only the first and the last lines are drawn, and the omitted steps counted.
+    Steps that the explanation refers to are always drawn.
     """
     return "\n".join(_Drawing(diagram, width).lines(lines_max))
 
 
-def _whole(message: Sent) -> str:
-    return brief(message.msg).removesuffix("()")
+def step_marks(diagram: SpaceTime) -> dict[int, str]:
+    """Return the mark of each step that the diagram's explanation refers to."""
+    explanation = diagram.explanation
+    if explanation is None:
+        return {}
+    departures = dict.fromkeys(explanation.departure_steps, DEPARTURE_MARK)
+    return departures | dict.fromkeys(explanation.fact_steps, FACT_MARK)
 
 
 class _Drawing:
@@ -46,6 +55,7 @@ class _Drawing:
         self.gutter = self._gutter()
         self.column = self._column(self.gutter)
         self.down: set[int] = set()
+        self.marks = step_marks(diagram)
 
     def _gutter(self) -> int:
         return self.digits + (12 if self.times else 2)
@@ -69,11 +79,16 @@ class _Drawing:
         rest = blocks[first : len(blocks) - last]
         head = blocks[:first]
         tail = blocks[len(blocks) - last :]
-        steps = [self.diagram.steps[index] for index, _ in rest if index is not None]
+        middle: list[str] = []
+        for is_marked, some in groupby(rest, key=lambda block: block[0] in self.marks):
+            if is_marked:
+                middle += (line for _, lines in some for line in lines)
+            elif steps := [self.diagram.steps[index] for index, _ in some if index is not None]:
+                middle.append(self._left_out(steps))
         return [
             self._heading(),
             *(line for _, lines in head for line in lines),
-            self._left_out(steps),
+            *middle,
             *(line for _, lines in tail for line in lines),
         ]
 
@@ -103,6 +118,8 @@ class _Drawing:
             while notes and self.diagram.timed and notes[0].at_us <= step.at_us:
                 yield None, [self._fit(" " * self.gutter + f"── {notes.pop(0).note} ──")]
             lines = list(self._step(step))
+            if index in self.marks and not lines:
+                lines = [self._note(step.node, step.title.removeprefix(f"{step.role} "))]
             if lines:
                 lines[0] = self._label(index, step) + lines[0]
                 lines[1:] = [" " * self.gutter + line for line in lines[1:]]
@@ -111,9 +128,9 @@ class _Drawing:
                 self.down.add(step.node)
 
     def _label(self, index: int, step: Step) -> str:
-        label = str(index + 1).rjust(self.digits)
+        label = str(index + 1).rjust(self.digits) + self.marks.get(index, " ")
         if self.times:
-            label += f"{step.at_us / 1000:10.1f}"
+            label += f"{step.at_us / 1000:9.1f}"
         return label.ljust(self.gutter)
 
     def _fit(self, line: str) -> str:
@@ -130,30 +147,32 @@ class _Drawing:
         elif isinstance(event, Start) and event.recovered:
             self.down.discard(step.node)
             yield self._note(step.node, "▲ restart")
-        elif isinstance(event, Timeout):
+        elif isinstance(event, Timeout) and not step.is_byzantine:
             yield self._note(step.node, f"◷ {brief(event.timer)}")
         elif isinstance(event, Choice):
             yield self._note(step.node, f"{event.key}={brief(event.value)}")
-        if " raised " in step.title:
+        if step.failed:
             yield self._note(step.node, step.title)
         for role, output in step.outputs:
             by = "" if role == step.role else f"{role}: "
-            yield self._note(step.node, f"● {by}{brief(output)}")
+            yield self._note(step.node, f"● {by}{step.show(output)}")
         yield from self._lost(step)
 
     def _lost(self, step: Step) -> Iterator[str]:
         """One line for all messages of a kind that a step sent and no node received."""
-        kinds: dict[str, dict[int, str]] = {}
+        kinds: dict[str, dict[int, tuple[str, ...]]] = {}
         for number in step.sent:
             message = self.diagram.messages[number]
             inside = message.target < self.diagram.inside
             if message.received is None and inside and not message.local:
-                kinds.setdefault(message.name, {})[message.target] = _whole(message)
+                kinds.setdefault(message.name, {})[message.target] = self.diagram.labels(message)
         for name, labels in kinds.items():
             yield from self._lost_arrows(step.node, name, labels)
 
-    def _lost_arrows(self, source: int, name: str, labels: dict[int, str]) -> Iterator[str]:
-        whole = min(labels.values()) if len(set(labels.values())) == 1 else ""
+    def _lost_arrows(
+        self, source: int, name: str, labels: dict[int, tuple[str, ...]]
+    ) -> Iterator[str]:
+        whole = min(labels.values()) if len(set(labels.values())) == 1 else ()
         for side in ({t for t in labels if t < source}, {t for t in labels if t > source}):
             if side:
                 yield self._shaft(source, side, name, "─", "✗", whole)
@@ -162,15 +181,21 @@ class _Drawing:
         source = message.source
         target = message.target
         stroke = "┄" if message.again else "─"
-        return self._shaft(source, {target}, message.name, stroke, "", _whole(message))
+        return self._shaft(source, {target}, message.name, stroke, "", self.diagram.labels(message))
 
     def _shaft(
-        self, source: int, targets: set[int], name: str, stroke: str, mark: str, whole: str = ""
+        self,
+        source: int,
+        targets: set[int],
+        name: str,
+        stroke: str,
+        mark: str,
+        whole: tuple[str, ...],
     ) -> str:
         """A line from a node to others on one side of it, with the name of the message.
 
-        The name is in the widest gap or, if it does not fit, beyond the end of the line. If the
-        `whole` message is short and fits into the gap, it is shown instead.
+        The name is in the widest gap or, if it does not fit, beyond the end of the line. The
+        first of the labels in `whole` that is short and fits into the gap is shown instead.
         """
         cells = self._lifelines()
         far = max(targets, key=lambda target: abs(target - source))
@@ -190,8 +215,8 @@ class _Drawing:
         elif not mark:
             cells[start] = "◀"
             start += 1
-        if whole and len(whole) + 2 < end - start and len(whole) <= WHOLE_MAX:
-            name = whole
+        room = min(end - start - 3, WHOLE_MAX)
+        name = next((label for label in whole if len(label) <= room), name)
         if len(name) + 2 < end - start:
             cells[start:end] = f" {name} ".center(end - start, stroke)
         else:

@@ -2,6 +2,7 @@
 // Labels are ordinary text beside the lanes, which wraps; the lines are drawn where the rows end up.
 
 import { $, classes, colourOf, html, svg } from "./dom.js";
+import { DEPARTURE_MARK, FACT_MARK, markedMoves } from "./explanation.js";
 
 const ROWS_MAX = 300;
 const DETAILS_MAX = 160; // characters; longer details are shown only for the current move
@@ -19,7 +20,8 @@ export function drawDiagram(state, at, goTo) {
 
   const first = Math.max(0, at - ROWS_MAX + 50);
   const rows = state.rows.slice(first, first + ROWS_MAX);
-  const items = rows.map((row, index) => label(row, first + index + 1, at, goTo));
+  const marked = markedMoves(state);
+  const items = rows.map((row, index) => label(row, first + index + 1, at, marked, goTo));
   $("#run ol").replaceChildren(...items);
   const bottom = $("#run ol").offsetHeight;
   const tops = items.map((item) => item.offsetTop + FIRST_LINE);
@@ -33,18 +35,23 @@ export function drawDiagram(state, at, goTo) {
   $("#run svg").replaceChildren(...lanes, ...arrows, ...dots.filter(Boolean));
 
   const current = y(at - 1);
-  if (current < view.scrollTop || current > view.scrollTop + view.clientHeight - 110) {
-    view.scrollTop = current - view.clientHeight + 130;
+  const room = Math.min(view.clientHeight - 40, Math.max(110, 40 + (items[at - 1 - first]?.offsetHeight ?? 0)));
+  if (current < view.scrollTop || current > view.scrollTop + view.clientHeight - room) {
+    view.scrollTop = current - view.clientHeight + room + 20;
   }
 }
 
-function label(row, number, at, goTo) {
-  const style = classes(number === at && "current", number > at && "future", (row.node === null || row.crash) && "fault");
+function label(row, number, at, marked, goTo) {
+  const isFact = marked.facts.has(number - 1);
+  const isDeparture = marked.departures.has(number - 1);
+  const style = classes(isFact && "fact", isDeparture && "departure", number === at && "current", number > at && "future", (row.node === null || row.crash) && "fault");
   const details = row.details.join(" · ");
   const showsDetails = details && (number === at || details.length <= DETAILS_MAX);
   return html("li", { class: style, title: `Go to move ${number}`, onclick: () => goTo(number) },
     html("span", { class: "number" }, String(number)),
     html("div", {},
+      isFact && html("span", { class: "badge fact" }, `${FACT_MARK} violation`),
+      isDeparture && html("span", { class: "badge departure" }, `${DEPARTURE_MARK} mutant`),
       html("b", {}, row.title),
       row.outputs.map((text) => html("span", { class: "output" }, text)),
       showsDetails && html("small", {}, details)));

@@ -3,6 +3,7 @@
 import { call } from "./backend.js";
 import { drawDiagram } from "./diagram.js";
 import { $, html } from "./dom.js";
+import { drawExplanations, drawSource } from "./explanation.js";
 import { drawPanels } from "./panels.js";
 import { drawRing } from "./ring.js";
 
@@ -63,6 +64,8 @@ function show(answer) {
   $("#position").value = state.run.at;
   $("#clock").textContent = `move ${state.run.at} of ${state.run.moves.length} · ${state.now_ms} ms`;
   $("#back").disabled = state.run.at === 0;
+  drawExplanations(furthest, (at) => goTo(() => at));
+  drawSource(state);
   drawPanels(state, follows ? previous : null);
   drawPictures(follows && !calm.matches ? Math.min(MOVE_MS, playing ? $("#speed").value : MOVE_MS) : 0);
 }

@@ -1,6 +1,7 @@
 // The lists: properties, messages in flight, and a card for each node.
 
 import { $, classes, colourOf, html, moveButton, openMenu } from "./dom.js";
+import { slots } from "./explanation.js";
 
 const MARKS = { holds: "✓", open: "·", violated: "✗" };
 const DURABILITY = { stable: "On disk: survives a crash", lazy: "On disk, but a crash may lose the latest writes" };
@@ -70,11 +71,11 @@ function card(node, before) {
 }
 
 function fields(role, before) {
-  const list = (some) => html("dl", {}, some.flatMap(({ name, value, durability }) => {
+  const list = (some) => html("dl", {}, some.flatMap(({ name, value, slots: log, durability }) => {
     const old = before?.fields.find((field) => field.name === name);
     return [
       html("dt", {}, name, durability && html("span", { class: "disk", title: DURABILITY[durability] }, durability)),
-      html("dd", { class: classes(old && old.value !== value && "changed", value.length > SHORT_MAX && "long") }, value),
+      html("dd", { class: classes(old && old.value !== value && "changed", value.length > SHORT_MAX && "long") }, log ? slots(log) : value),
     ];
   }));
   const configuration = role.fields.filter((field) => field.is_configuration);

@@ -277,6 +277,4 @@ def show(result: FlpResult) -> None:
         terminal.say(why)
     if given_up is not None and given_up.trace is not None:
         print(f"\n{given_up.name[0].upper()}{given_up.name[1:]}:\n")
-        display.print_diagram(given_up.trace)
-        print()
-        display.print_steps(display.lines_of(given_up.trace), None, "", given_up.trace.header.loop)
+        display.print_run(given_up.trace)

@@ -124,7 +124,8 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         if finding.trace is not None:
             print(f"  $ quorate play --claim {claim.name}:{next(runs)}")
             print()
-            display.print_diagram(finding.trace, LINES_MAX)
+            diagram = display.print_diagram(finding.trace, LINES_MAX)
+            display.print_explanation(diagram, with_source=False)
 
 
 def _result(finding: Finding) -> str:

@@ -1,0 +1,254 @@
+"""Finds the few facts of a run that violate a property.
+
+A property is an opaque predicate, so we experiment on it. The candidates are the outputs, the
+fields that have changed, and the presence of each role. Each candidate is taken away in turn: an
+output is deleted, a field gets its initial value, a role is left out. If the property is still
+violated, the candidate is irrelevant. What remains violates the property on its own.
+
+Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, TSE 28(2) 2002.
+"""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Collection, Iterator, Mapping
+from typing import NamedTuple, TypeVar
+
+import msgspec
+
+from quorate.kernel import Actor, NodeId, Output, Property, View, World, roles_of
+from quorate.workbench.lint.predicate_dependencies import LiveActors
+from quorate.workbench.traces.diagram_model import Step
+from quorate.workbench.traces.explanation import Fact
+from quorate.workbench.traces.notation import Notation
+
+FACTS_MAX = 8
+CONTEXT_MAX = 4
+BLOCKS_MAX = 100
+"""With more candidates than this, they are first taken away in blocks."""
+SEARCH_CPU_S = 5.0
+"""After this much processor time, the candidates that have not been tried are kept."""
+
+A = TypeVar("A")
+
+
+class _Emitted(NamedTuple):
+    step: int
+    role: NodeId
+    output: Output
+
+
+class _Field(NamedTuple):
+    role: NodeId
+    name: str
+
+
+class _Presence(NamedTuple):
+    role: NodeId
+
+
+_Candidate = _Emitted | _Field | _Presence
+
+
+class Findings(NamedTuple):
+    """The `facts` and `context` of an explanation, and the roles that they are about."""
+
+    facts: tuple[Fact, ...] = ()
+    context: tuple[Fact, ...] = ()
+    roles: frozenset[NodeId] = frozenset()
+
+
+class _RecordingView(View, frozen=True):
+    """A view that records which types of outputs a predicate asks for."""
+
+    asked: dict[type, None]
+
+    def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
+        self.asked[kind] = None
+        return View.outputs(self, kind)
+
+
+def find_facts(
+    world: World,
+    prop: Property,
+    steps: Mapping[int, Step],
+    actors: Mapping[NodeId, Actor],
+    notation: Notation,
+) -> Findings:
+    """Select the facts that violate `prop` after `steps`. There are none if it holds there."""
+    experiment = _Experiment(world, prop, steps, actors)
+    if not experiment.focus_on_violated_group():
+        return Findings()
+    asked = tuple(experiment.asked)
+    needed = experiment.minimize()
+    outputs = sorted((each for each in needed if isinstance(each, _Emitted)), key=lambda e: e.step)
+    facts = [(each.role, _output_fact(each, notation)) for each in outputs]
+    for each in needed:
+        if isinstance(each, _Field):
+            value = getattr(actors[each.role], each.name)
+            text = f"{each.role} has {each.name} = {notation(value)}"
+            facts.append((each.role, Fact(text, _last_change(steps, each))))
+    mentioned = {role for role, _ in facts}
+    for each in needed:
+        is_new = isinstance(each, _Presence) and each.role not in mentioned
+        if is_new and experiment.is_violated(set(needed) - {each}) is False:
+            facts.append((each.role, _role_fact(each.role, experiment.emitted, notation)))
+    facts.sort(key=lambda pair: (pair[1].step is None, pair[1].step))
+    shown = [fact for _, fact in facts[-FACTS_MAX:]]
+    if len(facts) > FACTS_MAX:
+        shown.insert(0, Fact(f"… {len(facts) - FACTS_MAX:,} earlier facts"))
+    context = list(_context(experiment, asked, outputs, notation))
+    roles = {role for role, _ in (*facts[-FACTS_MAX:], *context) if role}
+    return Findings(tuple(shown), tuple(fact for _, fact in context), frozenset(roles))
+
+
+class _Experiment:
+    """Evaluates a property on parts of a run."""
+
+    def __init__(
+        self,
+        world: World,
+        prop: Property,
+        steps: Mapping[int, Step],
+        actors: Mapping[NodeId, Actor],
+    ) -> None:
+        self.prop = prop
+        self.asked: dict[type, None] = {}
+        self.emitted = [
+            _Emitted(index, role, output)
+            for index, step in steps.items()
+            for role, output in step.outputs
+        ]
+        self.group: list[_Emitted] = self.emitted
+        self._observers = world.observers
+        self._actors = actors
+        self._initial = {role.me: role for node in world.processes for role in roles_of(node)}
+        self._fields = [
+            _Field(me, name)
+            for me, actor in actors.items()
+            for name in actor.__struct_fields__
+            if getattr(actor, name) != getattr(self._initial[me], name)
+        ]
+
+    def candidates(self) -> list[_Candidate]:
+        """Return all candidates, in the order in which to take them away.
+
+        Later outputs come first. Suppose that p1 proposes v1 and decides it, and then p2 decides
+        x, which violates validity. If the proposal were deleted first, p1's decision would
+        violate validity too, and could be blamed in place of p2's.
+        """
+        outputs = reversed(self.emitted if self._observers else self.group)
+        return [*outputs, *self._fields, *map(_Presence, reversed(list(self._actors)))]
+
+    def focus_on_violated_group(self) -> bool:
+        """Choose the group of outputs that violates the property. Returns False if none does."""
+        per = self.prop.per
+        groups: dict[object, list[_Emitted]] = {} if per else {None: self.emitted}
+        for each in self.emitted if per else ():
+            if per and (key := per(each.output)) is not None:
+                groups.setdefault(key, []).append(each)
+        for group in reversed(groups.values()):
+            self.group = group
+            self.asked.clear()
+            if self.is_violated(set(self.candidates())):
+                return True
+        return False
+
+    def minimize(self) -> list[_Candidate]:
+        """Return the candidates that the violation needs."""
+        deadline = time.process_time() + SEARCH_CPU_S
+        needed = self.candidates()
+        everything = set(needed)
+        while True:
+            size = -(-len(needed) // BLOCKS_MAX) or 1
+            kept = set(needed)
+            for start in range(0, len(needed), size):
+                block = set(needed[start : start + size])
+                if time.process_time() > deadline:
+                    break
+                # A block whose absence alone repairs the whole run is always kept, even if the
+                # smaller run violates the property without it, for some other reason.
+                if (
+                    self.is_violated(kept - block)
+                    and self.is_violated(everything - block) is not False
+                ):
+                    kept -= block
+            has_shrunk = len(kept) < len(needed)
+            needed = [each for each in needed if each in kept]
+            if size == 1 or not has_shrunk:
+                return needed
+
+    def is_violated(self, kept: Collection[_Candidate]) -> bool | None:
+        """Evaluate the property with only these candidates.
+
+        Returns None if the predicate or an observer raises an exception, as it may for a run that
+        cannot happen, such as one with a response but no request.
+        """
+        actors = LiveActors({me: one for me, one in self._actors.items() if _Presence(me) in kept})
+        outputs = dict.fromkeys((each.role, each.output) for each in self.group if each in kept)
+        try:
+            for field in self._fields:
+                if field not in kept and field.role in actors:
+                    initial = {field.name: getattr(self._initial[field.role], field.name)}
+                    actors[field.role] = msgspec.structs.replace(actors[field.role], **initial)
+            for observer in self._observers:
+                for each in self.emitted:
+                    if each in kept:
+                        observer = observer.see(each.role, each.output)
+                actors[observer.me] = observer
+            return not self.prop.holds(_RecordingView(actors, tuple(outputs), self.asked))
+        except Exception:
+            return None
+
+
+def _output_fact(emitted: _Emitted, notation: Notation) -> Fact:
+    """Describe an output. A name such as `Decided` serves as the verb: "p1 decided v1"."""
+    name = type(emitted.output).__name__
+    if re.fullmatch(r"[A-Z][a-z]{2,}ed", name):
+        text = f"{emitted.role} {name.lower()} {notation.fields(emitted.output)}".rstrip()
+    else:
+        text = f"{emitted.role} output {notation(emitted.output)}"
+    return Fact(text, emitted.step)
+
+
+def _role_fact(role: NodeId, emitted: list[_Emitted], notation: Notation) -> Fact:
+    """Describe a role that violates a property by what it has not done."""
+    own = [each for each in emitted if each.role == role]
+    if not own:
+        return Fact(f"{role} has output nothing")
+    return Fact(f"{role} has output nothing since {notation(own[-1].output)}", own[-1].step)
+
+
+def _last_change(steps: Mapping[int, Step], field: _Field) -> int | None:
+    for index, step in reversed(list(steps.items())):
+        for old, new in zip(roles_of(step.before), roles_of(step.after), strict=True):
+            if new.me == field.role and getattr(old, field.name) != getattr(new, field.name):
+                return index
+    return None
+
+
+def _context(
+    experiment: _Experiment, asked: tuple[type, ...], shown: list[_Emitted], notation: Notation
+) -> Iterator[tuple[NodeId | None, Fact]]:
+    """Yield the other outputs that the property reads, and the types that it finds none of.
+
+    Many properties are violated by an absence, such as a decision without a proposal. The reader
+    sees an absence only next to what is there.
+    """
+    is_grouped = experiment.prop.per is not None
+    seen = {(each.role, each.output) for each in shown}
+    others: dict[tuple[NodeId, Output], _Emitted] = {}
+    for each in experiment.group:
+        is_read = isinstance(each.output, asked) if asked else is_grouped
+        if is_read and (each.role, each.output) not in seen:
+            others.setdefault((each.role, each.output), each)
+    if len(others) > CONTEXT_MAX:
+        yield None, Fact(f"… {len(others) - CONTEXT_MAX:,} earlier outputs")
+    for each in list(others.values())[-CONTEXT_MAX:]:
+        yield each.role, _output_fact(each, notation)
+    if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
+        outputs = [each.output for each in experiment.emitted]
+        absent = [kind for kind in asked if not any(isinstance(each, kind) for each in outputs)]
+        if names := [kind.__name__ for kind in absent if isinstance(kind, type)]:
+            yield None, Fact(f"no node has output {' or '.join(names)}")

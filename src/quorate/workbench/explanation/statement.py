@@ -1,0 +1,84 @@
+"""Finds the sentence that says what a property requires."""
+
+from __future__ import annotations
+
+import ast
+import functools
+import inspect
+import sys
+from collections.abc import Iterator
+from itertools import pairwise
+from types import ModuleType
+
+from quorate.kernel import Kind, Property
+from quorate.workbench.traces.handler_source import source_lines
+
+_WHEN = {
+    Kind.ALWAYS: "in every state",
+    Kind.SOMETIMES: "in some state",
+    Kind.AT_REST: "when nothing more can happen",
+    Kind.EVENTUALLY: "from some point on",
+}
+
+
+def statement_of(prop: Property) -> str:
+    """Return the documentation of a property or, if it has none, the source of its predicate."""
+    if sentence := documentation_of(prop):
+        return sentence
+    code = getattr(inspect.unwrap(prop.holds), "__code__", None)
+    lines = source_lines(code)[1] if code else ()
+    source = " ".join(line.strip() for line in lines)
+    if code and code.co_name == "<lambda>":
+        source = _lambda_body(source)
+    return f"This must be true {_WHEN[prop.kind]}: {source or prop.name}"
+
+
+def documentation_of(prop: Property) -> str:
+    """Return the first paragraph of the string below a property's assignment, or else of the
+    docstring of its predicate. Returns "" if there is neither."""
+    predicate = prop.holds
+    while isinstance(predicate, functools.partial):
+        predicate = predicate.func
+    module = sys.modules.get(getattr(predicate, "__module__", ""))
+    texts = [*(_attribute_docstrings(module, prop) if module else ())]
+    texts.append((inspect.isroutine(predicate) and predicate.__doc__) or "")
+    return " ".join(inspect.cleandoc(texts[0]).split("\n\n")[0].split())
+
+
+def _attribute_docstrings(module: ModuleType, prop: Property) -> Iterator[str]:
+    for variable, text in _documented_variables(module).items():
+        value = getattr(module, variable, None)
+        if isinstance(value, Property) and (value.name, value.kind) == (prop.name, prop.kind):
+            yield text
+
+
+@functools.cache
+def _documented_variables(module: ModuleType) -> dict[str, str]:
+    try:
+        body = ast.parse(inspect.getsource(module)).body
+    except (OSError, TypeError, SyntaxError):
+        return {}
+    found = {}
+    for pair in pairwise(body):
+        match pair:
+            case (
+                ast.Assign(targets=[ast.Name(name)]) | ast.AnnAssign(target=ast.Name(name)),
+                ast.Expr(ast.Constant(str(text))),
+            ):
+                found[name] = text
+    return found
+
+
+def _lambda_body(source: str) -> str:
+    """Cut the body of a lambda out of the lines around it; "" if they contain several lambdas."""
+    if source.count("lambda ") != 1:
+        return ""
+    text = source[source.index("lambda ") :]
+    for end in range(len(text), 0, -1):
+        try:
+            parsed = ast.parse(text[:end], mode="eval").body
+        except SyntaxError:
+            continue
+        if isinstance(parsed, ast.Lambda):
+            return ast.unparse(parsed.body)
+    return ""
