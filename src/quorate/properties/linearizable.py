@@ -116,11 +116,11 @@ def linearizable(model: Model, name: str = "linearizable") -> Property:
             raise UsageError(f"a history is too long to be judged: {outcome.reason}")
         return outcome.verdict == "holds"
 
-    return always(
-        name,
-        lambda view: all(explained(history.operations) for history in view.roles(History)),
-        reads_actors=True,
-    )
+    def holds(view: View) -> bool:
+        """Each operation appears to take effect at one instant between its call and its return."""
+        return all(explained(history.operations) for history in view.roles(History))
+
+    return always(name, holds, reads_actors=True)
 
 
 linearizable_register = linearizable(Register(), "linearizable register")

@@ -109,6 +109,10 @@ def find_a_violation(player: Player) -> None:
     player.deliver("p1 → a1")
     player.press("Find a violation from here")
     assert list(player.red()) == ["agreement"]
+    player.page.locator("#explanations .departure button").click()
+    player.wait()
+    expect(player.page.locator("#run li.fact")).to_have_count(2)
+    expect(player.page.locator("#source summary")).to_contain_text("IgnoresVotes.")
 
 
 GAMES = (

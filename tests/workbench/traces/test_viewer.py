@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from quorate.kernel import Crash, Header
+from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
@@ -18,6 +19,7 @@ from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
 from workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
+from workbench.test_explanation import counterexample as paxos_counterexample
 from workbench.traces.conditions import stormy
 
 pytestmark = pytest.mark.slow
@@ -44,6 +46,14 @@ def opened(browser: Browser, tmp_path: Path) -> Iterator[Opened]:
     yield show
     context.close()
     assert complaints == []
+
+
+def test_a_violation_is_explained_and_its_steps_show_their_code(opened: Opened) -> None:
+    page = opened(explained_diagram(paxos_counterexample("forgets_vote")))
+    assert shown(page)["drawn"]["marks"] == 3
+    page.locator("#why .fact a").first.click()
+    assert shown(page)["step"] == 13
+    assert "ctx.output(Decided(" in " ".join(page.locator("#detail .ran").all_inner_texts())
 
 
 def shown(page: Page) -> dict[str, Any]:

@@ -11,13 +11,14 @@ Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input
 from __future__ import annotations
 
 import re
+import sys
 import time
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple, TypeVar
 
 import msgspec
 
-from quorate.kernel import Actor, NodeId, Output, Property, View, World, roles_of
+from quorate.kernel import Actor, Kind, NodeId, Output, Property, View, World, roles_of
 from quorate.workbench.lint.predicate_dependencies import LiveActors
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.explanation import Fact
@@ -90,9 +91,10 @@ def find_facts(
             text = f"{each.role} has {each.name} = {notation(value)}"
             facts.append((each.role, Fact(text, _last_change(steps, each))))
     mentioned = {role for role, _ in facts}
+    with_few_roles = {c for c in experiment.candidates() if c in needed or type(c) is not _Presence}
     for each in needed:
         is_new = isinstance(each, _Presence) and each.role not in mentioned
-        if is_new and experiment.is_violated(set(needed) - {each}) is False:
+        if is_new and experiment.is_violated(with_few_roles - {each}) is False:
             facts.append((each.role, _role_fact(each.role, experiment.emitted, notation)))
     facts.sort(key=lambda pair: (pair[1].step is None, pair[1].step))
     shown = [fact for _, fact in facts[-FACTS_MAX:]]
@@ -137,9 +139,15 @@ class _Experiment:
         Later outputs come first. Suppose that p1 proposes v1 and decides it, and then p2 decides
         x, which violates validity. If the proposal were deleted first, p1's decision would
         violate validity too, and could be blamed in place of p2's.
+
+        For a property of how runs end, the roles come first. Most such properties are also
+        violated by a run without outputs, which would not show the role that is stuck.
         """
         outputs = reversed(self.emitted if self._observers else self.group)
-        return [*outputs, *self._fields, *map(_Presence, reversed(list(self._actors)))]
+        roles = map(_Presence, reversed(list(self._actors)))
+        if self.prop.kind is Kind.ALWAYS:
+            return [*outputs, *self._fields, *roles]
+        return [*roles, *outputs, *self._fields]
 
     def focus_on_violated_group(self) -> bool:
         """Choose the group of outputs that violates the property. Returns False if none does."""
@@ -154,6 +162,12 @@ class _Experiment:
             if self.is_violated(set(self.candidates())):
                 return True
         return False
+
+    def protocol_knows(self, kind: type) -> bool:
+        """Return whether a role's module names a type. Shared properties also ask for others."""
+        classes = (cls for role in self._initial.values() for cls in type(role).__mro__)
+        modules = {sys.modules.get(cls.__module__) for cls in classes}
+        return any(kind is value for module in modules if module for value in vars(module).values())
 
     def minimize(self) -> list[_Candidate]:
         """Return the candidates that the violation needs."""
@@ -213,11 +227,11 @@ def _output_fact(emitted: _Emitted, notation: Notation) -> Fact:
 
 
 def _role_fact(role: NodeId, emitted: list[_Emitted], notation: Notation) -> Fact:
-    """Describe a role that violates a property by what it has not done."""
+    """Describe a role that violates a property by being there, such as one that never decides."""
     own = [each for each in emitted if each.role == role]
     if not own:
-        return Fact(f"{role} has output nothing")
-    return Fact(f"{role} has output nothing since {notation(own[-1].output)}", own[-1].step)
+        return Fact(f"{role} has not stopped for good, and has output nothing")
+    return Fact(f"{role} has not stopped for good; its last output is {notation(own[-1].output)}")
 
 
 def _last_change(steps: Mapping[int, Step], field: _Field) -> int | None:
@@ -239,8 +253,10 @@ def _context(
     is_grouped = experiment.prop.per is not None
     seen = {(each.role, each.output) for each in shown}
     others: dict[tuple[NodeId, Output], _Emitted] = {}
+    # A property that reads an observer asks for no types. A lone fact then gets its own kind.
+    kinds = asked or tuple(type(each.output) for each in shown if len(shown) == 1)
     for each in experiment.group:
-        is_read = isinstance(each.output, asked) if asked else is_grouped
+        is_read = isinstance(each.output, kinds) or (is_grouped and not asked)
         if is_read and (each.role, each.output) not in seen:
             others.setdefault((each.role, each.output), each)
     if len(others) > CONTEXT_MAX:
@@ -250,5 +266,5 @@ def _context(
     if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
         outputs = [each.output for each in experiment.emitted]
         absent = [kind for kind in asked if not any(isinstance(each, kind) for each in outputs)]
-        if names := [kind.__name__ for kind in absent if isinstance(kind, type)]:
+        if names := [kind.__name__ for kind in absent if experiment.protocol_knows(kind)]:
             yield None, Fact(f"no node has output {' or '.join(names)}")

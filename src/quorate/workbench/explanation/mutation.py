@@ -33,6 +33,7 @@ from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.step_descriptions import describe_effects
 
 DEPARTURES_MAX = 3
+STEPS_COMPARED = 5_000
 ACTIONS_MAX = 2
 CONTEXT_LINES = 2
 
@@ -50,7 +51,7 @@ def describe_mutation(
         return Mutation(mutant.name, f"{mutant.summary}.", (), ())
     departures = (
         Fact(text, index)
-        for index, step in steps.items()
+        for index, step in islice(steps.items(), STEPS_COMPARED)
         if (text := _departure(broken, world.processes[step.node], step, notation))
     )
     first = tuple(islice(departures, DEPARTURES_MAX))

@@ -39,17 +39,21 @@ def documentation_of(prop: Property) -> str:
     predicate = prop.holds
     while isinstance(predicate, functools.partial):
         predicate = predicate.func
-    module = sys.modules.get(getattr(predicate, "__module__", ""))
-    texts = [*(_attribute_docstrings(module, prop) if module else ())]
+    texts = list(_attribute_docstrings(prop))
     texts.append((inspect.isroutine(predicate) and predicate.__doc__) or "")
     return " ".join(inspect.cleandoc(texts[0]).split("\n\n")[0].split())
 
 
-def _attribute_docstrings(module: ModuleType, prop: Property) -> Iterator[str]:
-    for variable, text in _documented_variables(module).items():
-        value = getattr(module, variable, None)
-        if isinstance(value, Property) and (value.name, value.kind) == (prop.name, prop.kind):
-            yield text
+def _attribute_docstrings(prop: Property) -> Iterator[str]:
+    """Search all modules, because a factory in one module may have made the property of another."""
+    for module in list(sys.modules.values()):
+        for variable, value in list(vars(module).items()) if type(module) is ModuleType else ():
+            is_same = type(value) is Property and (value.name, value.holds) == (
+                prop.name,
+                prop.holds,
+            )
+            if is_same and (text := _documented_variables(module).get(variable)):
+                yield text
 
 
 @functools.cache
