@@ -6,10 +6,11 @@ import re
 from collections.abc import Callable
 
 from docsite.diagrams import sequence
-from docsite.markup import block, escape, figure, fill
+from docsite.markup import block, escape, figure, fill, table
 from docsite.playground import play_link
 from quorate.protocols import find
 from quorate.workbench.explanation import explained_diagram
+from quorate.workbench.labs import all_labs
 from quorate.workbench.playground.links import fragment_of
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
@@ -17,6 +18,8 @@ from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapte
 from quorate.workbench.traces.text_explanation import explanation_text
 
 TEXT_WIDTH = 88
+LAB_OF = {"Consistent, available, partitioned": "replicated_store"}
+"""Chapters without a lab of their own, with the lab of another chapter that applies their idea."""
 
 
 def pages(should_run: Callable[[Claim], bool]) -> dict[str, str]:
@@ -27,7 +30,10 @@ def pages(should_run: Callable[[Claim], bool]) -> dict[str, str]:
         count = sum(claim.section in headings for claim in claims())
         contents.append(f"{number}. [{chapter}]({_file(chapter)}): {count} claims\n")
         sections = [_section(heading, should_run) for heading in headings]
-        chapters[f"lecture/{_file(chapter)}"] = "\n".join([f"# {number}. {chapter}\n", *sections])
+        page = f"lecture/{_file(chapter)}"
+        chapters[page] = fill(
+            page, number=number, evidence="\n".join(sections), labs=_labs(chapter)
+        )
     return {"lecture/index.md": fill("lecture/index.md", chapters="".join(contents))} | chapters
 
 
@@ -38,6 +44,18 @@ def link_to(claim: Claim, folder: str = "") -> str:
 
 def _file(chapter: str) -> str:
     return re.sub(r"\W+", "-", chapter.lower()) + ".md"
+
+
+def _labs(chapter: str) -> str:
+    """The end of a chapter: its labs or, if it has none, those that come closest."""
+    labs = [lab for lab in all_labs() if lab.chapter == chapter or lab.name == LAB_OF.get(chapter)]
+    rows = [(escape(lab.title), f"`quorate lab start {lab.name}`") for lab in labs]
+    return (
+        f"## {'Labs' if len(labs) > 1 else 'Lab'}\n\n"
+        "Now write it yourself. [Quorate grades your solution](../guides/solve-a-lab.md), and "
+        "[explains each failure](../guides/read-a-failure.md).\n\n"
+        + table(("task", "to begin"), rows)
+    )
 
 
 def _section(heading: str, should_run: Callable[[Claim], bool]) -> str:
@@ -56,12 +74,14 @@ def _claim(claim: Claim, run: bool) -> str:
         f"{escape(claim.says)}\n{{ .claim #{claim.name} }}\n",
         f"{' · '.join(about)}\n{{ .source }}\n",
     ]
-    for finding in claim.show() if run else ():
+    if claim.no_run:
+        parts.append(f"{escape(claim.no_run)}\n{{ .source }}\n")
+    for finding in claim.findings() if run else ():
         if not finding.agrees:
             raise AssertionError(f"{claim.name}: {finding.what}: {finding.found}")
         parts.append(_finding(finding))
         if finding.trace is not None:
-            fragment = fragment_of(run_of(finding.trace, finding.what))
+            fragment = fragment_of(run_of(finding.trace, finding.title))
             parts.append(f"{play_link('Open this run in the playground', fragment)}\n")
     return "\n".join(parts)
 
@@ -77,6 +97,8 @@ def _finding(finding: Finding) -> str:
         body.append(block(finding.command, "sh"))
     if finding.trace is not None:
         run = explained_diagram(finding.trace)
+        if finding.caption:
+            body.append(f"Shown: {escape(finding.caption)}.\n")
         if run.explanation is not None:
             body.append(block(explanation_text(run, TEXT_WIDTH, with_source=False), "text"))
         body.append(figure(sequence(run)))

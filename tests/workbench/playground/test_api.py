@@ -126,7 +126,7 @@ def test_a_liar_cannot_change_what_another_node_has_signed() -> None:
         game.press(link, lie, "Deliver")
         assert game.fields("p2")["orders"][0] == ("{}" if link == "p3 p2" else "{retreat}")
     relayed = game.state["rows"][-3]["title"]
-    assert "Signed(p1, Endorsement(1, attack" in relayed
+    assert "Endorsement(battle=1, order=attack, after=()) signed by p1" in relayed
     assert "Signed(p3, Endorsement(1, retreat" in relayed
 
 
@@ -307,6 +307,6 @@ def test_a_node_that_crashes_within_its_start_blocks_those_who_wait_for_it() -> 
 @pytest.mark.nightly
 def test_every_run_of_the_lecture_opens() -> None:
     for claim in claims():
-        for finding in claim.show():
+        for finding in claim.findings():
             if finding.trace is not None:
                 assert_reproduced(finding.trace)

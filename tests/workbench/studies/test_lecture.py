@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import pytest
+from msgspec.structs import replace
 
+from docsite import lecture as site
 from quorate.cli import run
-from quorate.kernel import Context, NodeId
+from quorate.kernel import Context, Header, NodeId, Trace
 from quorate.protocols import names
 from quorate.protocols.paxos import Promise, Proposer
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import paxos, swapped, two_phase_commit
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
-from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_ALONE
+from quorate.workbench.studies.lecture.claim import Example
+from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY, WORDS_ALONE
 
 
 @pytest.mark.nightly(
@@ -22,12 +25,41 @@ from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_
         "four-generals",
         "three-generals",
         "two-generals",
+        "a-minority-may-fail",
     ]
 )
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [claim.name for claim in claims()])
-def test_a_claim_holds(name: str) -> None:
+def test_a_claim_holds_and_has_a_run_to_play_or_says_why_not(
+    name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert run(["lecture", name]) == 0
+    is_playable = f"quorate play --claim {name}:1" in capsys.readouterr().out
+    assert is_playable != bool(find_claim(name).no_run)
+
+
+def test_examples_are_run_only_for_a_claim_without_a_run_and_violations_come_first() -> None:
+    trace = Trace(Header(protocol="paxos", executor="sim"), ())
+    holds = Finding(what="", expected="holds", found="holds", example=lambda: Example(trace, "a"))
+    violated = replace(holds, found="violated", example=lambda: Example(trace, "b"))
+
+    def captions(*findings: Finding) -> list[str]:
+        claim = replace(find_claim("consensus"), show=lambda: findings)
+        return [each.caption for each in claim.findings()]
+
+    assert captions(holds) == ["a"]
+    assert captions(holds, violated) == ["", "b"]
+    assert captions(replace(holds, trace=trace), violated) == ["", ""]
+
+
+def test_each_chapter_has_a_text_of_its_own_and_ends_with_a_lab() -> None:
+    pages = site.pages(should_run=lambda claim: False)
+    del pages["lecture/index.md"]
+    assert len(pages) == len(CHAPTERS)
+    for page in pages.values():
+        text, *_, last = page.split("\n## ")
+        assert len(text.strip().split("\n\n")) >= 4  # the title, and three paragraphs
+        assert "quorate lab start " in last
 
 
 class TakesOldestVote(Proposer):
@@ -95,14 +127,14 @@ def test_an_unknown_claim_is_refused_with_suggestions(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     assert run(["lecture", "paxos-is-save"]) == 254
-    assert "Did you mean paxos-is-safe" in capsys.readouterr().err
+    assert "paxos-is-safe" in capsys.readouterr().err
 
 
 def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lecture", "ricart_agrawala"]) == 0
     out = capsys.readouterr().out
     assert "Coordination and consensus\n  ✓ mutual-exclusion\n" in out
-    assert "All 1 hold." in out
+    assert out.count("✓") == 1
 
 
 def test_claims_are_listed_in_order(capsys: pytest.CaptureFixture[str]) -> None:

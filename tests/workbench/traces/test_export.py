@@ -19,6 +19,7 @@ from quorate.workbench.sim import fault_script
 from quorate.workbench.sim.fault_script import Moment, run_scripted
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import (
+    FOR_READERS,
     FORMATS,
     REPLAYABLE_SUFFIXES,
     check_name,
@@ -26,6 +27,7 @@ from quorate.workbench.traces.export import (
     write_trace,
 )
 from quorate.workbench.traces.jepsen import edn, history, json_lines
+from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.reader import read_trace
 from quorate.workbench.traces.shiviz import shiviz
 from workbench.sim.toys import Counter, Sender, run, world
@@ -328,7 +330,10 @@ def written(tmp_path: Path, name: str) -> str:
 @pytest.mark.parametrize("end", FORMATS)
 def test_the_extension_of_a_name_selects_the_format(tmp_path: Path, end: str) -> None:
     of, trace = stormy("paxos", "main", {}, 1)
-    assert written(tmp_path, f"t{end}") == FORMATS[end](build_diagram(trace, of.processes))
+    notation = Notation() if end in FOR_READERS else None
+    assert written(tmp_path, f"t{end}") == FORMATS[end](
+        build_diagram(trace, of.processes, notation)
+    )
     assert not is_replayable(Path(f"t{end}"))
 
 

@@ -81,7 +81,12 @@ def test_a_counterexample_is_drawn_whole(opened: Opened) -> None:
     page = opened(diagram)
     drawn = shown(page)
     apart = sum(not message.local for message in diagram.messages)
-    assert drawn["drawn"] == {"steps": len(diagram.steps), "messages": apart, "stamps": 0}
+    assert drawn["drawn"] == {
+        "steps": len(diagram.steps),
+        "messages": apart,
+        "stamps": 0,
+        "marks": 0,
+    }
     assert page.text_content("#violated") == "violates agreement"
     assert not page.is_visible("#axis"), "a checker's steps have no time"
     page.click("#violated")
@@ -268,7 +273,7 @@ def test_text_of_a_trace_is_never_treated_as_markup(opened: Opened) -> None:
 
 def test_an_empty_run_has_a_page_too(opened: Opened) -> None:
     diagram = build_diagram(simulated_nothing(), ())
-    assert shown(opened(diagram))["drawn"] == {"steps": 0, "messages": 0, "stamps": 0}
+    assert shown(opened(diagram))["drawn"] == {"steps": 0, "messages": 0, "stamps": 0, "marks": 0}
 
 
 def simulated_nothing() -> Any:

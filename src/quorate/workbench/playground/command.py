@@ -89,7 +89,7 @@ def _run_of_claim(claim: str) -> Run:
     from quorate.workbench.studies.lecture import find_claim
 
     name, _, number = claim.partition(":")
-    traced = [(each.trace, each.what) for each in find_claim(name).show() if each.trace]
+    traced = [(each.trace, each.title) for each in find_claim(name).findings() if each.trace]
     runs = {str(index): run for index, run in enumerate(traced, start=1)}
     if not runs:
         raise UsageError(f"{name} has no single run to show; see quorate lecture {name}")

@@ -19,7 +19,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import Header, View, World, always
+from quorate.kernel import Header, Trace, View, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim.fault_schedule import Act, Action
@@ -89,8 +89,20 @@ def sweep(seeds: int = SEEDS, timeouts_ms: Sequence[int] = TIMEOUTS_MS) -> Itera
 
 def rivals(timeout_ms: int) -> World:
     """Three proposers and five acceptors; each timeout is drawn from one to two `timeout_ms`."""
-    world = build_world("paxos", settings={"proposers": 3, "acceptors": 5, "retry_ms": timeout_ms})
+    world = build_world("paxos", settings=_settings(timeout_ms))
     return msgspec.structs.replace(world, properties=(UNDECIDED,))
+
+
+def traced_run(timeout_ms: int, seed: int = 0) -> Trace:
+    """Return one of the runs that `sweep` measures, up to its first decision."""
+    trace = _run(rivals(timeout_ms), seed).trace
+    assert trace is not None  # a run with a header is traced
+    header = Header(protocol="paxos", settings=_settings(timeout_ms), executor="sim", seed=seed)
+    return msgspec.structs.replace(trace, header=header)
+
+
+def _settings(timeout_ms: int) -> dict[str, int]:
+    return {"proposers": 3, "acceptors": 5, "retry_ms": timeout_ms}
 
 
 def _run(world: World, seed: int) -> Run:

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from quorate.protocols import find
 from quorate.workbench.studies.cost import size_rows
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 
@@ -32,6 +33,7 @@ def _price(protocol: str, what: str, expected: str) -> Finding:
         found=", ".join(found),
         detail=f"{NODES} members",
         command=f"quorate bench cost {protocol}",
+        example=examples.failure_free(protocol, nodes=NODES, uniform=True),
     )
 
 

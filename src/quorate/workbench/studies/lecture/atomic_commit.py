@@ -15,6 +15,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Delivery, Moment, Partition
 from quorate.workbench.studies.cost import cost_rows
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
 from quorate.workbench.traces.cost import measure
@@ -57,6 +58,7 @@ def as_the_formula_says(protocol: str) -> Finding:
         found=str(len(wrong)) if wrong else "none",
         detail=f"{len({str(row.settings) for row in rows})} sizes",
         command=f"quorate bench cost {protocol}",
+        example=examples.failure_free(protocol),
     )
 
 
@@ -103,6 +105,9 @@ def _degenerate() -> tuple[Finding, ...]:
             expected=written(cost(TWO_PHASE, participants=participants, colocated=colocated)),
             found=written(
                 cost(PAXOS_COMMIT, participants=participants, faults=0, colocated=colocated)
+            ),
+            example=examples.failure_free(
+                PAXOS_COMMIT, participants=participants, faults=0, colocated=colocated
             ),
         )
         for colocated, where in ((False, ""), (True, ", with a participant"))

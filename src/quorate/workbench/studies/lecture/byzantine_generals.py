@@ -10,6 +10,7 @@ from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import Says, paths
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked
 from quorate.workbench.studies.lecture.traitor_outcomes import withstands
@@ -190,6 +191,9 @@ def _messages() -> tuple[Finding, ...]:
                 expected=", ".join(str(paths(n, faults + 1)) for n in SIZES),
                 found=", ".join(map(str, counts)),
                 command=f"quorate bench cost {GENERALS}",
+                example=examples.failure_free(
+                    GENERALS, generals=3 * faults + 1, faults=faults, traitors=""
+                ),
             )
         )
     return tuple(findings)
@@ -233,6 +237,8 @@ CLAIMS = (
     ),
     Claim(
         name="less-than-one-third",
+        no_run="The bound is about every way to lie, for each number of generals. The claims "
+        "three-generals and four-generals have a run on each side of it.",
         section="Summary: Byzantine Consensus",
         says="A solution exists if fewer than one third are faulty: n > 3f.",
         source=f"{LAMPORT}, theorem 1",

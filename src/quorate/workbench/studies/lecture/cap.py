@@ -7,7 +7,7 @@ import functools
 from quorate.kernel import Network
 from quorate.properties.linearizable import Returned
 from quorate.protocols import build_world
-from quorate.workbench.sim.fault_script import Crash, Moment, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.cap.experiment import (
     DURING,
     Plan,
@@ -16,6 +16,7 @@ from quorate.workbench.studies.cap.experiment import (
     summed_up,
 )
 from quorate.workbench.studies.cap.stores import STORES
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 
@@ -33,6 +34,8 @@ TERRY = "Terry et al., Managing Update Conflicts in Bayou, SOSP 1995"
 SATYA = "Satyanarayanan et al., Coda, IEEE Trans. Computers 39(4) 1990"
 PLAN = Plan()
 UNCUT = Plan(cut=15, mend=15)
+MINORITY = Partition(side=frozenset({"s3", "c3"}))
+MINORITY_CAPTION = "a smaller workload, in which s3 and its client c3 are cut off"
 CUT_OFF = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 
@@ -49,6 +52,9 @@ def _minority(kind: str, expected: str) -> Finding:
         expected=expected,
         found=f"{_ran(kind, PLAN).answered['minority'][DURING]:.0%}",
         command=f"quorate lecture cap --runs {RUNS}",
+        example=examples.with_faults(BAYOU, (MINORITY,), caption=MINORITY_CAPTION)
+        if kind == "AP"
+        else None,
     )
 
 

@@ -12,11 +12,22 @@ import msgspec
 
 from quorate.kernel import Trace
 
+EXAMPLES_MAX = 2
+
+
+class Example(msgspec.Struct, frozen=True):
+    """A run that illustrates a finding. `caption` says which run it is, such as "seed 3"."""
+
+    trace: Trace
+    caption: str
+
 
 class Finding(msgspec.Struct, frozen=True, kw_only=True):
     """The outcome of one run, such as a verdict or a count, with the expected one.
 
-    `command` repeats the run; `detail` does not depend on the machine.
+    `command` repeats the run; `detail` does not depend on the machine. `trace` is a run that can be
+    played, and `caption` says which one, unless it is the evidence itself. A finding that sums up
+    many runs has an `example` instead, which produces one of them on demand.
     """
 
     what: str
@@ -25,6 +36,13 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
     detail: str = ""
     command: str = ""
     trace: Trace | None = None
+    caption: str = ""
+    example: Callable[[], Example] | None = None
+
+    @property
+    def title(self) -> str:
+        """The title of its run in the playground."""
+        return f"{self.what} ({self.caption})" if self.caption else self.what
 
     @property
     def agrees(self) -> bool:
@@ -35,7 +53,8 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
 class Claim(msgspec.Struct, frozen=True, kw_only=True):
     """A statement of the lecture under the heading `section`, in our words, with the paper that it
     goes back to, the protocols that it is about, and the runs that show it. `example` is
-    the folder of the repository, if any, that shows it on real systems."""
+    the folder of the repository, if any, that shows it on real systems. A claim that is not about
+    any single run says in `no_run` why it has none to play."""
 
     name: str
     section: str
@@ -44,6 +63,24 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     protocols: tuple[str, ...]
     show: Callable[[], tuple[Finding, ...]]
     example: str = ""
+    no_run: str = ""
+
+    def findings(self) -> tuple[Finding, ...]:
+        """Check the claim. If no finding has a run to play, add the examples of the first ones.
+
+        Violations are preferred, because they show why an assumption or a rule is needed.
+        """
+        found = list(self.show())
+        if any(finding.trace for finding in found):
+            return tuple(found)
+        offers = {index: each.example for index, each in enumerate(found) if each.example}
+        violations = [index for index in offers if found[index].found == "violated"]
+        for index in (violations or list(offers))[:EXAMPLES_MAX]:
+            example = offers[index]()
+            found[index] = msgspec.structs.replace(
+                found[index], trace=example.trace, caption=example.caption
+            )
+        return tuple(found)
 
 
 def verdict_of(findings: tuple[Finding, ...]) -> str:

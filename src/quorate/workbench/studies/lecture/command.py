@@ -66,7 +66,7 @@ def _run(
     for number, each in enumerate(chosen, start=1):
         if tick:
             tick.show(f"{each.name}: {number} of {len(chosen)}")
-        found = each.show()
+        found = each.findings()
         if not quiet and in_short:
             if chapter_of(each.section) != chapter:
                 chapter = chapter_of(each.section)
@@ -113,6 +113,8 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
     if claim.example:
         terminal.entry("Example", f"{claim.example}, on real systems", 9)
     terminal.entry("Verdict", verdict_of(findings), 9)
+    if claim.no_run:
+        terminal.entry("No run", claim.no_run, 9)
     runs = count(1)
     for finding in findings:
         print()
@@ -123,6 +125,8 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
             print(f"  $ {finding.command}")
         if finding.trace is not None:
             print(f"  $ quorate play --claim {claim.name}:{next(runs)}")
+            if finding.caption:
+                print(terminal.wrapped(f"  Shown: {finding.caption}", "  "))
             print()
             diagram = display.print_diagram(finding.trace, LINES_MAX)
             display.print_explanation(diagram, with_source=False)

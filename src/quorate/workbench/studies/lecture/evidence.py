@@ -19,6 +19,7 @@ from quorate.workbench.sim.campaigns import CHUNK
 from quorate.workbench.sim.editable_trace import violation_kind
 from quorate.workbench.sim.fault_script import Fault, run_scripted
 from quorate.workbench.studies.flp.trilemma import flp
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Finding
 
 CONTROL_STATES = 20_000
@@ -77,6 +78,7 @@ def checked(
         detail=detail,
         command=shlex.join(words),
         trace=verdict.trace,
+        example=examples.one_schedule(header),
     )
 
 
@@ -112,6 +114,7 @@ def scripted(
         expected=expected,
         found=ending(ran.monitor.view()),
         trace=Trace(header, tuple(steps)) if shown else None,
+        example=examples.recorded(Trace(header, tuple(steps)), "this run"),
     )
 
 
@@ -140,11 +143,13 @@ def simulated(
         adversaries=tuple(adversaries.items()),
         fault_settings=dict(faults),
     )
-    broken: set[str] = set()
+    broken: dict[str, int] = {}  # the first seed that violates each property
     bounded = 0
     for first in range(0, seeds, CHUNK):
         result = campaign(task, first=first, count=min(CHUNK, seeds - first))
-        broken |= {violation_kind(run.violated) for run in result.failures if run.violated}
+        for run in result.failures:
+            if run.violated:
+                broken.setdefault(violation_kind(run.violated), run.seed)
         bounded += result.bounded
         if breaks in broken:
             break
@@ -160,6 +165,7 @@ def simulated(
         found=found,
         detail=f"{seeds} seeds" if breaks or not broken else ", ".join(sorted(broken)),
         command=command,
+        example=examples.seeded(task, broken.get(breaks, 0)),
     )
 
 

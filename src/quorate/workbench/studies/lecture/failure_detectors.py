@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 
+from quorate.kernel import Header
 from quorate.protocols import find
 from quorate.protocols.failure_detector import REST_MS, TRIES
 from quorate.workbench.sim.failure_free import failure_free_diagram
@@ -11,6 +12,7 @@ from quorate.workbench.studies.detectors.classes import CLASSIFIED, MODELS, NONE
 from quorate.workbench.studies.detectors.quality import DETECTORS as GRADED
 from quorate.workbench.studies.detectors.quality import NODES, PING_MS, WATCHED_MS, grade
 from quorate.workbench.studies.flp.trilemma import BLOCKS
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
 from quorate.workbench.traces.cost import measure
@@ -42,6 +44,15 @@ def _classes() -> tuple[Finding, ...]:
             found=classify(detectors[name], models[model], seeds=1).reaches,
             detail=models[model].means,
             command="quorate bench detectors",
+            example=examples.under(
+                Header(
+                    protocol=detectors[name].protocol,
+                    settings=dict(detectors[name].settings),
+                    executor="sim",
+                ),
+                models[model].faults,
+                "this detector with these delays",
+            ),
         )
         for name, model, reaches in expected
     )

@@ -8,6 +8,7 @@ from quorate.protocols import build_world
 from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
 from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, NEVER, flp
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import gives_up, simulated
 
@@ -85,6 +86,7 @@ def _looks_alike() -> Finding:
         expected="the same",
         found="the same" if failed == apart else "something else",
         detail=f"{len(failed)} steps in 10 s",
+        example=examples.with_faults(HEARTBEAT, (cut,), {"nodes": 3}, 10_000, "n1 is cut off"),
     )
 
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 import msgspec
 
-from quorate.kernel import Header, View, forces, sometimes
+from quorate.kernel import Header, Trace, View, always, forces, sometimes
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world, find
 from quorate.protocols.paxos import Acceptor
@@ -16,9 +16,10 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 from quorate.workbench.studies.flp.trilemma import NEVER
-from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture import examples
+from quorate.workbench.studies.lecture.claim import Claim, Example, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
-from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep
+from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep, traced_run
 from quorate.workbench.traces.cost import measure
 
 SIMPLE = "Lamport, Paxos Made Simple, 2001, section 2.2"
@@ -63,6 +64,15 @@ _UNHEARD = sometimes(
 )
 
 
+def _unheard_run() -> Example:
+    """The shortest run to such a state, found as the counterexample to its negation."""
+    header = Header(protocol="paxos", world="small", executor="check")
+    never = always("never unheard", lambda view: not _UNHEARD.holds(view), reads_actors=True)
+    world = msgspec.structs.replace(build_world("paxos", "small"), properties=(never,))
+    trace = next(each.trace for each in check(world, header=header).verdicts if each.trace)
+    return Example(Trace(header, trace.records), "the shortest such schedule")
+
+
 def _unheard_success() -> tuple[Finding, ...]:
     world = build_world("paxos", "small")
     watched = msgspec.structs.replace(world, properties=(_UNHEARD, *world.properties))
@@ -74,6 +84,7 @@ def _unheard_success() -> tuple[Finding, ...]:
             expected="holds",
             found=fared[_UNHEARD.name],
             detail=f"{result.distinct:,} states",
+            example=_unheard_run,
         ),
         Finding(
             what="every schedule, including those: agreement",
@@ -96,6 +107,7 @@ def _pace() -> tuple[Finding, ...]:
             found=str(cost.delays / 2),
             detail=f"{cost.messages} messages",
             command="quorate bench cost paxos",
+            example=examples.failure_free("paxos"),
         ),
         Finding(
             what="forced writes of each agent that delay a message",
@@ -113,7 +125,7 @@ STEPS = 60
 result."""
 
 
-def _fared(what: str, faults: Iterable[Fault]) -> Finding:
+def _fared(what: str, faults: Sequence[Fault]) -> Finding:
     """Run Paxos once with each of the faults: do all properties hold?"""
     world = build_world("paxos")
     broken: set[str] = set()
@@ -128,6 +140,9 @@ def _fared(what: str, faults: Iterable[Fault]) -> Finding:
         expected="holds",
         found="violated" if broken else "holds",
         detail=", ".join(sorted(broken)) or f"{runs} runs",
+        example=examples.with_faults(
+            "paxos", (faults[len(faults) // 2],), {}, UNTIL_MS, "one of them"
+        ),
     )
 
 
@@ -182,6 +197,7 @@ def _without(stopped: int, expected: str) -> Finding:
         what=f"{stopped} of {ACCEPTORS} acceptors have stopped: decided within 10 s",
         expected=expected,
         found="no" if monitor.unmet_eventually() else "yes",
+        example=examples.with_faults("paxos", down, {"acceptors": ACCEPTORS}, 10_000),
     )
 
 
@@ -195,6 +211,7 @@ def _paced(what: str, timeout_ms: int, expected: str) -> Finding:
         found="never" if not row.decided else half,
         detail=f"{row.decided} of {SEEDS} within 10 s; a message takes {DELAY_MS:g} ms",
         command="quorate bench timeouts",
+        example=lambda: examples.recorded(traced_run(timeout_ms), "seed 0")(),
     )
 
 

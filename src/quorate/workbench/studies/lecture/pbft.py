@@ -21,6 +21,7 @@ from quorate.workbench.sim.fault_script import (
     Moment,
     run_scripted,
 )
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 from quorate.workbench.traces.cost import measure
@@ -80,12 +81,14 @@ def _replaced() -> Finding:
 
 def _answered(what: str, delay: Fault, expected: int) -> Finding:
     """How many of six requests are answered within a minute, if messages are delayed."""
-    world = build_world(PBFT, settings={"clients": 1, "operations": 6})
+    settings = {"clients": 1, "operations": 6}
+    world = build_world(PBFT, settings=settings)
     view = run_scripted(world, (delay,), until_ms=60_000).monitor.view()
     return Finding(
         what=f"{what}: requests answered within a minute, of 6",
         expected=str(expected),
         found=str(len(view.outputs(Accepted))),
+        example=examples.with_faults(PBFT, (delay,), settings, 60_000),
     )
 
 

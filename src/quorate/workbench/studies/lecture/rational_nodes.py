@@ -16,6 +16,7 @@ from quorate.protocols import build_world
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.fault_script import run_scripted
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import simulated
 from quorate.workbench.traces.diagram_model import build_diagram
@@ -96,12 +97,14 @@ def _answered(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: i
         adversaries=tuple(((RECIPROCAL if incentive else {}) | selfish).items()),
         swarm=False,
     )
-    view = run_scripted(task.build(), until_ms=UNTIL_MS).monitor.view()
+    ran = run_scripted(task.build(), until_ms=UNTIL_MS, header=task.header())
+    view = ran.monitor.view()
     return Finding(
         what=f"{what}: requests answered, of {REQUESTS}",
         expected=str(expected),
         found=str(len(view.outputs(Accepted))),
         command=task.command(0),
+        example=examples.recorded(ran.trace, "this run"),
     )
 
 

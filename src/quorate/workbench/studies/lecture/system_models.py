@@ -11,6 +11,7 @@ from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scr
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
+from quorate.workbench.studies.lecture import examples
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
 from quorate.workbench.traces.diagram_model import build_diagram
@@ -42,6 +43,7 @@ def _again(protocol: str) -> Finding:
         found=again.difference or "none",
         detail=f"{again.steps:,} steps",
         command=f"{task.command(0)} --trace run.json; quorate replay run.json",
+        example=examples.recorded(trace, "seed 0"),
     )
 
 
@@ -67,6 +69,7 @@ def _written(protocol: str) -> Finding:
         found=f"{last_us / 1_000:g}",
         detail=f"{cost.delays} message delays, {cost.write_delays} write delays",
         command=f"quorate bench cost {protocol}",
+        example=examples.recorded(trace, "this run"),
     )
 
 
@@ -84,6 +87,7 @@ def _farthest(topology: str, links: int) -> Finding:
         expected=str(links),
         found=f"{max(took_us) / 1_000:g}",
         detail=f"{len(took_us)} messages",
+        example=examples.recorded(trace, "this run"),
     )
 
 
@@ -95,6 +99,7 @@ def _cut(what: str, until_ms: int, expected: str) -> Finding:
         what=f"most acceptors are cut off {what}: decided after 20 s",
         expected=expected,
         found="no" if monitor.unmet_eventually() else "yes",
+        example=examples.with_faults(PAXOS, (split,), until_ms=20_000),
     )
 
 

@@ -1,0 +1,91 @@
+"""Runs that a reader can play, for findings that sum up many runs or measure one.
+
+Each function returns a `Finding.example`. The run is produced only if the claim has no other.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import Header, Trace
+from quorate.protocols import find
+from quorate.workbench.sim import Faults, Task, shrink, simulate
+from quorate.workbench.sim.failure_free import failure_free_run
+from quorate.workbench.sim.fault_script import UNTIL_MS, Fault, run_scripted
+from quorate.workbench.studies.lecture.claim import Example
+from quorate.workbench.trace_world import world_of
+
+STEPS_MAX = 200
+"""A longer run is cut off. Its link would be too long, and nobody would step through it."""
+
+Lazy = Callable[[], Example]
+
+
+def recorded(trace: Trace, caption: str) -> Lazy:
+    """A run that has been recorded already."""
+    return lambda: _shortened(trace, caption)
+
+
+def failure_free(protocol: str, **settings: object) -> Lazy:
+    """The run of a protocol in which nothing fails."""
+    return lambda: _shortened(failure_free_run(find(protocol), settings)[1], "without failures")
+
+
+def one_schedule(header: Header) -> Lazy:
+    """A run without faults of a world that the checker has explored."""
+    return under(header, Faults(unsafe_ms=0), "one schedule, without faults")
+
+
+def under(header: Header, faults: Faults, caption: str) -> Lazy:
+    """Seed 0 of a world, with these faults and delays."""
+
+    def make() -> Example:
+        named = msgspec.structs.replace(header, executor="sim")
+        world = world_of(header)
+        run = simulate(world, seed=0, faults=faults, header=named, steps_max=STEPS_MAX + 1)
+        assert run.trace is not None  # a run with a header is traced
+        return _shortened(run.trace, caption)
+
+    return make
+
+
+def seeded(task: Task, seed: int) -> Lazy:
+    """The run of one seed. If it violates a property, it is shrunk first, if possible."""
+
+    def make() -> Example:
+        run, trace = task.traced(seed)
+        if run.violated:
+            try:
+                return _shortened(shrink(trace).trace, f"seed {seed}, shrunk")
+            except UsageError:  # for example, a deadlock of links, which has no steps of its own
+                pass
+        return _shortened(trace, f"seed {seed}")
+
+    return make
+
+
+def with_faults(
+    protocol: str,
+    faults: Iterable[Fault],
+    settings: Mapping[str, object] = {},
+    until_ms: int = UNTIL_MS,
+    caption: str = "this run",
+) -> Lazy:
+    """The run of a protocol with faults at chosen moments."""
+
+    def make() -> Example:
+        header = Header(protocol=protocol, settings=dict(settings), executor="sim")
+        return _shortened(run_scripted(world_of(header), faults, until_ms, header).trace, caption)
+
+    return make
+
+
+def _shortened(trace: Trace, caption: str) -> Example:
+    if len(trace.records) <= STEPS_MAX:
+        return Example(trace, caption)
+    header = msgspec.structs.replace(trace.header, violated=None)  # the violation is cut off too
+    first = Trace(header, trace.records[:STEPS_MAX], trace.notes)
+    return Example(first, f"{caption}, the first {STEPS_MAX} steps")
