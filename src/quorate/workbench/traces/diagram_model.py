@@ -162,10 +162,15 @@ class SpaceTime(msgspec.Struct, frozen=True):
         """Write a value as the steps of this diagram do."""
         return (self.notation or brief)(value)
 
+    def compact(self, value: object) -> str:
+        """Write a value without the names of its fields."""
+        return (self.notation.compact if self.notation else brief)(value)
+
     def labels(self, message: Sent) -> tuple[str, str]:
         """Return the labels for an arrow: with the names of the fields, and a shorter one."""
-        compact = self.notation.compact if self.notation else brief
-        return self.show(message.msg).removesuffix("()"), compact(message.msg).removesuffix("()")
+        return self.show(message.msg).removesuffix("()"), self.compact(message.msg).removesuffix(
+            "()"
+        )
 
     @property
     def timed(self) -> bool:

@@ -113,10 +113,9 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
 
 def _short(diagram: SpaceTime, step: Step) -> str:
     """The label of a step in a narrow lane: its outputs or its message, without field names."""
-    compact = diagram.notation.compact if diagram.notation else diagram.show
     if step.outputs:
-        return ", ".join(compact(output) for _, output in step.outputs)
-    return "" if step.received is None else compact(diagram.messages[step.received].msg)
+        return ", ".join(diagram.compact(output) for _, output in step.outputs)
+    return "" if step.received is None else diagram.compact(diagram.messages[step.received].msg)
 
 
 def _flat(header: dict[str, Any]) -> Iterator[tuple[str, Any]]:

@@ -155,7 +155,10 @@ class _Drawing:
             yield self._note(step.node, step.title)
         for role, output in step.outputs:
             by = "" if role == step.role else f"{role}: "
-            yield self._note(step.node, f"● {by}{step.show(output)}")
+            full = f"● {by}{self.diagram.show(output)}"
+            at = step.node * self.column
+            fits = len(full) <= max(at + 1, self.width - self.gutter - at)
+            yield self._note(step.node, full if fits else f"● {by}{self.diagram.compact(output)}")
         yield from self._lost(step)
 
     def _lost(self, step: Step) -> Iterator[str]:

@@ -126,7 +126,9 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         if finding.trace is not None:
             print(f"  $ quorate play --claim {claim.name}:{next(runs)}")
             if finding.caption:
-                print(terminal.wrapped(f"  Shown: {finding.caption}", "  "))
+                print(terminal.wrapped(f"    which opens {finding.caption}", "    "))
+                if finding.trace.header.violated is None:
+                    continue  # only an example, whose diagram would be long and show nothing amiss
             print()
             diagram = display.print_diagram(finding.trace, LINES_MAX)
             display.print_explanation(diagram, with_source=False)

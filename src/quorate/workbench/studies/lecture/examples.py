@@ -5,6 +5,7 @@ Each function returns a `Finding.example`. The run is produced only if the claim
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable, Iterable, Mapping
 
 import msgspec
@@ -15,11 +16,14 @@ from quorate.protocols import find
 from quorate.workbench.sim import Faults, Task, shrink, simulate
 from quorate.workbench.sim.failure_free import failure_free_run
 from quorate.workbench.sim.fault_script import UNTIL_MS, Fault, run_scripted
+from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.studies.lecture.claim import Example
 from quorate.workbench.trace_world import world_of
 
 STEPS_MAX = 200
 """A longer run is cut off. Its link would be too long, and nobody would step through it."""
+SHRINKABLE_STEPS = 1_000
+"""Shrinking a longer run, such as a livelock, could take minutes."""
 
 Lazy = Callable[[], Example]
 
@@ -31,7 +35,9 @@ def recorded(trace: Trace, caption: str) -> Lazy:
 
 def failure_free(protocol: str, **settings: object) -> Lazy:
     """The run of a protocol in which nothing fails."""
-    return lambda: _shortened(failure_free_run(find(protocol), settings)[1], "without failures")
+    return lambda: _shortened(
+        failure_free_run(find(protocol), settings)[1], "a run without failures"
+    )
 
 
 def one_schedule(header: Header) -> Lazy:
@@ -57,11 +63,13 @@ def seeded(task: Task, seed: int) -> Lazy:
 
     def make() -> Example:
         run, trace = task.traced(seed)
-        if run.violated:
-            try:
+        if run.violated and run.violated.startswith(NO_DEADLOCK):
+            # The playground's links have no bounds, so it can show only the steps that lead there.
+            steps = Trace(msgspec.structs.replace(trace.header, violated=None), trace.records)
+            return _shortened(steps, f"seed {seed}, before the deadlock")
+        if run.violated and len(trace.records) <= SHRINKABLE_STEPS:
+            with contextlib.suppress(UsageError):  # for example, if it depends on long delays
                 return _shortened(shrink(trace).trace, f"seed {seed}, shrunk")
-            except UsageError:  # for example, a deadlock of links, which has no steps of its own
-                pass
         return _shortened(trace, f"seed {seed}")
 
     return make
@@ -88,4 +96,4 @@ def _shortened(trace: Trace, caption: str) -> Example:
         return Example(trace, caption)
     header = msgspec.structs.replace(trace.header, violated=None)  # the violation is cut off too
     first = Trace(header, trace.records[:STEPS_MAX], trace.notes)
-    return Example(first, f"{caption}, the first {STEPS_MAX} steps")
+    return Example(first, f"{caption}, up to step {STEPS_MAX}")

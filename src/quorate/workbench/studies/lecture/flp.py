@@ -86,7 +86,9 @@ def _looks_alike() -> Finding:
         expected="the same",
         found="the same" if failed == apart else "something else",
         detail=f"{len(failed)} steps in 10 s",
-        example=examples.with_faults(HEARTBEAT, (cut,), {"nodes": 3}, 10_000, "n1 is cut off"),
+        example=examples.with_faults(
+            HEARTBEAT, (cut,), {"nodes": 3}, 10_000, "the run in which n1 is cut off"
+        ),
     )
 
 

@@ -141,7 +141,7 @@ def _fared(what: str, faults: Sequence[Fault]) -> Finding:
         found="violated" if broken else "holds",
         detail=", ".join(sorted(broken)) or f"{runs} runs",
         example=examples.with_faults(
-            "paxos", (faults[len(faults) // 2],), {}, UNTIL_MS, "one of them"
+            "paxos", (faults[len(faults) // 2],), {}, UNTIL_MS, "one of these runs"
         ),
     )
 
