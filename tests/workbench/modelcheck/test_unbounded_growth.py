@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Output, World, always
+from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 
 ALWAYS = always("true", lambda view: len(view.emitted) >= 0)
@@ -80,6 +81,13 @@ def test_what_grows_without_limit_is_named(kind: str, named: str) -> None:
     found = check(ring(kind), engine="plain")
     assert found.exit_code == 2
     assert named in found.growing
+
+
+@pytest.mark.parametrize(("world", "is_named"), [("main", True), ("small", False)])
+def test_a_round_number_is_named_even_if_the_search_is_shallow(world: str, is_named: bool) -> None:
+    found = check(build_world("paxos", world), engine="plain", states_max=200, graph_max=0)
+    assert found.stop_reason is not None
+    assert ("Proposer.round" in found.growing) == is_named
 
 
 def test_a_bounded_counter_is_explored_completely() -> None:

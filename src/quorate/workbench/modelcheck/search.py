@@ -31,6 +31,7 @@ from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.unbounded_growth import (
     PARTS,
     SAMPLED,
+    growing_by_timers,
     growing_fields,
     rising_across,
     sizes_of_locals,
@@ -265,11 +266,11 @@ class Search(ABC):
     def growing_by_level(self) -> tuple[str, ...]:
         """The names of what is greater on each level than on the one before.
 
-        `growing_fields` misses these if most states are on the last levels.
+        `growing_fields` misses these if most states are on the last levels. If there are too few
+        levels to tell, these are the fields that timers alone make grow.
         """
-        return tuple(
-            dict.fromkeys(rising_across(map(self._locals, self.latest()), sizes_of_locals))
-        )
+        rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
+        return tuple(dict.fromkeys(rising)) or growing_by_timers(self.views.model)
 
     def latest(self) -> Iterator[list[int]]:
         """Some states of each of the latest levels; nothing if there are too few levels."""

@@ -18,6 +18,7 @@ import msgspec
 from quorate.kernel import Map, roles_of
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import View, Views
+from quorate.workbench.modelcheck.world_model import Model
 
 PARTS = 16
 """A field grows if its maximum rose in each of this many equal parts of the values found."""
@@ -25,6 +26,7 @@ Measure = tuple[tuple[str, int], int]
 """A field, the index of one of its measures, and the size by that measure."""
 SAMPLED = 64
 """How many values of each part are measured."""
+TIMEOUTS_FOLLOWED = 4 * PARTS
 _NUMBER = re.compile(r"[0-9]{1,18}")
 
 
@@ -38,6 +40,26 @@ def growing_fields(views: Views) -> tuple[str, ...]:
         if model.reliable and any(rising_along(column.values, partial(_flight, views, name))):
             found.append(name)
     return tuple(dict.fromkeys(found))
+
+
+def growing_by_timers(model: Model) -> tuple[str, ...]:
+    """The fields that keep growing at a node whose timers expire again and again.
+
+    A search of a real protocol reaches its limit within a few levels, long before a round number
+    stands out. So each node is also followed alone, far deeper than the search has gone.
+    """
+    found: list[str] = []
+    for process, known in enumerate(model.locals):
+        path = [model.initial_moves(process)[0].local]
+        while len(path) < TIMEOUTS_FOLLOWED:
+            onward = (move.local for move in model.internal_moves(process, path[-1]))
+            local = next((each for each in onward if each not in path), None)
+            if local is None:
+                break
+            path.append(local)
+        else:
+            found += rising_along([known[local] for local in path], _sizes_of_local)
+    return tuple(found)
 
 
 def _flight(views: Views, name: str, view: View) -> Iterator[Measure]:
