@@ -10,6 +10,7 @@ from django.db import connections
 from django.utils.module_loading import autodiscover_modules
 
 from quorate.contrib.django import client
+from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import runner_of
 from quorate.service.client.sync_client import async_client_of
 
@@ -21,6 +22,7 @@ class QuorateConfig(AppConfig):
     label = "quorate"
 
     def ready(self) -> None:
+        hold_locks_until_commit()
         runner_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         autodiscover_modules("jobs")
 

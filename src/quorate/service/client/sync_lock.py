@@ -8,7 +8,7 @@ import functools
 import inspect
 import threading
 from collections.abc import Callable
-from typing import ParamSpec, Self, TypeVar
+from typing import ClassVar, ParamSpec, Protocol, Self, TypeVar
 from weakref import WeakKeyDictionary
 
 from quorate.errors import InvalidType
@@ -26,6 +26,16 @@ _acquired = WeakKeyDictionary[LoopThread, dict[Contender, Owner]]()
 """For each client, the locks that were taken with `acquire` and have not been released yet."""
 
 
+class LockScope(Protocol):
+    """Extends the time for which locks are held, for example to the end of a transaction."""
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        """Take over the duty to call `release`, or return False to have it called now."""
+
+    def reclaim(self, spec: LockSpec) -> Contender | None:
+        """Cancel the caller's deferred release of this lock, if any, and return its holder."""
+
+
 class Lock(BaseLock):
     """A cluster-wide lock or semaphore for blocking code, for a `with` block or as a decorator.
 
@@ -40,6 +50,9 @@ class Lock(BaseLock):
     `held`, and can release only its own hold. The object bound by `as` refers to that one hold in
     every thread. The lock is not reentrant: a thread that would deadlock gets `UsageError`.
 
+    In a project with the Django app, a lock that is released inside a database transaction is held
+    until that transaction commits or rolls back.
+
     Example:
         >>> with client.lock("invoices") as lock:
         ...     print(lock.name, lock.held)
@@ -47,6 +60,8 @@ class Lock(BaseLock):
         >>> lock.held
         False
     """
+
+    _scope: ClassVar[LockScope | None] = None
 
     def __init__(self, client: object, loop: LoopThread, spec: LockSpec) -> None:
         super().__init__(client, spec)
@@ -94,7 +109,7 @@ class Lock(BaseLock):
         Raises:
             UsageError: If this thread has not acquired the lock.
         """
-        self._release(self._holds.take_for_release(self._caller()).contender)
+        self._release_or_defer(self._holds.take_for_release(self._caller()).contender)
 
     def locked(self) -> bool:
         """Ask the service whether the lock is held by anyone. For this thread, see `held`.
@@ -130,7 +145,7 @@ class Lock(BaseLock):
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         contender = self._holds.take_for_exit(self._caller()).contender
         was_held = contender.held
-        self._release(contender)
+        self._release_or_defer(contender)
         if not was_held and kind is None:
             raise LockLost(f"lock {self.name!r} was lost during the `with` block")
 
@@ -138,9 +153,16 @@ class Lock(BaseLock):
         return threading.current_thread()
 
     def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
-        contender = Contender(self._spec)
         owner = self._caller()
         self._holds.note_attempt(owner)
+        reclaimed = None if self._scope is None else self._scope.reclaim(self._spec)
+        contender = reclaimed or self._wait_for_lock(wait_s)
+        if not in_block:
+            _acquired.setdefault(self._loop, {})[contender] = owner
+        return self._record(Hold(contender, owner, in_block))
+
+    def _wait_for_lock(self, wait_s: float | None) -> Contender:
+        contender = Contender(self._spec)
         try:
             self._loop.call(contender.acquire(wait_s, own_leases(self.name, blocks_thread=True)))
         except BaseException:
@@ -148,15 +170,25 @@ class Lock(BaseLock):
             # Nobody would release that hold, and the loop thread would renew it forever.
             self._release(contender)
             raise
-        if not in_block:
-            _acquired.setdefault(self._loop, {})[contender] = owner
-        return self._record(Hold(contender, owner, in_block))
+        return contender
+
+    def _release_or_defer(self, contender: Contender) -> None:
+        release = functools.partial(self._release, contender)
+        if not (
+            self._scope is not None and contender.held and self._scope.defer(contender, release)
+        ):
+            release()
 
     def _release(self, contender: Contender) -> None:
         _acquired.get(self._loop, {}).pop(contender, None)
         with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
             self._loop.call(contender.release())
         contender.token = 0  # even if the release has failed
+
+
+def set_lock_scope(scope: LockScope) -> None:
+    """Let `scope` decide when the blocking locks of this process are released."""
+    Lock._scope = scope
 
 
 @atexit.register

@@ -1,0 +1,138 @@
+"""Keeps a lock until the end of the database transaction in which it was released.
+
+With `ATOMIC_REQUESTS`, a view's transaction commits after the view has returned. Suppose that
+request A takes a lock, reads a counter as 10, writes 11 and leaves the `with` block. If the lock
+passed on at that moment, request B could take it before A commits, would also read 10 and write 11,
+and one increment would be lost. So the release is deferred until each transaction that the thread
+has open has committed or rolled back.
+
+Django has a hook for commits, but none for rollbacks, and none that can prevent a commit. This
+module therefore wraps the methods through which a transaction ends.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from django.db import connections, transaction
+from django.db.backends.base.base import BaseDatabaseWrapper
+
+from quorate.errors import InvalidType
+from quorate.service.api.errors import LockLost
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+from quorate.service.client.sync_lock import set_lock_scope
+from quorate.service.sql.drivers import in_transaction
+
+
+class TransactionScope:
+    """The deferred releases of each connection. Only the connection's own thread uses its entry."""
+
+    def __init__(self) -> None:
+        self._deferred = WeakKeyDictionary[Any, dict[Contender, Callable[[], None]]]()
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        """Call `release` when the caller's transactions have ended; False if none is open."""
+        waiting_for = [each for each in _own_connections() if _is_in_transaction(each)]
+        for connection in waiting_for:
+            self._deferred.setdefault(connection, {})[contender] = release
+        return bool(waiting_for)
+
+    def reclaim(self, spec: LockSpec) -> Contender | None:
+        """Cancel the deferred release of this lock, if there is one, and return its holder.
+
+        Without this, a view that calls a locked function twice would wait for its own commit.
+        """
+        entries = self._own_entries()
+        for contender in [each for entry in entries for each in entry]:
+            own = contender.spec
+            if (own.store, own.prefix) == (spec.store, spec.prefix) and contender.held:
+                for entry in entries:
+                    entry.pop(contender, None)
+                return contender
+        return None
+
+    def check(self, connection: Any) -> None:
+        """Before a commit: roll back and raise LockLost if one of the locks has been lost."""
+        # The `with` block has already ended without an error. If the lease expired afterwards,
+        # another holder may have read the old data, and this commit would overwrite its write.
+        for contender in list(self._deferred.get(connection, ())):
+            # After a two-phase commit, the database has committed before Django's block ends.
+            if not contender.held and _has_begun(connection):
+                connection.rollback()
+                raise LockLost(
+                    f"lock {contender.spec.name!r} was lost before the transaction on database "
+                    f"{connection.alias!r} could commit; the transaction was rolled back"
+                )
+
+    def end(self, connection: Any) -> None:
+        """After a transaction: release the locks that no other transaction still needs."""
+        for contender, release in self._deferred.pop(connection, {}).items():
+            if not any(contender in entry for entry in self._own_entries()):
+                release()
+
+    def _own_entries(self) -> list[dict[Contender, Callable[[], None]]]:
+        return [entry for each in _own_connections() if (entry := self._deferred.get(each))]
+
+
+def _own_connections() -> list[Any]:
+    return list(connections.all(initialized_only=True))
+
+
+def _is_in_transaction(connection: Any) -> bool:
+    if connection.connection is None or connection.closed_in_transaction:
+        return False
+    if connection.in_atomic_block:
+        # `TestCase` wraps each test in blocks that never commit. Like Django's own check for
+        # `durable=True`, ignore them, so that locks behave in tests as they do in production.
+        return any(not block._from_testcase for block in connection.atomic_blocks)
+    return not connection.autocommit and _has_begun(connection)
+
+
+def _has_begun(connection: Any) -> bool:
+    """Whether the driver has an open transaction. With an unknown driver, assume that it has."""
+    try:
+        return in_transaction(connection.connection)
+    except InvalidType:
+        return True
+
+
+@functools.cache
+def hold_locks_until_commit() -> None:
+    """Defer the release of each blocking lock in this process. Later calls have no effect."""
+    scope = TransactionScope()
+    set_lock_scope(scope)
+    commit = BaseDatabaseWrapper.commit
+    exit_block = transaction.Atomic.__exit__
+
+    # The locks are released before the callbacks of `on_commit` run, so a callback may wait for a
+    # task that needs one of them. If the commit fails, Django rolls back, which releases them.
+    @functools.wraps(commit)
+    def checked_commit(connection: Any) -> None:
+        connection.validate_no_atomic_block()
+        scope.check(connection)
+        commit(connection)
+        scope.end(connection)
+
+    def ending(method: Callable[..., None]) -> Callable[..., None]:
+        @functools.wraps(method)
+        def wrapper(connection: Any, *args: Any, **options: Any) -> None:
+            try:
+                method(connection, *args, **options)
+            finally:
+                if not _is_in_transaction(connection):
+                    scope.end(connection)
+
+        return wrapper
+
+    @functools.wraps(exit_block)
+    def exit_and_release(block: Any, *error: Any) -> None:
+        # Inside a `TestCase`, the outermost block of the application ends with a savepoint.
+        ending(lambda _: exit_block(block, *error))(transaction.get_connection(block.using))
+
+    BaseDatabaseWrapper.commit = checked_commit
+    for name in ("rollback", "close", "set_autocommit"):
+        setattr(BaseDatabaseWrapper, name, ending(getattr(BaseDatabaseWrapper, name)))
+    transaction.Atomic.__exit__ = exit_and_release
