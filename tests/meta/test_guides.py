@@ -13,11 +13,13 @@ etcd gets a real one as $QUORATE.
 from __future__ import annotations
 
 import ast
+import os
 import re
 import subprocess
 import sys
 from collections import defaultdict
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -117,7 +119,8 @@ def write(path: Path, names: list[str], text: str) -> None:
     path.write_text(text)
     if path.name.startswith("test_"):
         plugins = ("-p", "no:cacheprovider", "-p", "quorate.testing.pytest_plugin")
-        assert pytest.main(["-q", *plugins, str(path)]) == 0
+        with mock.patch.dict(os.environ):  # `usefixtures` redirects clients until the process ends
+            assert pytest.main(["-q", *plugins, str(path)]) == 0
     forget(path.parent.resolve())
 
 

@@ -89,3 +89,7 @@ class PerProcess(Generic[T]):
     def set(self, value: T) -> None:
         """Set or replace the value of this process."""
         self._values[this_process()] = value
+
+    def discard(self) -> None:
+        """Remove the value of this process, if it has one."""
+        self._values.pop(this_process(), None)

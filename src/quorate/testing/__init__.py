@@ -31,7 +31,10 @@ the methods of `World`, `Host`, `Link`, `Disk` and `Clocks`:
 shows the last events, or all of them when you repeat its seed. `pytest --log-level=INFO` adds log
 messages below the level of a warning.
 
-Limits:
+For blocking programs, and for everyday tests, `temporary_store` and the pytest fixture
+`quorate_store` provide a real, empty store, and `job_run` builds the argument of a job.
+
+Limits of the simulator:
 
 - Programs can use only TCP over IPv4, and only between simulated hosts: no real database.
 - Only the threads of `asyncio.to_thread`, `ThreadPoolExecutor` and `anyio.to_thread` work, not
@@ -64,6 +67,8 @@ from quorate.testing.disk import Disk
 from quorate.testing.event_queue import BypassWarning, Event, SimulationError
 from quorate.testing.faults import DATA_LOSS_FAULTS, DEFAULT_FAULTS, Fault, FaultKind
 from quorate.testing.host import Host
+from quorate.testing.isolation import isolate_unittests, temporary_store
+from quorate.testing.job_runs import job_run, singleton_run, stop_run
 from quorate.testing.network import Link
 from quorate.testing.service import start_service
 from quorate.testing.single_run import Run, run_seed
@@ -85,7 +90,12 @@ __all__ = [
     "Run",
     "SimulationError",
     "World",
+    "isolate_unittests",
+    "job_run",
     "run_seed",
     "simulate",
+    "singleton_run",
     "start_service",
+    "stop_run",
+    "temporary_store",
 ]

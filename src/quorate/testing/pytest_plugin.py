@@ -1,11 +1,12 @@
-"""The fixture `quorate_cluster`, which pytest finds when Quorate is installed.
+"""The fixtures `quorate_store` and `quorate_cluster`, which pytest finds when Quorate is installed.
 
 pytest imports this module at each start, so all else is imported only when a test needs it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import contextlib
+from collections.abc import Generator, Iterator
 from typing import TYPE_CHECKING
 
 import pytest
@@ -14,21 +15,60 @@ if TYPE_CHECKING:
     from quorate.testing.cluster import FaultyCluster
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_load_initial_conftests(early_config: pytest.Config) -> Generator[None, object, object]:
+    """If all tests use `quorate_store`, also isolate the code that runs when they are imported.
+
+    As a wrapper, this precedes plugins that import the application, such as pytest-django.
+    """
+    if "quorate_store" in early_config.getini("usefixtures"):
+        from quorate.testing.isolation import isolate_process
+
+        isolate_process()
+    return (yield)
+
+
+@pytest.fixture
+def quorate_store() -> Iterator[str]:
+    """Connect every client to a new, empty store, and return its folder; see `temporary_store`.
+
+    To apply this to all tests, set `usefixtures = ["quorate_store"]` in pytest's configuration.
+    Then not even the import of a module can reach the store that the application is configured for.
+    """
+    from quorate.testing.isolation import temporary_store
+
+    with temporary_store() as folder:
+        yield folder
+
+
 @pytest.fixture(scope="session")
 def _quorate_processes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]:
+    from quorate.service.client.core import TEST_STORE_VARIABLE
     from quorate.testing.cluster import FaultyCluster
 
-    with FaultyCluster(tmp_path_factory.mktemp("quorate")) as cluster:
+    with contextlib.ExitStack() as stack:
+        with pytest.MonkeyPatch.context() as patch:  # the cluster's own clients must reach it
+            patch.delenv(TEST_STORE_VARIABLE, raising=False)
+            cluster = stack.enter_context(FaultyCluster(tmp_path_factory.mktemp("quorate")))
         yield cluster
 
 
 @pytest.fixture
-def quorate_cluster(_quorate_processes: FaultyCluster) -> FaultyCluster:
+def quorate_cluster(
+    _quorate_processes: FaultyCluster, request: pytest.FixtureRequest
+) -> Iterator[FaultyCluster]:
     """A cluster of three processes on this machine, without any data; see `FaultyCluster`.
 
     Tests share the processes. Any that an earlier test has killed are restarted. With
-    pytest-xdist, each worker has its own cluster.
+    pytest-xdist, each worker has its own cluster. If the test also uses `quorate_store`, every
+    client connects to this cluster instead of the temporary store.
     """
-    _quorate_processes.start()
-    _quorate_processes.clear()
-    return _quorate_processes
+    from quorate.testing.isolation import redirect_clients
+
+    with contextlib.ExitStack() as stack:
+        if "quorate_store" in request.fixturenames:
+            request.getfixturevalue("quorate_store")
+            stack.enter_context(redirect_clients(",".join(_quorate_processes.endpoints)))
+        _quorate_processes.start()
+        _quorate_processes.clear()
+        yield _quorate_processes

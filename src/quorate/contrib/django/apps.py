@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import sys
 from collections.abc import Iterator
+from typing import Any
 
 from django.apps import AppConfig
 from django.db import connections
@@ -20,6 +22,15 @@ class QuorateConfig(AppConfig):
 
     name = "quorate.contrib.django"
     label = "quorate"
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        # A test runner would start too late: by then, Django has imported the project's models and
+        # jobs, and any of them may have opened a mirror or written to the production store.
+        if sys.argv[1:2] == ["test"]:
+            from quorate.testing.isolation import isolate_unittests
+
+            isolate_unittests()
 
     def ready(self) -> None:
         hold_locks_until_commit()

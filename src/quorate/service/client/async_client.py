@@ -10,6 +10,7 @@ import contextlib
 import functools
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
+from weakref import WeakSet
 
 import msgspec
 
@@ -84,6 +85,9 @@ _NUMBER_MAX = 1 << 60
 """Revisions are capped at this, so that they fit the integers of the wire protocol."""
 _STORE_IDS = 1 << 63
 
+live_async_clients: WeakSet[AsyncClient] = WeakSet()
+"""All clients of this process, so that `quorate.testing` can move them to a test's store."""
+
 
 class AsyncClient:
     """A client of the coordination service for asyncio programs.
@@ -130,6 +134,7 @@ class AsyncClient:
         self._store = ClientCore(endpoints, timeout)
         self._updater = Updater(self._store)
         self._runner = Scheduler(self._store)
+        live_async_clients.add(self)
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self._store.describe()}>"
@@ -1293,10 +1298,10 @@ class AsyncClient:
     async def lifespan(
         self, app: object = None, *, grace: Duration = GRACE_S
     ) -> AsyncIterator[None]:
-        """Run the jobs during an `async with` block, then shut them down and close the client.
+        """Run the jobs during an `async with` block, then shut them down and disconnect.
 
         Use this as the lifespan of a FastAPI or Starlette app: `FastAPI(lifespan=client.lifespan)`.
-        Signals are left to the server.
+        Signals are left to the server. The client stays usable, and reconnects on its next call.
 
         Args:
             app: Ignored. Web frameworks pass their application.
@@ -1309,14 +1314,19 @@ class AsyncClient:
             serving requests
         """
         lifecycle = GracefulShutdown(self._runner, grace)
-        async with self:
-            running = asyncio.create_task(lifecycle.run())
-            try:
-                yield
-            finally:
-                lifecycle.stop()
-                with contextlib.suppress(Unavailable):  # the block has closed the client
-                    await running
+        try:
+            async with self:
+                running = asyncio.create_task(lifecycle.run())
+                try:
+                    yield
+                finally:
+                    lifecycle.stop()
+                    with contextlib.suppress(Unavailable):  # the block has closed the client
+                        await running
+        finally:
+            # The client belongs to the application's module, and outlives one lifespan: a test may
+            # send requests without a lifespan after another test has run one.
+            self._store.closed = False
 
 
 def _max_delay_s(max_delay: Duration | None, catch_up: int, ttl: Duration) -> float | None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import math
+import os
 import sys
 from collections.abc import AsyncIterator, Container, Iterator, Mapping
 from typing import Any, Self
@@ -32,6 +33,15 @@ from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.config import Members
 from quorate.service.location import Where, warn_about_default_folder
 from quorate.service.targets.kinds import find_target
+
+TEST_STORE_VARIABLE = "QUORATE_TEST_STORE"
+"""The environment variable through which `quorate.testing` overrides the endpoints of all clients,
+including those in child processes."""
+
+
+def store_is_temporary() -> bool:
+    """Whether clients are redirected to the folder of a test, as opposed to a test's cluster."""
+    return os.path.isabs(os.environ.get(TEST_STORE_VARIABLE, ""))
 
 
 class ClientCore:
@@ -58,26 +68,28 @@ class ClientCore:
         self.health = HealthRegistry()
         self.renewed_at = -math.inf
         self._locate(endpoints)
+        is_resolved = endpoints is not None and TEST_STORE_VARIABLE not in os.environ
+        self._endpoints = self.target.location() if is_resolved else endpoints
         self.timeout = seconds(timeout, "timeout")
         if self.timeout < 0:
             raise InvalidValue(f"timeout must be at least 0 seconds, got {timeout}")
         self.closed = False
         # A module may create a client on import, before the program has set $QUORATE.
-        self._follows_environment = endpoints is None
+        self._must_locate = endpoints is None
         self._open_blocks = 0
         self._transports = PerProcess[ClientTransport | None]()  # keeps inherited ones alive
 
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the store, and check that a client can use it. Raises UsageError."""
-        target = find_target(endpoints)
+        target = find_target(os.environ.get(TEST_STORE_VARIABLE) or endpoints)
         target.check_client()
         self.target = target
         self.health.store_name = redact(",".join(target.endpoints))
 
     def location(self) -> Where | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""
-        if self._follows_environment:
-            self._locate(None)
+        if self._must_locate:
+            self._locate(self._endpoints)
         return self.target.location()
 
     @property
@@ -137,6 +149,23 @@ class ClientCore:
             self._transports.set(None)
             await transport.close()
 
+    @property
+    def loop(self) -> asyncio.AbstractEventLoop | None:
+        """The event loop on which this process last used the core; None after `close`."""
+        transport = self._transport
+        return transport.loop if transport is not None and transport.process.is_current else None
+
+    def reset(self) -> None:
+        """For tests: drop the connection, reopen, and find the store again on the next use."""
+        if self._transport is not None and self.loop is not None and not self.loop.is_closed():
+            self._transport.stop("the test's store was replaced")
+        self._transport = None
+        self.closed = False
+        self.health.clear()
+        self._must_locate = True
+        if TEST_STORE_VARIABLE in os.environ:
+            self._locate(None)
+
     def when_closed(self) -> asyncio.Future[None]:
         """A future for `asyncio.wait` that is done when the client has been closed."""
         return self._bind().when_closed()
@@ -155,10 +184,11 @@ class ClientCore:
             if transport.loop is loop and not transport.process.is_known_ancestor:
                 return transport
             self._retire(transport, loop)
-        if self._follows_environment:
-            self._locate(None)
-            self._follows_environment = False
-            warn_about_default_folder()
+        if self._must_locate:
+            self._locate(self._endpoints)
+            self._must_locate = False
+            if self._endpoints is None:
+                warn_about_default_folder()
         self._open_blocks = 0  # those on an earlier event loop will never end
         self._transport = self.target.transport()
         self._transports.set(self._transport)

@@ -21,7 +21,7 @@ from quorate._util.fork import PerProcess, this_process
 from quorate._util.threads import Event, Threads, native_mutex
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, store_of
 
 T = TypeVar("T")
 
@@ -183,6 +183,13 @@ class LoopThread:
             shutdown.wait()
             thread.join()
             shutdown.result()
+
+    def reopen(self) -> None:
+        """After `close`, let the next call start a new thread."""
+        with self.mutex:
+            if self._closed:
+                self._thread.discard()
+                store_of(self._client).closed = self._closed = False
 
     def _live_thread(self) -> _StartedThread | None:
         return None if sys.is_finalizing() else self._thread.get()

@@ -10,6 +10,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from quorate.service.client.core import TEST_STORE_VARIABLE
 from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.clocks import clock_patches
 from quorate.testing.syscalls.dates import date_patches
@@ -53,6 +54,7 @@ def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
     asyncgen_hooks = sys.get_asyncgen_hooks()
     environment = _Environment()
     os.environ["QUORATE_INSECURE"] = "true"  # nobody listens on a simulated network
+    os.environ.pop(TEST_STORE_VARIABLE, None)  # simulated hosts cannot reach a real store
     logs = LogCapture(simulation)
     replacements = _Replacements(simulation)
     hooks += (environment.importing, logs.importing, replacements.importing)

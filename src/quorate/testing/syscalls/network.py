@@ -2,24 +2,31 @@
 
 from __future__ import annotations
 
+import asyncio
 import errno
 import os
 import platform
 import socket
 from collections.abc import Iterator
 from functools import partial
-from typing import Any
+from typing import Any, NoReturn
 
 from quorate.errors import UsageError
 from quorate.testing.process import Process
 from quorate.testing.run_state import Simulation
 from quorate.testing.sockets import Socket
-from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
+from quorate.testing.syscalls.patches import ASYNCIO_ONLY, Patch, dispatch, stand_in
 
 
 def network_patches(simulation: Simulation) -> Iterator[Patch]:
     """Connect programs to the simulated network."""
     yield socket, "socket", _socket_class(simulation)
+    for module in (asyncio, asyncio.events):  # before a half-built loop has opened real sockets
+        yield (
+            module,
+            "new_event_loop",
+            dispatch(simulation, module.new_event_loop, _reject_event_loop),
+        )
     resolve = simulation.network.resolve
     names = {"getaddrinfo": simulation.network.addresses, "gethostbyname": resolve}
     names["gethostbyaddr"] = lambda name: (name, [], [resolve(name)])  # for socket.getfqdn
@@ -34,6 +41,13 @@ def network_patches(simulation: Simulation) -> Iterator[Patch]:
     yield platform, "node", dispatch(simulation, platform.node, lambda process: process.name)
     if hasattr(os, "uname"):  # Windows has none
         yield os, "uname", dispatch(simulation, os.uname, partial(_uname, os.uname()))
+
+
+def _reject_event_loop(*_: object) -> NoReturn:
+    raise UsageError(
+        "cannot start a second event loop on a simulated host, as Client and `run_app` do; "
+        + ASYNCIO_ONLY
+    )
 
 
 def _uname(real: Any, process: Process) -> Any:
@@ -51,10 +65,7 @@ def _socket_class(simulation: Simulation) -> Any:
         fileno: int | None = None,
     ) -> Socket:
         if fileno is not None:  # a real event loop makes such a pair to wake itself
-            raise UsageError(
-                "a simulated host has only one event loop: use quorate.AsyncClient instead of "
-                "Client, and await a server instead of calling `run_app`"
-            )
+            _reject_event_loop()
         if family not in (-1, socket.AF_INET) or type not in (-1, socket.SOCK_STREAM):
             raise OSError(errno.EAFNOSUPPORT, "a simulated host supports only TCP over IPv4")
         return Socket(process.machine, simulation.network)

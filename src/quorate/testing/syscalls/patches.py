@@ -28,7 +28,13 @@ _method_copies: dict[int, BuiltinMethodType] = {}
 """Those methods, by identity: each access to a class method makes a new object."""
 _REAL_DATE_METHODS = frozenset(vars(DATE_METHODS).values())
 
-CANNOT_WAIT = "a thread of a simulated host cannot wait for its event loop or another thread"
+ASYNCIO_ONLY = (
+    "the simulator runs only asyncio programs, so use quorate.AsyncClient, or test blocking code "
+    "on real processes with the pytest fixture quorate_store or quorate_cluster"
+)
+CANNOT_WAIT = (
+    f"a thread of a simulated host cannot wait for its event loop or another thread; {ASYNCIO_ONLY}"
+)
 
 
 def dispatch(

@@ -11,7 +11,7 @@ from typing import Any
 from quorate.errors import UsageError
 from quorate.testing.process import Process
 from quorate.testing.run_state import Simulation
-from quorate.testing.syscalls.patches import CANNOT_WAIT, Patch, dispatch
+from quorate.testing.syscalls.patches import ASYNCIO_ONLY, CANNOT_WAIT, Patch, dispatch
 
 
 def thread_patches(simulation: Simulation) -> Iterator[Patch]:
@@ -19,7 +19,8 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
 
     def start(_: Process, *args: Any, **options: Any) -> None:
         raise UsageError(
-            "a simulated host supports only the threads of asyncio.to_thread and ThreadPoolExecutor"
+            "a simulated host supports only the threads of asyncio.to_thread and "
+            f"ThreadPoolExecutor; {ASYNCIO_ONLY}"
         )
 
     for name in ("_start_new_thread", "_start_joinable_thread"):  # up to Python 3.12, and later

@@ -84,6 +84,10 @@ class HealthRegistry:
         """Return a new indicator for one piece of background work, such as `job 'mailer'`."""
         return HealthIndicator(self, subject)
 
+    def clear(self) -> None:
+        """Forget all problems, and what has been logged about them."""
+        self._states.discard()
+
     def snapshot(self) -> Health:
         """Return the current problems."""
         self.review()

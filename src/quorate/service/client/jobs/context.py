@@ -56,6 +56,16 @@ class StopSignal:
             self.is_delivered = True
         return self.is_delivered
 
+    def sleep(self, seconds: float) -> bool:
+        """Block for a duration. Returns False as soon as the function should stop."""
+        deadline = time.monotonic() + seconds
+        while not self.poll():
+            remaining_s = deadline - time.monotonic()
+            if remaining_s <= 0:
+                return True
+            time.sleep(min(remaining_s, POLL_S))
+        return False
+
 
 class RunContext(LockView):
     """A running function's view of its lock and of requests to stop. It is thread-safe."""
@@ -101,23 +111,20 @@ class RunContext(LockView):
         """
         if asyncio._get_running_loop() is not None:
             raise UsageError("sleep() would block the event loop; use `await asyncio.sleep(...)`")
-        deadline = time.monotonic() + as_seconds(seconds)
-        while not self.should_stop:
-            remaining_s = deadline - time.monotonic()
-            if remaining_s <= 0:
-                return True
-            time.sleep(min(remaining_s, POLL_S))
-        return False
+        return self._signal.sleep(as_seconds(seconds))
 
 
 class SingletonRun(RunContext):
-    """The argument of a singleton's function. It can be passed to `fence` in place of a lock."""
+    """The argument of a singleton's function. It can be passed to `fence` in place of a lock.
+
+    Created by the client for each start. In a unit test, use `quorate.testing.singleton_run`.
+    """
 
 
 class JobRun(RunContext):
     """The argument of a scheduled job's function. It can be passed to `fence` in place of a lock.
 
-    Created by the client for each attempt.
+    Created by the client for each attempt. In a unit test, use `quorate.testing.job_run`.
 
     Attributes:
         id: An idempotency key such as "nightly/2026-05-01T03:00Z": the same for each attempt, and

@@ -6,14 +6,15 @@ import asyncio
 import contextlib
 from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
+from weakref import WeakSet
 
 from quorate._util import clock
 from quorate._util.fork import this_process
-from quorate.errors import InvalidType
+from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError, Unavailable
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
-from quorate.service.client.core import ClientCore
+from quorate.service.client.core import ClientCore, store_is_temporary
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.rpc.watch import WatchSpec
@@ -52,11 +53,19 @@ class Mirror(Generic[T]):
         self._follower = follower
         self._run_blocking = run_blocking
         self._process = this_process()
+        self._has_moved = False  # to another store, between two tests
+        self._confirms_reads = store_is_temporary()
+        _live_mirrors.add(self)
 
     @property
     def value(self) -> T:
         """The latest value that could be decoded as the type."""
-        self._resume_after_fork()
+        self._resume()
+        if self._confirms_reads and self._run_blocking is not None and self._follower.is_started:
+            # A test writes a key and reads the mirror in the next line. The change is usually
+            # there by then, but not always, so without this the test would fail now and then.
+            with contextlib.suppress(ServiceError, UsageError):  # closed, or on its own event loop
+                self._run_blocking(self._follower.confirm())
         self._follower.warn_if_abandoned()
         return self._follower.value
 
@@ -66,22 +75,42 @@ class Mirror(Generic[T]):
 
         This is about 1, except during an outage and while a key cannot be decoded.
         """
-        self._resume_after_fork()
+        self._resume()
         return clock.now() - self._follower.confirmed_at
 
     def close(self) -> None:
         """Stop updating the mirror, which keeps its last value. This method is thread-safe."""
         self._follower.stop_soon()
 
-    def _resume_after_fork(self) -> None:
+    def _resume(self) -> None:
         if (
             self._run_blocking is not None
-            and self._process.is_known_ancestor
+            and (self._process.is_known_ancestor or self._has_moved)
             and self._follower.is_started
         ):
             self._process = this_process()
+            self._has_moved = False
             with contextlib.suppress(ServiceError):  # keep the old value; `age` shows how old
-                self._run_blocking(self._follower.restart())
+                try:
+                    self._run_blocking(self._follower.restart())
+                except UsageError:  # an `async def` job cannot block its own event loop
+                    self._follower.restart_soon(asyncio.get_running_loop())
+
+
+_live_mirrors: WeakSet[Mirror[Any]] = WeakSet()
+
+
+def restart_mirrors(*, eagerly: bool) -> None:
+    """For tests: make all mirrors follow the store to which their clients have been moved.
+
+    A blocking client's mirror reloads when it is next read. An asyncio client's cannot wait then,
+    so it reloads now if `eagerly` is set, and otherwise is no longer updated.
+    """
+    for mirror in list(_live_mirrors):
+        mirror._has_moved = True
+        mirror._confirms_reads = store_is_temporary()
+        if eagerly and mirror._run_blocking is None and mirror._process.is_current:
+            mirror._follower.restart_soon()
 
 
 async def open_mirror(
@@ -204,7 +233,7 @@ class _Follower(Generic[T]):
         self._begin_watch()
         try:
             self._decoder.apply(await self._watch.next())
-            await self._confirm()
+            await self.confirm()
             self.value = self._build_first()
         except BaseException:
             self._store.end_watch(self._watch)
@@ -223,7 +252,17 @@ class _Follower(Generic[T]):
         """Start a new watch in a forked child, which inherits no tasks or connections."""
         self._begin_watch()
         self._start_tasks()
-        await self._confirm()
+        await self.confirm()
+
+    def restart_soon(self, loop: asyncio.AbstractEventLoop | None = None) -> None:
+        loop = loop or self._loop
+        if self.is_started and not loop.is_closed():
+            loop.call_soon_threadsafe(self._resubscribe)
+
+    def _resubscribe(self) -> None:
+        with contextlib.suppress(ServiceError):  # the client has been closed again
+            self._begin_watch()
+            self._start_tasks()
 
     def stop_soon(self) -> None:
         self._close_indicators()
@@ -284,7 +323,7 @@ class _Follower(Generic[T]):
             # The client's timeout may be minutes, and an outage must be reported sooner.
             alarm = self._loop.call_later(STALL_S, self._report_timeout)
             try:
-                await self._confirm()
+                await self.confirm()
             except RequestFailed as error:
                 if not self._store.closed:
                     self._connection.report_error(error, "may be out of date")
@@ -297,7 +336,7 @@ class _Follower(Generic[T]):
         error = Unavailable(self._store.timeout_message)
         self._connection.report_error(error, "may be out of date")
 
-    async def _confirm(self) -> None:
+    async def confirm(self) -> None:
         """Confirm with the store that the value is current, and reset its age."""
         # The age counts from when the request is sent. A response that was delayed by 30 s proves
         # only that the value was current 30 s ago, and `age` must never understate staleness.

@@ -118,14 +118,20 @@ def _start_server_once(folder: str) -> None:
                 log.info("created a new, empty store in %s, for this machine only", folder)
 
 
-def start_server(folder: str) -> None:
-    """Start a process that serves the folder, unless one does. Raises OSError."""
+def module_command(module: str) -> tuple[list[str], dict[str, str]]:
+    """Return the command and the environment that run a server module of this installation."""
     stdlib = os.path.dirname(os.__file__)  # first, so that the program cannot hide Python's modules
     paths = [path for path in sys.path if path and isinstance(path, str)]  # as imports do
     paths = [stdlib, os.path.join(stdlib, "lib-dynload"), *paths]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(paths)}
     environment.pop("PYTHONOPTIMIZE", None)  # replicas rely on assertions
-    command = [_python(), "-P", "-m", "quorate.service.server.folder_daemon", folder]
+    return [_python(), "-P", "-m", module], environment
+
+
+def start_server(folder: str) -> None:
+    """Start a process that serves the folder, unless one does. Raises OSError."""
+    command, environment = module_command("quorate.service.server.folder_daemon")
+    command.append(folder)
     try:
         started = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

@@ -1,0 +1,166 @@
+"""Builds the argument of a job's function, so that a unit test can call the function directly."""
+
+from __future__ import annotations
+
+import math
+import time
+from datetime import UTC, datetime
+from typing import Any, cast
+
+from quorate.errors import InvalidType, InvalidValue
+from quorate.service.api.store_ids import fencing_token, new_id
+from quorate.service.api.values import as_int, as_str
+from quorate.service.client.jobs.context import (
+    JobRun,
+    RunContext,
+    SingletonRun,
+    StopReason,
+    StopSignal,
+)
+from quorate.service.client.jobs.state import Run
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+
+
+class _Tokens:
+    """Issues increasing tokens that follow the clock, as a store's do.
+
+    A test database may outlive a test, and then its fence remembers the tokens of earlier tests.
+    """
+
+    def __init__(self) -> None:
+        self._latest = 0
+
+    def next(self) -> int:
+        now = fencing_token(new_id(int(time.time() * 1000), 0), 1)
+        self._latest = max(self._latest + 1, now)
+        return self._latest
+
+
+_tokens = _Tokens()
+
+
+class _Holder(Contender):
+    """Holds a lock without a store, for as long as `is_lost` is not set."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(LockSpec(cast("Any", None), name, ttl=10))
+        self.token = _tokens.next()
+        self.is_lost = False
+
+    @property
+    def remaining_s(self) -> float:
+        return 0.0 if self.is_lost else math.inf
+
+
+class _ScriptedSignal(StopSignal):
+    """Requests a stop after the function has checked for one a given number of times."""
+
+    def __init__(self, name: str, stop_after: int | None) -> None:
+        if stop_after is not None and as_int(stop_after, "stop_after") < 0:
+            raise InvalidValue(f"stop_after must be at least 0, got {stop_after}")
+        self.holder = _Holder(as_str(name, "name"))
+        super().__init__(self.holder)
+        self._checks_left = math.inf if stop_after is None else stop_after
+
+    def poll(self) -> bool:
+        if self._checks_left <= 0:
+            self.set(StopReason.SHUTDOWN)
+        self._checks_left -= 1
+        return super().poll()
+
+    def sleep(self, seconds: float) -> bool:
+        time.sleep(0)  # a test may be waiting in another thread to call `stop_run`
+        return not self.poll()
+
+
+def job_run(
+    name: str = "test",
+    *,
+    scheduled: datetime | None = None,
+    attempt: int = 1,
+    stop_after: int | None = None,
+) -> JobRun:
+    """Build a `JobRun` with which a test can call a scheduled job. This needs no store.
+
+    The run holds its lock, and works with `fence`. Each new run has a higher fencing token than the
+    runs built before it. Its `sleep` returns at once, without waiting.
+
+    Args:
+        name: The name of the job, and of its lock.
+        scheduled: The scheduled time, with a time zone. The default is the current time in UTC.
+        attempt: The number of the attempt, from 1.
+        stop_after: How many times `should_stop` or `sleep` lets the function continue before it is
+            told to stop. With None, only `stop_run` does that.
+
+    Returns:
+        The run. Runs with the same `name` and `scheduled` have the same `id`, as retries do.
+
+    Raises:
+        InvalidValue: If `scheduled` has no time zone, or a number is out of range.
+
+    Example:
+        >>> from datetime import UTC, datetime
+        >>> from quorate.testing import job_run
+        >>> run = job_run("nightly", scheduled=datetime(2026, 5, 1, 3, tzinfo=UTC), stop_after=1)
+        >>> run.id, run.should_stop, run.should_stop
+        ('nightly/2026-05-01T03:00Z', False, True)
+    """
+    scheduled = datetime.now(UTC) if scheduled is None else scheduled
+    if not isinstance(scheduled, datetime):
+        raise InvalidType(f"scheduled must be a datetime, got {type(scheduled).__name__}")
+    if scheduled.utcoffset() is None:
+        raise InvalidValue(f"scheduled must have a time zone, got {scheduled}; pass tzinfo=")
+    if as_int(attempt, "attempt") < 1:
+        raise InvalidValue(f"attempt must be at least 1, got {attempt}")
+    signal = _ScriptedSignal(name, stop_after)
+    run_id = Run(scheduled.timestamp()).id(name)
+    return JobRun(signal, id=run_id, scheduled=scheduled, attempt=attempt)
+
+
+def singleton_run(name: str = "test", *, stop_after: int | None = None) -> SingletonRun:
+    """Build a `SingletonRun` with which a test can call a singleton; see `job_run`.
+
+    Args:
+        name: The name of the singleton, and of its lock.
+        stop_after: How many times `should_stop` or `sleep` lets the function continue before it is
+            told to stop. With None, only `stop_run` does that.
+
+    Returns:
+        The run.
+
+    Raises:
+        InvalidValue: If `stop_after` is negative.
+
+    Example:
+        >>> from quorate.testing import singleton_run
+        >>> run = singleton_run(stop_after=2)
+        >>> while run.sleep(3600):
+        ...     print("polling")
+        polling
+        polling
+    """
+    return SingletonRun(_ScriptedSignal(name, stop_after))
+
+
+def stop_run(run: JobRun | SingletonRun, *, lose_lock: bool = False) -> None:
+    """Tell the function of a run from `job_run` or `singleton_run` to stop, from any thread.
+
+    Args:
+        run: The run. Its `should_stop` becomes True, and its `sleep` returns False.
+        lose_lock: Whether the lock is lost too, so that `held` is False and `check` raises.
+
+    Raises:
+        InvalidType: If the run belongs to a real worker.
+
+    Example:
+        >>> from quorate.testing import job_run, stop_run
+        >>> run = job_run()
+        >>> stop_run(run, lose_lock=True)
+        >>> run.should_stop, run.held
+        (True, False)
+    """
+    signal = run._signal if isinstance(run, RunContext) else None
+    if not isinstance(signal, _ScriptedSignal):
+        raise InvalidType(f"run must come from job_run() or singleton_run(), got {run!r}")
+    signal.holder.is_lost |= lose_lock
+    signal.set(StopReason.LOCK_LOST if lose_lock else StopReason.SHUTDOWN)
