@@ -14,6 +14,8 @@ ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "quorate"
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 """A code block in Markdown: its language, the rest of its first line, and its text."""
+NEED_A_PROJECT = {"quorate.contrib.django.admin", "quorate.contrib.django.models"}
+"""The modules that only a configured Django project can import, as those of tests/contrib do."""
 
 
 def files() -> list[Path]:

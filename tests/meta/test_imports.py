@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import files, label, module, tree
+from meta.source import NEED_A_PROJECT, files, label, module, tree
 
 EVERYWHERE = {"_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}
@@ -203,5 +203,5 @@ def test_kernel_and_protocols_use_no_clock_randomness_or_io() -> None:
 
 
 def test_every_module_can_be_imported_and_has_a_docstring() -> None:
-    names = [name for name in MODULES if not name.endswith("__main__")]
+    names = [name for name in MODULES.keys() - NEED_A_PROJECT if not name.endswith("__main__")]
     assert [name for name in names if not importlib.import_module(name).__doc__] == []

@@ -9,7 +9,7 @@ import re
 from collections import defaultdict
 from pathlib import Path
 
-from meta.source import PACKAGE, ROOT, files, label, module, tracked, tree
+from meta.source import NEED_A_PROJECT, PACKAGE, ROOT, files, label, module, tracked, tree
 
 CATALOGUE = PACKAGE / "protocols"
 
@@ -24,6 +24,7 @@ def test_everything_public_has_a_docstring() -> None:
     the original, a message by the list of its protocol, a handler by its message.
     """
     paths = [path for path in files() if path.name != "__main__.py"]
+    paths = [path for path in paths if module(path) not in NEED_A_PROJECT]
     assert [f"{label(path)}:{name}" for path in paths for name in undocumented(path)] == []
 
 

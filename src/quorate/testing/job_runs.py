@@ -97,6 +97,7 @@ def job_run(
 
     Raises:
         InvalidValue: If `scheduled` has no time zone, or a number is out of range.
+        InvalidType: If `scheduled` is not a `datetime`.
 
     Example:
         >>> from datetime import UTC, datetime
