@@ -44,6 +44,7 @@ def run_with_django(program: str, folder: Path) -> list[str]:
         ("host1,host2", "QUORATE.*dict.*str"),
         ({"endpoints": "host1"}, "'endpoints'.*ENDPOINTS, "),
         ({"ENDPOINTS": "host1:port"}, "QUORATE.*host1:port"),
+        ({"NAMESPACE": "a/b"}, "QUORATE.*namespace.*'a/b'"),
     ],
 )
 def test_a_wrong_setting_is_explained(

@@ -56,7 +56,11 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.client.rpc": API,
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
-    "service.client.core": {*API, "service.client.health", "service.client.rpc", "service.targets"},
+    "service.client.core": {
+        *API, "service.client.health", "service.client.namespaces", "service.client.rpc",
+        "service.targets",
+    },
+    "service.client.namespaces": {*API, "service.client.rpc"},
     # A target loads its administrative procedures on demand. None of those imports a target.
     "service.targets": {
         *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.findings",

@@ -66,3 +66,17 @@ def test_a_wrong_target_is_explained(quorate: Quorate, target: str, message: str
     sys.modules.pop("jobless", None)
     assert code == BAD_ARGUMENTS
     assert message in " ".join(err.split())
+
+
+@pytest.mark.parametrize(
+    ("argument", "message"), [("", "spaced:q has no jobs"), ("namespace='a'", "--namespace")]
+)
+def test_the_namespace_reaches_the_client_or_is_rejected(
+    quorate: Quorate, argument: str, message: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORATE_NAMESPACE", "overridden")
+    Path("spaced.py").write_text(f"import quorate\nq = quorate.AsyncClient({argument})")
+    code, _, err = quorate("worker", "spaced:q", "--namespace", "b")
+    sys.modules.pop("spaced", None)
+    assert code == BAD_ARGUMENTS
+    assert message in " ".join(err.split())

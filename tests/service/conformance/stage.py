@@ -106,9 +106,9 @@ class Stage:
         self._directory = directory
         self._runs = itertools.count(1)
 
-    def new_client(self) -> AsyncClient:
+    def new_client(self, namespace: str = "") -> AsyncClient:
         """A further client, which the caller closes."""
-        return AsyncClient(self.where, timeout=HANG_S)
+        return AsyncClient(self.where, namespace=namespace, timeout=HANG_S)
 
     def path(self, suffix: str) -> str:
         """The path of a file that nothing else uses."""

@@ -28,6 +28,7 @@ from service.conformance.scenarios import (
     jobs,
     keys,
     locks,
+    namespaces,
     watches,
     whole_store,
 )
@@ -68,7 +69,7 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
 ) -> None:
-    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands)
+    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands, namespaces)
     afterwards = scenarios_of(whole_store)
     assert together or afterwards
     with running(name, tmp_path / "service") as backend:

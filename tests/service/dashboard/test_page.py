@@ -91,6 +91,22 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         expect(page.locator(".details .badge")).to_have_text(["failed"])
 
 
+def test_a_namespace_is_named_and_shown_alone(
+    browser: Browser, cluster: LocalCluster, root: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    root.put("billing/colour", "green")  # from now on, this client ignores the environment
+    monkeypatch.setenv("QUORATE_NAMESPACE", "billing")
+    with (
+        root.lock("billing/mine", ttl=HANG_S),
+        root.lock("search/theirs", ttl=HANG_S),
+        dashboard(browser, cluster.connection_string) as page,
+    ):
+        expect(page.locator("#user")).to_contain_text("billing")
+        expect(page.locator("#keys td code")).to_have_text(["colour", "green"])
+        expect(page.locator(".lock")).to_have_count(1)
+        expect(page.locator(".lock")).not_to_contain_text("billing")
+
+
 def test_hostile_names_are_shown_as_text(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:

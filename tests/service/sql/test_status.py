@@ -18,6 +18,7 @@ from quorate.service.sql.status import (
     StatusPublisher,
     decode_statuses,
     read_statuses,
+    status_key,
 )
 from quorate.testing import World, simulate, start_service
 from service.monitored import monitored_replica
@@ -55,7 +56,9 @@ def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() ->
 )
 def test_a_value_that_is_no_record_is_ignored(value: bytes) -> None:
     status = OutboxStatus("orders")
-    assert decode_statuses([value, msgspec.json.encode(status)]) == [status]
+    assert decode_statuses(
+        [(status_key(status), value), (status_key(status), msgspec.json.encode(status))]
+    ) == [status]
 
 
 def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> None:

@@ -75,16 +75,20 @@ def test_the_default_folder_is_logged_when_created_and_warns_once_in_a_container
 
 
 @pytest.mark.slow
-def test_a_relay_on_a_stray_store_delivers_nothing_and_does_not_stop_the_real_one(
-    tmp_path: Path,
+@pytest.mark.parametrize(
+    ("folder", "namespace", "error"),
+    [("stray", "", "ForeignToken"), ("production", "staging", "DELETE FROM quorate_fence")],
+)
+def test_a_relay_of_another_store_or_namespace_delivers_nothing_and_does_not_stop_the_real_one(
+    folder: str, namespace: str, error: str, tmp_path: Path
 ) -> None:
     outbox = Outbox("mail")
     delivered = queue.SimpleQueue[tuple[str, int]]()
 
-    def start_worker(name: str) -> Client:
-        client = Client(tmp_path / name, timeout=HANG_S)
+    def start_worker(name: str, namespace: str = "") -> Client:
+        client = Client(tmp_path / name, namespace=namespace, timeout=HANG_S)
         relay = outbox.relay(client, lambda: sqlite3.connect(tmp_path / "db", timeout=HANG_S))
-        relay(lambda message: delivered.put((name, message.payload)))
+        relay(lambda message: delivered.put((name + namespace, message.payload)))
         client.start()
         return client
 
@@ -97,8 +101,8 @@ def test_a_relay_on_a_stray_store_delivers_nothing_and_does_not_stop_the_real_on
     with start_worker("production"):
         send(1)
         assert delivered.get(timeout=HANG_S) == ("production", 1)
-        with start_worker("stray") as stray:
-            wait_until(lambda: "ForeignToken" in repr(stray.jobs.list()))
+        with start_worker(folder, namespace) as stray:
+            wait_until(lambda: error in repr(stray.jobs.list()))
         for number in (2, 3):  # a fenced relay would deliver 2 again and again
             send(number)
             assert delivered.get(timeout=HANG_S) == ("production", number)

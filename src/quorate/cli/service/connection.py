@@ -11,11 +11,17 @@ from quorate.service.client.sync_client import Client
 
 
 @contextlib.contextmanager
-def connect(endpoints: str, timeout: float, *, may_create: bool = False) -> Iterator[Client]:
+def connect(
+    endpoints: str, timeout: float, namespace: str | None = "", *, may_create: bool = False
+) -> Iterator[Client]:
     """Yield a client. If a request fails, exit with the matching exit code.
 
+    A `namespace` of None means $QUORATE_NAMESPACE. Commands on the whole store leave it out.
     With `may_create`, `endpoints` may be a folder that has no store yet.
     """
     require_store(endpoints, may_create)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with (
+        exit_on_service_error(endpoints),
+        Client(endpoints, namespace=namespace, timeout=timeout) as client,
+    ):
         yield client

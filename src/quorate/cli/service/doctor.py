@@ -10,7 +10,7 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
-from quorate.cli.service.options import Endpoints, require_store
+from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
@@ -27,7 +27,10 @@ Url = Annotated[
 
 
 def doctor_command(
-    url: Url = None, endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False
+    url: Url = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    json: terminal.Json = False,
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 
@@ -37,7 +40,7 @@ def doctor_command(
 
     In a PBFT cluster, reports each replica whose responses or checkpoints differ from the others'.
 
-    Reports each job that keeps failing, hangs, or has no worker.
+    Reports each job that keeps failing, hangs, has no worker, or is defined by two programs.
 
     Given a database URL, checks only whether that database supports two-phase commit, and lists
     the settings to change.
@@ -46,7 +49,7 @@ def doctor_command(
         return _check_database(read_url(url), json)
     findings, responses = asyncio.run(require_store(endpoints).examine())
     if any(report.leads for report in responses):
-        findings += asyncio.run(examine_jobs(endpoints))
+        findings += asyncio.run(examine_jobs(endpoints, namespace))
     if json:
         terminal.print_json(findings)
     elif findings:

@@ -9,7 +9,7 @@ import typer
 
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import UNAVAILABLE, fail
-from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
@@ -34,6 +34,7 @@ def import_command(
         bool, typer.Option("--overwrite", help="Replace existing keys that have a different value.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 60.0,
 ) -> int:
     """Copy keys from a running etcd, as of a single revision. etcd is not modified.
@@ -52,7 +53,7 @@ def import_command(
     etcd.check_client()
     from quorate.service.admin.etcd_import import EtcdImport  # needs the extra
 
-    target = AsyncClient(endpoints, timeout=timeout)
+    target = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     copy = EtcdImport(etcd.url, target, overwrite=overwrite, timeout_s=timeout)
 
     async def run() -> None:

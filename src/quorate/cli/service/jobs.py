@@ -11,7 +11,7 @@ from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate.cli.service.connection import connect
-from quorate.cli.service.options import Endpoints, Timeout
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -19,7 +19,10 @@ Name = Annotated[str, typer.Argument(help="The name of the job.")]
 
 
 def jobs_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
+    timeout: Timeout = 5.0,
+    json: terminal.Json = False,
 ) -> None:
     """List singletons and scheduled jobs, with their state, next run and last result.
 
@@ -28,7 +31,7 @@ def jobs_command(
 
     The subcommands show, trigger, pause, resume and forget act on a single job.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         jobs = client.jobs.list()
     if json:
         terminal.print_json([_job_fields(job) for job in jobs])
@@ -46,6 +49,7 @@ def show_command(
     name: Name,
     limit: Annotated[int, typer.Option(min=1, help="Records to show; the last 100 are kept.")] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -54,7 +58,7 @@ def show_command(
     The outcome of each scheduled run is done, failed or skipped. Runs that were skipped together
     share one line.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         runs = client.jobs.runs(name)[:limit]
         job = {each.name: each for each in client.jobs.list()}[name]
     if json:
@@ -80,6 +84,7 @@ def show_command(
 def trigger_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -88,7 +93,7 @@ def trigger_command(
     A scheduled job gets an extra run, even while it is paused. A singleton restarts if it has
     returned, or is backing off after a failure.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         has_no_worker = any(job.name == name and not job.workers for job in client.jobs.list())
         client.jobs.trigger(name)
     _confirm(name, "triggered", json)
@@ -99,6 +104,7 @@ def trigger_command(
 def pause_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -107,7 +113,7 @@ def pause_command(
     A scheduled job finishes the attempt in progress, and its later runs are recorded as skipped.
     A singleton is asked to stop.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         client.jobs.pause(name)
     _confirm(name, "paused", json)
 
@@ -115,11 +121,12 @@ def pause_command(
 def resume_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Resume a paused job. Runs that were skipped while it was paused are not backfilled."""
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         client.jobs.resume(name)
     _confirm(name, "resumed", json)
 
@@ -127,6 +134,7 @@ def resume_command(
 def forget_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -134,7 +142,7 @@ def forget_command(
 
     Fails if the job still has a worker.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         client.jobs.forget(name)
     _confirm(name, "forgotten", json)
 

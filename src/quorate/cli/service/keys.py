@@ -18,7 +18,7 @@ import typer
 from quorate._util import terminal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
-from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.cli.streams import write_bytes
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
@@ -52,6 +52,7 @@ def put_command(
     ] = None,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> None:
     """Set a key to a value, and print the new revision.
@@ -60,7 +61,7 @@ def put_command(
     """
     data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
     put = operations.Key(_to_bytes(key)).put(data, ttl=ttl, previous=previous)
-    with connect(endpoints, timeout, may_create=True) as client:
+    with connect(endpoints, timeout, namespace, may_create=True) as client:
         result = _apply(client, put)
     write_bytes(b"%d\n" % result.revision)
     _print_items(result.previous)
@@ -72,6 +73,7 @@ def get_command(
     revision: Revision = None,
     count: Count = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
     raw: Annotated[
@@ -90,7 +92,7 @@ def get_command(
             key, end, prefix, revision, count, endpoints=endpoints, timeout=timeout, json=json
         )
         return 0
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         item = client.get(_to_bytes(key), revision=revision)
     if item is None:
         return fail(f"key not found: {key!r}", NOT_FOUND)
@@ -109,6 +111,7 @@ def del_command(
     ] = 0,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> int:
     """Delete a key, and print the new revision. Exits with 1 if the key does not exist.
@@ -120,7 +123,7 @@ def del_command(
         delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
     else:
         delete = operations.Key(_to_bytes(key)).delete(previous=previous)
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         result = _apply(client, delete)
     if not result.succeeded:
         problem = "no keys found with prefix" if prefix else "key not found:"
@@ -151,6 +154,7 @@ def range_command(
     limit: Annotated[int, typer.Option(min=0, help="Print at most N keys (0: no limit).")] = 0,
     reverse: Annotated[bool, typer.Option("--reverse", help="Sort in descending order.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -162,7 +166,7 @@ def range_command(
         raise UsageError("--prefix cannot be combined with an end key")
     first = _to_bytes(start)
     after = prefix_end(first) if prefix else _to_bytes(end)
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         if count:
             write_bytes(b"%d\n" % client.count(first, after, revision=revision))
             return
@@ -188,6 +192,7 @@ def watch_command(
         bool, typer.Option("--resync", help="After missed changes, warn and print the differences.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
@@ -203,7 +208,7 @@ def watch_command(
     if resync and since is not None:
         raise UsageError("--resync cannot be combined with --since: it needs the current keys")
     require_store(endpoints)
-    client = AsyncClient(endpoints, timeout=timeout)
+    client = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     changes = client.watch(_to_bytes(prefix), since=since, resync=resync)
     with contextlib.suppress(KeyboardInterrupt), exit_on_service_error(endpoints):
         try:

@@ -17,7 +17,7 @@ from quorate._util import terminal
 from quorate.cli.service import watchdog
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
-from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
@@ -55,6 +55,7 @@ def lock_command(
         float, time_option("The time between SIGTERM and SIGKILL if the lock is lost.")
     ] = 5.0,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> int:
     """Run a command while holding a lock that only one process in the cluster can hold at a time.
@@ -70,7 +71,7 @@ def lock_command(
     if not hasattr(signal, "pthread_sigmask"):
         raise UsageError("`quorate lock` is not supported on Windows; use Client.lock() in Python")
     require_store(endpoints, may_create=True)
-    client = AsyncClient(endpoints, timeout=timeout)
+    client = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
 
 
@@ -80,6 +81,7 @@ def locks_command(
         typer.Option("--break", metavar="NAME", help="Revoke this lock from its holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
@@ -91,7 +93,7 @@ def locks_command(
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running: this is safe only with fencing. Exits with 1 if the lock was not held.
     """
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, namespace) as client:
         if to_break is not None:
             return _break(client, to_break, json)
         entries = client.locks()

@@ -1,4 +1,4 @@
-"""The options that all client commands share: --endpoints and --timeout."""
+"""The options that all client commands share: --endpoints, --namespace and --timeout."""
 
 from __future__ import annotations
 
@@ -21,6 +21,14 @@ Endpoints = Annotated[
         metavar="HOST,…|FOLDER",
         help="The store: a connection string, a file that contains one, replica addresses, a "
         "folder, or etcd://HOST. With NAME@HOST, the cluster must have that name.",
+    ),
+]
+Namespace = Annotated[
+    str | None,
+    typer.Option(
+        metavar="NAME",
+        help="The namespace of the keys, locks and jobs; '' for the whole store. The default is "
+        "$QUORATE_NAMESPACE.",
     ),
 ]
 Timeout = Annotated[float, time_option("The timeout of a request, with retries.", least_s=0.1)]

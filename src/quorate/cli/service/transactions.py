@@ -14,7 +14,7 @@ from quorate._util import terminal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import fail
-from quorate.cli.service.options import Endpoints, Timeout
+from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.config import DEFAULT_FOLDER
@@ -32,6 +32,7 @@ Id = Annotated[str, typer.Argument(help="The id of the transaction, or the name 
 def list_command(
     databases: NamedUrls = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
@@ -44,7 +45,7 @@ def list_command(
     """
     urls = read_named_urls(databases)
     if not urls:
-        _list_reports(endpoints, timeout, json)
+        _list_reports(endpoints, namespace, timeout, json)
         return
     with _coordinator(urls, endpoints, timeout) as coordinator:
         branches = coordinator.in_doubt()
@@ -132,9 +133,10 @@ def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Ite
             yield coordinator
 
 
-def _list_reports(endpoints: str, timeout: float, json: bool) -> None:
-    with connect(endpoints, timeout) as client:
-        statuses = decode_statuses(item.value for item in client.range(prefix=STATUS_PREFIX))
+def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: bool) -> None:
+    with connect(endpoints, timeout, namespace) as client:
+        items = client.range(prefix=STATUS_PREFIX)
+    statuses = decode_statuses((item.key, item.value) for item in items)
     reports = [status for status in statuses if isinstance(status, InDoubtStatus)]
     if json:
         terminal.print_json(reports)

@@ -10,12 +10,13 @@ from typing import Annotated
 import typer
 
 from quorate._util import local_page, terminal
-from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.service.config import DEFAULT_FOLDER
 
 
 def ui_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
+    namespace: Namespace = None,
     port: Annotated[
         int, typer.Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
     ] = 0,
@@ -32,7 +33,7 @@ def ui_command(
 
     require_store(endpoints)
     with (
-        DashboardServer(endpoints, port=port, timeout=timeout) as server,
+        DashboardServer(endpoints, namespace=namespace, port=port, timeout=timeout) as server,
         contextlib.ExitStack() as cleanup,
         contextlib.suppress(KeyboardInterrupt),
     ):

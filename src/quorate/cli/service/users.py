@@ -44,6 +44,12 @@ def whoami_command(
 
 def set_role_command(
     name: RoleName,
+    namespace: Annotated[
+        str,
+        typer.Option(
+            metavar="NAME", help="A namespace whose keys, locks and jobs may all be used."
+        ),
+    ] = "",
     read: Annotated[
         list[str] | None,
         typer.Option(metavar="PREFIX", help="Keys that may be read, compared and watched."),
@@ -60,11 +66,13 @@ def set_role_command(
 ) -> None:
     """Create a role, or replace all its permissions.
 
-    Each option can be repeated. The empty prefix, '', matches everything. Write permission does
-    not imply read permission.
+    Each prefix option can be repeated. The empty prefix, '', matches everything. Write permission
+    does not imply read permission.
     """
     with connect(endpoints, timeout) as client:
-        client.users.set_role(name, read=read or (), write=write or (), lock=lock or ())
+        client.users.set_role(
+            name, namespace=namespace, read=read or (), write=write or (), lock=lock or ()
+        )
 
 
 def remove_role_command(

@@ -18,6 +18,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient, runner_of
 from quorate.service.client.jobs.shutdown import GRACE_S
+from quorate.service.client.namespaces import NAMESPACE_VARIABLE, checked_namespace
 from quorate.service.client.sync_client import Client, async_client_of
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
@@ -28,6 +29,10 @@ def worker_command(
     target: Annotated[
         str, typer.Argument(metavar="MODULE:CLIENT", help="The client that defines the jobs.")
     ],
+    namespace: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help="Set $QUORATE_NAMESPACE before importing the module."),
+    ] = None,
     grace: Annotated[
         float, time_option("How long running jobs may take to finish after a signal.")
     ] = GRACE_S,
@@ -42,7 +47,14 @@ def worker_command(
 
     Job starts, completions and failures are logged to stderr, unless the module configures logging.
     """
+    if namespace:
+        os.environ[NAMESPACE_VARIABLE] = checked_namespace(namespace, "--namespace")
     client = _import_client(target)
+    if namespace not in (None, client.namespace):
+        raise UsageError(
+            f"{target} has the namespace {client.namespace!r}, not {namespace!r}: remove either "
+            "--namespace or the client's own setting"
+        )
     if runner_of(async_client_of(client)).is_empty:
         raise UsageError(
             f"{target} has no jobs: decorate a function with its `singleton`, `cron` or `every`, "

@@ -211,3 +211,8 @@ def _construct(kind: Callable[[Any], T], plain: Any) -> T:
     if isinstance(plain, str) and isinstance(kind, type) and issubclass(kind, Collection):
         raise TypeError("expected a JSON array or object, got a string")
     return kind(plain)
+
+
+def qualified_name(namespace: str, name: str) -> str:
+    """The name of a namespace's key, lock, group or job for a client without a namespace."""
+    return f"{namespace}/{name}" if namespace else name

@@ -8,6 +8,7 @@ From the top down:
 - `recipes`, `jobs` and `fencing` build locks, groups, mirrors, transactions and jobs from keys,
   leases and watches.
 - `core` is the small interface that all of these use. It hides the kind of store.
+- `namespaces` adds a client's namespace to the keys that pass between `core` and the transport.
 - `rpc` speaks the native protocol to a folder or a cluster, and `etcd` speaks etcd's.
 
 Invariants:

@@ -116,6 +116,10 @@ class AsyncClient:
               machine is started on demand, and serves all clients that use the folder;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
+        namespace: A name that separates this client's keys, locks, groups and jobs from those of
+            other programs or stages in the same store. It has up to 64 letters, digits or
+            characters from `_.-`. None means the environment variable `QUORATE_NAMESPACE`, if that
+            is set. With `""`, the client sees the whole store.
         timeout: The default timeout of each call, in seconds.
 
     Raises:
@@ -130,8 +134,14 @@ class AsyncClient:
         b'green'
     """
 
-    def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
-        self._store = ClientCore(endpoints, timeout)
+    def __init__(
+        self,
+        endpoints: Where | Members = None,
+        *,
+        namespace: str | None = None,
+        timeout: Duration = 5.0,
+    ) -> None:
+        self._store = ClientCore(endpoints, timeout, namespace)
         self._updater = Updater(self._store)
         self._runner = Scheduler(self._store)
         live_async_clients.add(self)
@@ -140,8 +150,15 @@ class AsyncClient:
         return f"<{type(self).__name__} {self._store.describe()}>"
 
     def __reduce__(self) -> tuple[Callable[[Any], Self], tuple[Any]]:
-        construct = functools.partial(type(self), timeout=self._store.timeout)
+        construct = functools.partial(
+            type(self), namespace=self.namespace, timeout=self._store.timeout
+        )
         return construct, (self._store.location(),)
+
+    @property
+    def namespace(self) -> str:
+        """The namespace of the client's keys, locks, groups and jobs; "" if it has none."""
+        return self._store.namespace
 
     async def __aenter__(self) -> Self:
         await self._store.__aenter__()

@@ -13,8 +13,9 @@ from quorate._util.redaction import Redacted
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
-from quorate.service.api.values import Duration, as_bytes, as_list, as_str, seconds
+from quorate.service.api.values import Duration, as_bytes, as_list, as_str, qualified_name, seconds
 from quorate.service.client.core import ClientCore
+from quorate.service.client.namespaces import checked_namespace
 
 T = TypeVar("T")
 
@@ -60,6 +61,7 @@ class AsyncUsers:
         self,
         name: str,
         *,
+        namespace: str = "",
         read: Iterable[str | bytes] = (),
         write: Iterable[str | bytes] = (),
         lock: Iterable[str] = (),
@@ -68,6 +70,8 @@ class AsyncUsers:
 
         Args:
             name: The name of the role.
+            namespace: A namespace in which its users may use all keys, locks, groups and jobs. The
+                other prefixes add to that, and are never relative to a namespace.
             read: The prefixes of the keys that its users may read, compare and watch.
             write: The prefixes of the keys that they may put and delete.
             lock: The prefixes of the names of the locks, semaphores, groups and jobs that they may
@@ -77,11 +81,13 @@ class AsyncUsers:
             InvalidArgument: If the name is malformed or is `admin`, or a prefix in `write` is
                 reserved for locks.
         """
+        everything = [qualified_name(namespace, "")] if checked_namespace(namespace) else []
+        keys = [prefix.encode() for prefix in everything]
         role = Role(
             as_str(name, "name"),
-            read=_each(read, "read", as_bytes),
-            write=_each(write, "write", as_bytes),
-            lock=_each(lock, "lock", as_str),
+            read=(*keys, *_each(read, "read", as_bytes)),
+            write=(*keys, *_each(write, "write", as_bytes)),
+            lock=(*everything, *_each(lock, "lock", as_str)),
         )
         await self._store.write(messages.SetRole(role))
 

@@ -27,6 +27,11 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.health.registry import HealthRegistry
+from quorate.service.client.namespaces import (
+    NamespacedTransport,
+    checked_namespace,
+    default_namespace,
+)
 from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
@@ -64,7 +69,9 @@ class ClientCore:
 
     _transport: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
 
-    def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
+    def __init__(
+        self, endpoints: Where | Members, timeout: Duration, namespace: str | None = ""
+    ) -> None:
         self.health = HealthRegistry()
         self.renewed_at = -math.inf
         self._locate(endpoints)
@@ -73,6 +80,9 @@ class ClientCore:
         self.timeout = seconds(timeout, "timeout")
         if self.timeout < 0:
             raise InvalidValue(f"timeout must be at least 0 seconds, got {timeout}")
+        self._namespace = None if namespace is None else checked_namespace(namespace)
+        if namespace is None:
+            default_namespace()  # report an invalid value now
         self.closed = False
         # A module may create a client on import, before the program has set $QUORATE.
         self._must_locate = endpoints is None
@@ -97,10 +107,16 @@ class ClientCore:
         """The folder or the addresses, which tell stores apart within this process."""
         return self.target.name
 
+    @property
+    def namespace(self) -> str:
+        """The namespace, or "". If none was given, this follows the environment until first use."""
+        return default_namespace() if self._namespace is None else self._namespace
+
     def describe(self, *, closed: bool = False) -> str:
         """Return the fields for the `repr` of a client. They never include a credential."""
         state = " closed" if closed or self.closed else ""
-        return f"{redact(self.name)} timeout={self.timeout:g}{state}"
+        namespace = f" namespace={self.namespace!r}" if self.namespace else ""
+        return f"{redact(self.name)}{namespace} timeout={self.timeout:g}{state}"
 
     @property
     def store_id(self) -> int:
@@ -190,7 +206,10 @@ class ClientCore:
             if self._endpoints is None:
                 warn_about_default_folder()
         self._open_blocks = 0  # those on an earlier event loop will never end
+        self._namespace = self.namespace
         self._transport = self.target.transport()
+        if self._namespace:
+            self._transport = NamespacedTransport(self._transport, self._namespace)
         self._transports.set(self._transport)
         return self._transport
 

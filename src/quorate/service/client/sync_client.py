@@ -78,6 +78,10 @@ class Client:
               machine is started on demand, and serves all clients that use the folder;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
+        namespace: A name that separates this client's keys, locks, groups and jobs from those of
+            other programs or stages in the same store. It has up to 64 letters, digits or
+            characters from `_.-`. None means the environment variable `QUORATE_NAMESPACE`, if that
+            is set. With `""`, the client sees the whole store.
         timeout: The default timeout of each call, in seconds.
 
     Raises:
@@ -92,8 +96,14 @@ class Client:
         b'green'
     """
 
-    def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
-        self._wrap(AsyncClient(endpoints, timeout=timeout))
+    def __init__(
+        self,
+        endpoints: Where | Members = None,
+        *,
+        namespace: str | None = None,
+        timeout: Duration = 5.0,
+    ) -> None:
+        self._wrap(AsyncClient(endpoints, namespace=namespace, timeout=timeout))
 
     def _wrap(self, client: AsyncClient) -> None:
         self._async = client
@@ -110,6 +120,11 @@ class Client:
 
     def __setstate__(self, client: AsyncClient) -> None:
         self._wrap(client)
+
+    @property
+    def namespace(self) -> str:
+        """The namespace of the client's keys, locks, groups and jobs; "" if it has none."""
+        return self._async.namespace
 
     def __enter__(self) -> Self:
         return self

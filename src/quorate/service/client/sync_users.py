@@ -39,6 +39,7 @@ class Users:
         self,
         name: str,
         *,
+        namespace: str = "",
         read: Iterable[str | bytes] = (),
         write: Iterable[str | bytes] = (),
         lock: Iterable[str] = (),
@@ -47,6 +48,8 @@ class Users:
 
         Args:
             name: The name of the role.
+            namespace: A namespace in which its users may use all keys, locks, groups and jobs. The
+                other prefixes add to that, and are never relative to a namespace.
             read: The prefixes of the keys that its users may read, compare and watch.
             write: The prefixes of the keys that they may put and delete.
             lock: The prefixes of the names of the locks, semaphores, groups and jobs that they may
@@ -56,7 +59,9 @@ class Users:
             InvalidArgument: If the name is malformed or is `admin`, or a prefix in `write` is
                 reserved for locks.
         """
-        self._loop.call(self._async.set_role(name, read=read, write=write, lock=lock))
+        self._loop.call(
+            self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
+        )
 
     def remove_role(self, name: str) -> bool:
         """Remove a role, and revoke it from its users.

@@ -26,15 +26,18 @@ class DashboardServer:
 
     The dashboard is an ordinary client with the credentials in `where`, and sends requests only
     while a page is open. Port 0 picks a free port. `timeout` is the request timeout, in seconds.
+    `namespace` is that of the client, and limits the jobs, locks and keys that are shown.
 
     Attributes:
         url: The URL of the page. It contains a secret that grants the client's permissions.
     """
 
-    def __init__(self, where: Where, *, port: int = 0, timeout: float = 5.0) -> None:
+    def __init__(
+        self, where: Where, *, namespace: str | None = None, port: int = 0, timeout: float = 5.0
+    ) -> None:
         find_target(where).connection_string()  # only Quorate's replicas send status reports
         secret = secrets.token_urlsafe(16)
-        self._client = AsyncClient(where, timeout=timeout)
+        self._client = AsyncClient(where, namespace=namespace, timeout=timeout)
         self._app = create_app(where, self._client, secret)
         try:
             self._socket = socket.create_server((local_page.HOST, port))

@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
 from quorate.service.api.items import Item
-from quorate.service.api.values import prefix_end
+from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.jobs.control import JobControl
@@ -31,16 +31,22 @@ View = Callable[[AsyncClient, Query], Awaitable[object]]
 async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
     """The client's user, and the prefixes at which it can begin to browse."""
     me = await client.users.whoami()
-    readable = [] if me.admin else [_key(prefix) for prefix in me.read if prefix]
-    return {"name": me.user, "admin": me.admin, "readable": readable}
+    root = qualified_name(client.namespace, "").encode()
+    prefixes = [each[len(root) :] for each in me.read if each.startswith(root) and not me.admin]
+    readable = [_key(prefix) for prefix in prefixes if prefix]
+    return {"name": me.user, "admin": me.admin, "readable": readable, "namespace": client.namespace}
 
 
 async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     """The jobs with their latest runs. `may_control` only greys out buttons: replicas decide."""
     me = await client.users.whoami()
     histories = await JobControl(store_of(client), None).histories(RUNS_SHOWN)
+
+    def may_control(job: str) -> bool:
+        return me.admin or qualified_name(client.namespace, job).startswith(me.lock)
+
     return [
-        {"status": status, "runs": runs, "may_control": me.admin or status.name.startswith(me.lock)}
+        {"status": status, "runs": runs, "may_control": may_control(status.name)}
         for status, runs in histories
     ]
 

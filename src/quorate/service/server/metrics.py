@@ -197,7 +197,7 @@ class ReplicaCollector(Collector):
     def _transactions(self) -> Iterator[Metric]:
         """Totals over the clients' status records. Labels per record would reveal keys."""
         items = self._backend.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
-        statuses = decode_statuses(value for _, (value, *_) in items)
+        statuses = decode_statuses((key, value) for key, (value, *_) in items)
         databases = [status for status in statuses if isinstance(status, InDoubtStatus)]
         outboxes = [status for status in statuses if isinstance(status, OutboxStatus)]
         yield _gauge(

@@ -12,6 +12,7 @@ from typing import Any, overload
 from quorate.errors import UsageError
 from quorate.service.client.fencing.tokens import (
     Fenceable,
+    fence_name,
     foreign_token_error,
     lineage_in,
     require_token,
@@ -113,11 +114,11 @@ def fence(connection: Any, lock: Fenceable) -> Any:
 async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
     require_token(lock)
     token = int(lock.token)
-    name = storage_name(lock.name)
+    name = storage_name(fence_name(lock))
     # Check the lineage before the token is written. The caller may catch the exception and commit,
     # or be in autocommit mode, and a foreign token would then stay in the table.
     if (lineage := lineage_in(lock)) is not None:
-        owner = await _upsert(sql, name + LINEAGE_SUFFIX, lineage, may_increase=False)
+        owner = await claim(sql, name + LINEAGE_SUFFIX, lineage)
         if owner != lineage:
             move = (
                 f"UPDATE {TABLE} SET token = {lineage} "
@@ -132,6 +133,11 @@ async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
         raise UsageError("fence() must be called inside a transaction; begin one first")
     if latest > token:
         raise stale_token_error(lock, latest)
+
+
+async def claim(sql: SqlConnection, name: str, claimant: int) -> int:
+    """Record `claimant` in a row of the fence's table, unless that exists. Return the owner."""
+    return await _upsert(sql, name, claimant, may_increase=False)
 
 
 async def _upsert(sql: SqlConnection, name: str, token: int, *, may_increase: bool) -> int:

@@ -19,7 +19,7 @@ from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.client.core import ClientCore
-from quorate.service.client.recipes.lease import key_prefix
+from quorate.service.client.recipes.lease import key_prefix, name_in
 from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
 
 log = logging.getLogger("quorate")
@@ -98,12 +98,12 @@ def status_key(status: Status) -> bytes:
     return key_prefix(STATUS_PREFIX.decode(), status.name) + kind.encode()
 
 
-def decode_statuses(values: Iterable[bytes]) -> list[Status]:
-    """Decode the values of the keys under `STATUS_PREFIX`, and skip any that are not records."""
+def decode_statuses(items: Iterable[tuple[bytes, bytes]]) -> list[Status]:
+    """Decode the keys and values under `STATUS_PREFIX`, and skip any that are not records."""
     statuses: list[Status] = []
-    for value in values:
+    for key, value in items:
         try:
-            statuses.append(decode_json(value, Status))
+            statuses.append(msgspec.structs.replace(decode_json(value, Status), name=name_in(key)))
         except BadMessage:  # written by a later version, or by another program
             log.debug("ignoring the status record %r", value[:100])
     return statuses
@@ -112,4 +112,4 @@ def decode_statuses(values: Iterable[bytes]) -> list[Status]:
 async def read_statuses(store: ClientCore, timeout: float | None = None) -> list[Status]:
     """Return all records that the client's user has permission to read, ordered by name."""
     snapshot = await visible_snapshot(store, STATUS_PREFIX, timeout)
-    return decode_statuses(event.item.value for event in snapshot.events if event.item)
+    return decode_statuses((key, item.value) for key, item, _ in snapshot.events if item)

@@ -141,7 +141,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
 
     def published() -> list[tuple[str, ...]]:
         items = accounts.client.range(prefix=STATUS_PREFIX)
-        return [status.ids for status in decode_statuses(item.value for item in items)]
+        return [status.ids for status in decode_statuses(item[:2] for item in items)]
 
     wait_until(lambda: published() == [(id,), (id,)])
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]

@@ -52,6 +52,7 @@ class FindingCode(enum.StrEnum):
     JOB_OVERDUE = enum.auto()
     JOB_WITHOUT_WORKER = enum.auto()
     JOB_FAILING = enum.auto()
+    JOB_NAME_CLASH = enum.auto()
     UNSUITABLE_DATABASE = enum.auto()
 
 

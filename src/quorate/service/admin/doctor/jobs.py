@@ -1,44 +1,47 @@
-"""Finds the jobs that keep failing, hang, or have no worker."""
+"""Finds the jobs that keep failing, hang, have no worker, or are defined by two programs."""
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator
 
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import RequestFailed
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.jobs.status import JobStatus, RunOutcome
+from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
+from quorate.service.client.jobs.status import JobStatus, RunOutcome, job_argument
 from quorate.service.location import Where
 
 FAILURES_MIN = 2
 """The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
-async def examine_jobs(where: Where) -> list[Finding]:
-    """Return the problems of the jobs in a store."""
+async def examine_jobs(where: Where, namespace: str | None = None) -> list[Finding]:
+    """Return the problems of the jobs in a store, or in one of its namespaces."""
     try:
-        async with AsyncClient(where) as client:
-            return list(diagnose_jobs(await client.jobs.list()))
+        async with AsyncClient(where, namespace=namespace) as client:
+            return list(diagnose_jobs(await client.jobs.list(), client.namespace))
     except RequestFailed as error:
         problem = f"the jobs could not be checked: {error}"
         return [Finding(FindingCode.JOBS_UNAVAILABLE, problem, "run `quorate jobs`")]
 
 
-def diagnose_jobs(jobs: Iterable[JobStatus]) -> Iterator[Finding]:
+def diagnose_jobs(jobs: Iterable[JobStatus], namespace: str = "") -> Iterator[Finding]:
     """Yield the problems of all jobs. A paused job is reported only if a run hangs."""
     for job in jobs:
+        argument = job_argument(job.name, namespace)
         if job.overdue:
-            yield _hanging(job)
+            yield _hanging(job, argument)
         if job.paused:
             continue
+        if clash := describe_clash(job.modules):
+            yield Finding(FindingCode.JOB_NAME_CLASH, f"job {job.name!r} {clash}", CLASH_REMEDY)
         if not job.workers:
-            yield _without_worker(job)
+            yield _without_worker(job, argument)
         elif job.failures >= FAILURES_MIN:
-            yield _failing(job)
+            yield _failing(job, argument)
 
 
-def _hanging(job: JobStatus) -> Finding:
+def _hanging(job: JobStatus, argument: str) -> Finding:
     assert job.holder is not None
     return Finding(
         FindingCode.JOB_OVERDUE,
@@ -46,27 +49,26 @@ def _hanging(job: JobStatus) -> Finding:
         f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and is blocking later "
         "runs",
         "restart that process, or let another one take over while it keeps running, with "
-        f"`quorate locks --break {shlex.quote(job.name)}`. Give the job a time_limit, and its "
+        f"`quorate locks --break {argument}`. Give the job a time_limit, and its "
         "blocking calls a timeout",
     )
 
 
-def _without_worker(job: JobStatus) -> Finding:
+def _without_worker(job: JobStatus, argument: str) -> Finding:
     return Finding(
         FindingCode.JOB_WITHOUT_WORKER,
         f"job {job.name!r} has no worker, so it does not run",
         "start a process that registers the job, for example with `quorate worker`; if the job "
-        f"was removed or renamed, run `quorate jobs forget {shlex.quote(job.name)}`",
+        f"was removed or renamed, run `quorate jobs forget {argument}`",
     )
 
 
-def _failing(job: JobStatus) -> Finding:
+def _failing(job: JobStatus, argument: str) -> Finding:
     last = job.last_run
     error = f": {last.reason}" if last and last.outcome is RunOutcome.FAILED else ""
-    name = shlex.quote(job.name)
     return Finding(
         FindingCode.JOB_FAILING,
         f"job {job.name!r} has failed {job.failures} times in a row{error}",
-        f"`quorate jobs show {name}` names the workers, whose logs have the tracebacks. After a "
-        f"fix, test the job with `quorate jobs trigger {name}`",
+        f"`quorate jobs show {argument}` names the workers, whose logs have the tracebacks. "
+        f"After a fix, test the job with `quorate jobs trigger {argument}`",
     )

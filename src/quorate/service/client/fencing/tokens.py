@@ -8,6 +8,7 @@ from typing import Protocol
 from urllib.parse import quote
 
 from quorate.service.api.errors import Fenced, ForeignToken
+from quorate.service.api.values import qualified_name
 
 HEADER = "Fencing-Token"
 LINEAGE_HEADER = "Fencing-Lineage"
@@ -17,7 +18,7 @@ class Fenceable(Protocol):
     """Anything that has a lock's name and fencing token, such as a Lock, AsyncLock or JobRun.
 
     If the object also has a `lineage`, as those three do, a fence checks that the token comes from
-    the store to which the fence belongs.
+    the store to which the fence belongs. If it has a `namespace`, that is part of the lock's name.
     """
 
     @property
@@ -48,10 +49,17 @@ def fence_headers(lock: Fenceable) -> dict[str, str]:
         {'Fencing-Token': 'invoices:...', 'Fencing-Lineage': '...'}
     """
     require_token(lock)
-    headers = {HEADER: f"{quote(lock.name, safe='')}:{lock.token}"}
+    headers = {HEADER: f"{quote(fence_name(lock), safe='')}:{lock.token}"}
     if (lineage := lineage_in(lock)) is not None:
         headers[LINEAGE_HEADER] = str(lineage)
     return headers
+
+
+def fence_name(lock: Fenceable) -> str:
+    """Return the name of a lock's fence, which is the lock's name in the whole store."""
+    # The locks "invoices" of two namespaces have independent holders. With one fence for both, the
+    # holder that acquired its lock later would make the fence reject the other.
+    return qualified_name(getattr(lock, "namespace", ""), lock.name)
 
 
 def lineage_in(lock: Fenceable) -> int | None:

@@ -37,6 +37,7 @@ class HealthReason(enum.StrEnum):
         HEARTBEAT_FAILED: The file for `quorate health` cannot be written.
         INTERNAL_ERROR: A background task raised an unexpected exception.
         VERSION_INACTIVE: Other workers have a newer definition of the job, so they run it.
+        JOB_NAME_CLASH: Another program has a job of the same name, and they share that job.
         NO_JOBS: `run` or `start` was called on a client that has no jobs.
         JOB_PAUSED: An operator has paused the job.
         LOCK_LOST: A worker has lost the lock of a job.
@@ -66,6 +67,7 @@ class HealthReason(enum.StrEnum):
     HEARTBEAT_FAILED = enum.auto()
     INTERNAL_ERROR = enum.auto()
     VERSION_INACTIVE = enum.auto()
+    JOB_NAME_CLASH = enum.auto()
     NO_JOBS = enum.auto()
     JOB_PAUSED = enum.auto()
     LOCK_LOST = enum.auto()
@@ -78,6 +80,7 @@ class HealthReason(enum.StrEnum):
 _WARNINGS = frozenset(
     {
         HealthReason.VERSION_INACTIVE,
+        HealthReason.JOB_NAME_CLASH,
         HealthReason.NO_JOBS,
         HealthReason.JOB_PAUSED,
         HealthReason.LOCK_LOST,
@@ -150,7 +153,7 @@ _DIAGNOSES: list[tuple[type[Exception] | tuple[type[Exception], ...], HealthReas
         "`quorate limits` and `quorate doctor` show how much space is in use",
     ),
     (
-        errors.WrongStore,
+        (errors.WrongStore, errors.ForeignToken),
         HealthReason.WRONG_STORE,
         "check that {store} is the store that this program should use",
     ),

@@ -11,6 +11,7 @@ for the job's lock, and the holder records what it does in the job's state, one 
 | `state` | the state machine of a job, without I/O |
 | `repository` | reads and writes that state atomically |
 | `versions` | which definition of a job is active during a rolling deployment |
+| `name_clash` | whether the workers of a job belong to different programs |
 | `schedule`, `wall_clock` | cron expressions and intervals; the time of day |
 | `invocation`, `hooks` | calls the user's function; the context managers around the call |
 | `context`, `signature` | the argument that the function receives, and which parameter gets it |

@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 import logging
 import secrets
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable, Mapping
 
+from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.items import Change
@@ -20,7 +21,9 @@ from quorate.service.client.jobs.repository import (
 )
 from quorate.service.client.jobs.state import JobState, as_datetime
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
+from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.jobs.wall_clock import WallClock
+from quorate.service.client.recipes.lease import name_in
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
 from quorate.service.client.recipes.prefix_snapshot import snapshot, visible_snapshot
 
@@ -43,18 +46,22 @@ class JobControl:
         values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
-        folders = Counter(key[: key.rindex(b"/") + 1] for key in values)
+        folders = defaultdict[bytes, list[bytes]](list)
+        for key, value in values.items():
+            folders[key[: key.rindex(b"/") + 1]].append(value)
         histories = []
         for key, value in values.items():
             if key.endswith(b"/state"):
                 try:
                     state = decode_state(value)
+                    state.name = name_in(key)
                     keys = JobRepository(self._store, state.name)
                     latest = keys.records_in(values, limit)
+                    workers = [decode_json(each, Registration) for each in folders[keys.workers]]
                 except BadMessage as error:  # one user must not hide the jobs of all others
                     log.warning("ignoring the malformed job at %r: %s", key, error)
                     continue
-                histories.append((_status(state, folders[keys.workers], holders, latest), latest))
+                histories.append((_status(state, workers, holders, latest), latest))
         return sorted(histories, key=lambda history: history[0].name)
 
     async def records(self, job: str) -> list[RunRecord]:
@@ -115,7 +122,10 @@ def _unknown(job: str) -> UsageError:
 
 
 def _status(
-    state: JobState, workers: int, holders: Mapping[str, QueueEntry], latest: list[RunRecord]
+    state: JobState,
+    workers: list[Registration],
+    holders: Mapping[str, QueueEntry],
+    latest: list[RunRecord],
 ) -> JobStatus:
     definition = state.definition
     entry = holders.get(state.name)
@@ -128,13 +138,14 @@ def _status(
         schedule=definition.schedule_text,
         tz=definition.tz,
         paused=state.is_paused,
-        workers=workers,
+        workers=len(workers),
         holder=entry.holder if entry else None,
         running_since=as_datetime(attempt.started) if attempt else None,
         overdue=attempt is not None and attempt.is_overdue,
         next_time=as_datetime(next_time) if next_time else None,
         last_run=latest[0] if latest else None,
         failures=state.failures,
+        modules=tuple(sorted({each.module for each in workers} - {""})),
     )
 
 

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-import shlex
+from collections.abc import Iterable
 
 from quorate._util import clock
 from quorate.service.api.errors import Fenced, WrongStore
 from quorate.service.client.health.problems import HealthReason, diagnose
 from quorate.service.client.health.registry import STALL_S, HealthRegistry
 from quorate.service.client.jobs.invocation import describe
+from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
 from quorate.service.client.jobs.state import Definition, JobState
-from quorate.service.client.jobs.status import JobKind
+from quorate.service.client.jobs.status import JobKind, job_argument
 from quorate.service.client.jobs.supervisor import RETRY_S
 
 SETTLE_S = 5.0
@@ -29,7 +30,12 @@ class JobHealth:
     """
 
     def __init__(
-        self, registry: HealthRegistry, job: str, definition: Definition, ttl_s: float
+        self,
+        registry: HealthRegistry,
+        job: str,
+        definition: Definition,
+        ttl_s: float,
+        namespace: str,
     ) -> None:
         subject = f"job {job!r}"
         self.registration = registry.indicator(subject)
@@ -37,8 +43,9 @@ class JobHealth:
         self.duration = registry.indicator(subject)
         self._obstacle = registry.indicator(subject)
         self._outcome = registry.indicator(subject)
+        self._clash = registry.indicator(subject)
         self._registry = registry
-        self._argument = shlex.quote(job)
+        self._argument = job_argument(job, namespace)
         self._definition = definition
         self._is_singleton = definition.kind is JobKind.SINGLETON
         self._ttl_s = ttl_s
@@ -54,6 +61,7 @@ class JobHealth:
         """End all problems, because the worker has stopped."""
         for each in self.registration, self.work, self.duration, self._obstacle, self._outcome:
             each.close()
+        self._clash.close()
 
     def report_failure(self, error: BaseException) -> None:
         """Record that a singleton has failed, or that a run has failed its last attempt."""
@@ -71,6 +79,13 @@ class JobHealth:
             renewed_at > failed_at + 2 * RETRY_S or clock.now() > failed_at + STALL_S
         ):
             self.work.recover()
+
+    def check_name(self, modules: Iterable[str]) -> None:
+        """Report if the modules of the job's live workers belong to different programs."""
+        if clash := describe_clash(modules):
+            self._clash.report(HealthReason.JOB_NAME_CLASH, clash, CLASH_REMEDY)
+        else:
+            self._clash.recover()
 
     def check(self, state: JobState | None, queued_at: float | None) -> None:
         """Report what keeps the job from running, given when the worker queued for the lock."""
@@ -104,7 +119,9 @@ class JobHealth:
             self._obstacle.recover()
 
     def _report_inactive(self, active: Definition) -> None:
-        if clock.now() > self._active_at + SETTLE_S:
+        if self._clash.reason is not None:  # that is the real cause, and has another remedy
+            self._obstacle.close()
+        elif clock.now() > self._active_at + SETTLE_S:
             self._obstacle.report(
                 HealthReason.VERSION_INACTIVE,
                 f"not run by this worker, because another definition is active: {active}",

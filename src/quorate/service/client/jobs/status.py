@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from datetime import datetime
 from enum import StrEnum
 
@@ -84,6 +85,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
             start it. None for a paused job, and for a singleton unless it has just failed.
         last_run: The latest record, if any.
         failures: The number of consecutive failed runs. Skipped runs are not counted.
+        modules: The modules in which the registered workers define the job's function, sorted.
     """
 
     name: str
@@ -98,3 +100,9 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     next_time: datetime | None
     last_run: RunRecord | None
     failures: int
+    modules: tuple[str, ...] = ()
+
+
+def job_argument(name: str, namespace: str) -> str:
+    """The words that select a job on the command line, for the remedy in a message."""
+    return shlex.join([name, "--namespace", namespace] if namespace else [name])

@@ -29,10 +29,11 @@ log = logging.getLogger("quorate")
 
 
 class Registration(msgspec.Struct, frozen=True):
-    """A worker's version of a job."""
+    """A worker's version of a job, and the module of its function; see `name_clash`."""
 
     definition: Definition
     generation: int
+    module: str = ""
 
 
 class JobVersions:
@@ -43,7 +44,13 @@ class JobVersions:
     """
 
     def __init__(
-        self, store: ClientCore, job: str, definition: Definition, ttl_s: float, clock: WallClock
+        self,
+        store: ClientCore,
+        job: str,
+        definition: Definition,
+        ttl_s: float,
+        clock: WallClock,
+        module: str = "",
     ) -> None:
         self.changed = asyncio.Event()
         self._store = store
@@ -51,6 +58,7 @@ class JobVersions:
         self._definition = definition
         self._ttl_s = ttl_s
         self._clock = clock
+        self._module = module
         self._repository = JobRepository(store, job)
         self._mine: Registration | None = None
         self._state: JobState | None = None
@@ -65,6 +73,11 @@ class JobVersions:
     def stored_state(self) -> JobState | None:
         """The latest known state, whichever version is active."""
         return self._state
+
+    @property
+    def modules(self) -> set[str]:
+        """The modules in which the job's live workers define its function."""
+        return {each.module for each in self._workers.values()}
 
     def is_active(self, state: JobState) -> bool:
         """Whether this worker's version is the active one, so that it may start runs."""
@@ -82,7 +95,9 @@ class JobVersions:
                 self._repository.state, prefix_end(self._repository.prefix)
             ) as watch:
                 await self._read(watch)
-                self._mine = self._mine or Registration(self._definition, self._generation())
+                self._mine = self._mine or Registration(
+                    self._definition, self._generation(), self._module
+                )
                 prefix = self._repository.workers
                 subject = f"job {self._job!r}"
                 async with presence(self._store, prefix, self._mine, self._ttl_s, subject):

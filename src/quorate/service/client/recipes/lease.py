@@ -17,7 +17,7 @@ import asyncio
 import contextlib
 import logging
 from collections.abc import Callable
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from quorate._util import clock
 from quorate._util.fork import this_process
@@ -65,6 +65,14 @@ def key_prefix(namespace: str, name: str) -> bytes:
             f"(limit {NAME_BYTES_MAX:,})"
         )
     return f"{namespace}{quoted}/".encode()
+
+
+def name_in(key: bytes) -> str:
+    """The name in a key that begins with a `key_prefix`, such as quorate/jobs/NAME/state.
+
+    A record may hold a name too, but that lacks the namespace of the client that wrote it.
+    """
+    return unquote(key.decode(errors="replace").split("/")[2])
 
 
 class Renewal:

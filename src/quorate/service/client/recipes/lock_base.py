@@ -42,6 +42,11 @@ class LockView(abc.ABC):
         return self._spec.name
 
     @property
+    def namespace(self) -> str:
+        """The namespace of the lock's client; "" if it has none."""
+        return self._spec.store.namespace
+
+    @property
     def token(self) -> int:
         """The fencing token, which increases with each holder; 0 if not acquired or released."""
         return self._contender.token

@@ -67,6 +67,7 @@ class WatchBuffer:
         deadline: When the watch fails unless it is established, on the event loop's clock.
         is_catching_up: Whether earlier changes may still be in flight.
         resume: Set while the watch is suspended, and called once all changes have been read.
+        translate: Applied to each event as it arrives, if the client has a namespace.
     """
 
     def __init__(self, id: int, spec: WatchSpec) -> None:
@@ -77,6 +78,7 @@ class WatchBuffer:
         self.deadline = math.inf
         self.is_catching_up = True
         self.resume: Callable[[WatchBuffer], None] | None = None
+        self.translate: Callable[[KeyEvent], KeyEvent] | None = None
         self._position = Position(spec.since, spec.store_id)
         self._progress = LinkProgress()
         self._unread_bytes = 0
@@ -137,6 +139,8 @@ class WatchBuffer:
         self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
     def _append(self, change: Change) -> None:
+        if self.translate is not None:
+            change = change._replace(events=tuple(map(self.translate, change.events)))
         self.changes.append(change)
         self._unread_bytes += _size_bytes(change)
         self._wakeup.set()

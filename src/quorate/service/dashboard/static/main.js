@@ -1,4 +1,4 @@
-// Starts the panels, and shows the user's name.
+// Starts the panels, and shows the user's name and the namespace.
 
 import { Poller } from "./api.js";
 import { Cluster } from "./cluster.js";
@@ -15,7 +15,9 @@ const panels = [new Jobs(), new Locks(), new Transactions(), new Keys()];
 const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
   const access = data.admin ? "administrator" : "sees only what its roles allow";
-  render($("#user"), data.name ? [html("b", {}, data.name), ` · ${access}`] : "Authentication is off");
+  const who = data.name ? [html("b", {}, data.name), ` · ${access}`] : ["Authentication is off"];
+  const where = data.namespace ? ["Namespace ", html("b", {}, data.namespace), " · "] : [];
+  render($("#user"), [...where, ...who]);
   for (const panel of panels) panel.setUser(data);
 });
 

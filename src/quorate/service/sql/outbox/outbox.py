@@ -144,6 +144,7 @@ class Outbox:
         """
         # Imported here, so that programs that only send start faster.
         from quorate.service.client.async_client import runner_of, store_of
+        from quorate.service.client.jobs.name_clash import module_of
         from quorate.service.client.jobs.signature import accepts
         from quorate.service.client.sync_client import async_client_of
         from quorate.service.sql.outbox.relay import Relay, RelaySpec
@@ -172,10 +173,11 @@ class Outbox:
                 ttl_s=seconds(ttl),
             )
 
-            @owner.singleton(self.name, ttl=ttl)
             async def relay(run: SingletonRun) -> None:
                 await Relay(spec, run, runner_of(owner).hooks).serve(store_of(owner))
 
+            relay.__module__ = module_of(function)  # so that two programs' relays can be told apart
+            owner.singleton(self.name, ttl=ttl)(relay)
             return function
 
         return decorate

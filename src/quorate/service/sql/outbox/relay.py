@@ -15,20 +15,22 @@ import inspect
 import logging
 import math
 import time
+import zlib
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from quorate._util.backoff import Backoff
-from quorate.errors import InvalidType
+from quorate.errors import InvalidType, UsageError
 from quorate.service.client.core import ClientCore
+from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.invocation import JobInvocation, describe, entered
 from quorate.service.sql.connection import resolve
-from quorate.service.sql.fence import fence
+from quorate.service.sql.fence import TABLE, claim, fence
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.outbox.table import NEVER, MessageTable, OutboxMessage
@@ -135,6 +137,7 @@ class Relay:
             table = MessageTable(connection.sql, spec.name)
             async with connection.transaction():
                 await self._fence(connection)
+                await self._claim_outbox(connection)
             while not self._run.should_stop:
                 self._expect_response()
                 async with connection.transaction():
@@ -178,6 +181,21 @@ class Relay:
         # it would postpone B's message or mark it dead, because of an outdated attempt.
         await connection.limit_idle_time()
         await resolve(fence(connection.raw, self._run))
+
+    async def _claim_outbox(self, connection: RelayConnection) -> None:
+        """Raise UsageError if the relay of another namespace delivers this outbox."""
+        # Senders have no client, so messages have no namespace. If billing and search each had an
+        # outbox "mail" in one database, their relays would hold different locks, and each would
+        # deliver and delete the other's messages.
+        row = f"{storage_name(self._spec.name)}.ns"
+        mine = zlib.crc32(self._run.namespace.encode())
+        if await claim(connection.sql, row, mine) != mine:
+            raise UsageError(
+                f"outbox {self._spec.name!r} in this database is relayed in another namespace than "
+                f"{self._run.namespace!r}; give the outboxes different names. If you have changed "
+                "the namespace on purpose, stop the old workers, and execute "
+                f"`DELETE FROM {TABLE} WHERE name = '{row}'`"
+            )
 
     async def _count(self, table: MessageTable, batch: list[OutboxMessage]) -> None:
         # Count again before delivering if the last count was 0. Otherwise a handler that hangs

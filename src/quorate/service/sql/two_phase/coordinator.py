@@ -373,7 +373,7 @@ class Coordinator:
 def _blocking_twin(client: AsyncClient) -> Client:
     """Return a separate client, so that recovery continues while the event loop is busy."""
     store = store_of(client)
-    return Client(store.location(), timeout=store.timeout)
+    return Client(store.location(), namespace=store.namespace, timeout=store.timeout)
 
 
 def _positive(name: str, duration: Duration) -> float:
