@@ -15,7 +15,7 @@ import pytest
 from hypothesis import settings
 
 from quorate.protocols import names
-from quorate.service.admin import bootstrap
+from quorate.service.admin import local_cluster_configs
 from quorate.service.config import ETCD_PORT_OFFSET
 from servers.ports import CLUSTER_PORTS
 
@@ -46,7 +46,7 @@ def pytest_configure() -> None:
 @pytest.fixture(scope="session", autouse=True)
 def _ports_of_this_worker() -> Iterator[None]:
     """Let a cluster with `port=0` choose ports that no other worker of pytest does."""
-    with mock.patch.object(bootstrap, "FREE_PORTS", CLUSTER_PORTS[:-ETCD_PORT_OFFSET]):
+    with mock.patch.object(local_cluster_configs, "FREE_PORTS", CLUSTER_PORTS[:-ETCD_PORT_OFFSET]):
         yield
 
 

@@ -16,7 +16,7 @@ import pytest
 
 from meta.source import ROOT
 from quorate import LocalCluster
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from servers.ports import free_port
 from servers.process import Process
 from service.monitored import fetch, monitored_replica

@@ -36,7 +36,7 @@ ALLOWED = {
     "cli/service/certs.py": 2,
     "cli/service/init.py": 1,
     "cli/service/serve.py": 1,
-    "service/admin/bootstrap.py": 3,
+    "service/admin/local_cluster_configs.py": 3,
     "service/admin/cluster_init.py": 4,
     "service/admin/local_cluster.py": 1,
     "service/admin/pbft_rekey.py": 1,

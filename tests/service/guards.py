@@ -250,7 +250,7 @@ GUARDS = {
         (lease_clock, "_clock_id", returns(1)), LEASES | {"kinds": ("crash",), "lasts_s": (1.5,)}
     ),
     "the time is written into the log while there are leases": by_seed(
-        (lease_clock, "CHECKPOINT_MS", replaced_by(1 << 40)),
+        (lease_clock, "TICK_INTERVAL_MS", replaced_by(1 << 40)),
         LEASES | OUTAGES | {"faults_s": 30.0}
     ),
     "the keys of a lease end in one revision": by_seed(

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config import CONNECTION_FILE, load_config
 from quorate.service.server.monitoring import serving
 from quorate.service.server.replica import Server

@@ -14,7 +14,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
-from quorate.service.replication.paxos import corruption
+from quorate.service.replication.paxos import divergence_check
 from quorate.service.store import history, keyspace
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 from service.workload.setting import Violated
@@ -37,7 +37,7 @@ def limits(world: World) -> Iterator[None]:
     changes = world.draw.choice((10_000, 50))
     with (
         mock.patch.object(log_compaction, "LOG_BYTES_MIN", log_bytes),
-        mock.patch.object(corruption, "COMPARE_EVERY", 16),
+        mock.patch.object(divergence_check, "COMPARE_EVERY", 16),
         mock.patch.object(history, "HISTORY_MAX", changes),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(keyspace, "PAGE_MAX", 4),

@@ -10,7 +10,7 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.service.addresses import address
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.sync_client import Client

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.config import load_config

@@ -19,7 +19,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import Members
 from quorate.service.replication import log_compaction
-from quorate.service.replication.paxos.health_check import HealthCheck
+from quorate.service.replication.paxos.member_probe import HealthCheck
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
 from service.members import ADDRESSES, add, change, until

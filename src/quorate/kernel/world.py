@@ -198,7 +198,7 @@ def _check_fields(world: World) -> None:
     for prop in world.properties:
         if not (isinstance(prop, Property) and prop.name and callable(prop.holds)):
             raise UsageError(
-                f"properties must be made with always(name, function) or the like, got {prop!r}"
+                f"properties must be Property objects, such as always(name, function), got {prop!r}"
             )
     for process in world.processes:
         if not isinstance(process.me, str):

@@ -128,7 +128,7 @@ def find(name: str) -> Protocol:
         if name and Path(name).is_dir():
             raise UsageError(f"expected a protocol or a Python file, got the directory {name}")
         if Path(name).suffix == ".py":
-            raise UsageError(f"expected a protocol of the catalogue, got {name}")
+            raise UsageError(f"expected a built-in protocol, got {name}")
         if Path(f"{name}.py").is_file():
             raise UsageError(f"unknown protocol {name!r}. Did you mean {name}.py?")
         raise unknown("protocol", name, names())

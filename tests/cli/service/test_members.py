@@ -14,7 +14,7 @@ import pytest
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
 from quorate.service.admin import reconfigure
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Report
 from quorate.service.client.rpc import admin

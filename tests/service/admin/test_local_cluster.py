@@ -10,8 +10,8 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
-from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Replica, load_config, save_config
 from quorate.service.location import locate

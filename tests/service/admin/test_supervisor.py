@@ -16,7 +16,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.messages import ReplicaRole, Report
 

@@ -19,7 +19,7 @@ import pytest
 
 from quorate import UsageError
 from quorate._util.fork import ProcessToken
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient

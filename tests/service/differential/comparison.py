@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
 from servers.etcd import Etcd

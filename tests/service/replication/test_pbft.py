@@ -19,8 +19,8 @@ from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Executed, Group
 from quorate.protocols.pbft.state import Operation
 from quorate.runtime import run
-from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft.credentials import Responses, replica_group

@@ -12,7 +12,7 @@ from typing import Any
 from quorate import Change, Compacted, Item, OutcomeUnknown, Unavailable
 from quorate.service.api.items import KeyEvent
 from quorate.service.client.etcd import errors
-from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
+from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import CompareTarget, EventType, Method

@@ -66,7 +66,7 @@ def add_command(
 ) -> int:
     """Add a node. It can be started before or after this, and votes once it has caught up."""
     from quorate.service.admin.cluster_init import checked_name
-    from quorate.service.admin.member_configs import authority_beside, create_config_file
+    from quorate.service.admin.member_change_files import authority_beside, create_config_file
 
     # Validate the arguments before changing the membership.
     template = None if like is None else load_config(like)
@@ -119,7 +119,7 @@ def replace_command(
     """
     # Imported lazily, because loading the runtime would slow down the other commands' startup.
     from quorate.runtime.disk import used_mark
-    from quorate.service.admin.member_configs import (
+    from quorate.service.admin.member_change_files import (
         add_replicas,
         check_data_directory,
         find_config_file,

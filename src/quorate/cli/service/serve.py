@@ -21,7 +21,7 @@ import typer
 from quorate.cli.service.init import Etcd
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.config import (
     CLUSTER_FILE,

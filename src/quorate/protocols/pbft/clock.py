@@ -1,5 +1,13 @@
 """The agreed clock of PBFT: the primary stamps each batch, and the backups check the stamp.
 
+Why a lease cannot expire early: some correct replica has checked each stamp that is executed. The
+stamp of a renewal is at most `lag_ms` before the renewal arrived at that replica, which was after
+its holder sent it. A later stamp is at most 2 * `skew_ms` ahead of the same replica's clock. A
+lease expires only after its TTL plus the sum of the two, `margin_ms`.
+
+Stamps are times of day, because replicas cannot compare any other clock. If the clocks of the
+correct replicas are stepped forward, even all together, leases expire early by that step.
+
 Source: Castro and Liskov, TOCS 20(4) 2002, on non-deterministic choices.
 
 Difference: a stamp is too old if it is older than the requests of its batch, not if it is older
@@ -37,12 +45,13 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def lag_ms(self) -> int:
-        """How far a stamp may be behind a backup's clock."""
+        """How far a stamp may be behind the time at which a backup had the batch's requests."""
         return self.skew_ms + self.delay_ms
 
     @property
     def margin_ms(self) -> int:
-        """The maximum by which the difference of two stamps can exceed the elapsed time."""
+        """The maximum by which a stamp can be ahead of a renewal's stamp, beyond the real time that
+        has passed since the renewal was sent."""
         # A faulty primary stamps the grant of a lease as early as r2 accepts, `lag_ms` behind r2's
         # clock. It stamps the next batch as late as r3 accepts, `skew_ms` ahead of r3's clock,
         # which may itself be `skew_ms` ahead of r2's. With a smaller margin, the lease would

@@ -1,9 +1,9 @@
 """The procedures behind the commands for operators.
 
-- Creating a cluster: `cluster_init` writes its files, with `certificates`. `bootstrap` does the
-  same for a cluster on this machine, which `supervisor` and `local_cluster` run.
+- Creating a cluster: `cluster_init` writes its files, with `certificates`. `local_cluster_configs`
+  does the same for a cluster on this machine, which `supervisor` and `local_cluster` run.
   `folder_migration` turns a folder into a cluster.
-- Changing it: `reconfigure` changes the members, and `member_configs` updates their files.
+- Changing it: `reconfigure` changes the members, and `member_change_files` updates their files.
   `pbft_rekey` gives a PBFT replica new keys.
 - Saving and restoring it: `backup` and `pbft_backup` write a `backup_file`, from which `restore`
   creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its quorum.

@@ -62,7 +62,7 @@ class Authority:
             ) from error
         is_own = isinstance(key, ec.EllipticCurvePrivateKey)
         if not is_own or key.public_key() != public_key:
-            raise UsageError(f"{directory / CA_KEY_FILE} is not the key that `quorate init` made")
+            raise UsageError(f"{directory / CA_KEY_FILE} does not match the CA certificate")
         assert isinstance(key, ec.EllipticCurvePrivateKey)
         return cls(certificate, key)
 

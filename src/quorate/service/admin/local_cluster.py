@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Self
 
 from quorate._util.contexts import needs_with
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.values import Duration
 from quorate.service.client.sync_client import Client

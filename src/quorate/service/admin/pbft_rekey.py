@@ -17,7 +17,7 @@ from quorate._util.files import explain_os_errors, read_file
 from quorate.errors import UsageError
 from quorate.service.admin.cluster_init import save_certificate, save_connection
 from quorate.service.admin.doctor.pbft import agreed
-from quorate.service.admin.member_configs import authority_beside
+from quorate.service.admin.member_change_files import authority_beside
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, Unsupported
 from quorate.service.api.pbft.credentials import WINDOW

@@ -190,7 +190,7 @@ class Supervisor:
         none_runs = all(process.poll() is not None for process in self.processes.values())
         exited = self.exited()
         if none_runs and self.processes and not exited:
-            raise UsageError(f"no replica is left: {self.directory} was removed or emptied")
+            raise UsageError(f"all replicas have exited: {self.directory} was removed or emptied")
         restarted = []
         for node in exited:
             if not self._restarts.setdefault(node, _Restarts()).allows_restart():

@@ -3,7 +3,7 @@
 `replicator` defines the interfaces, and the packages `paxos` and `pbft` implement them. The other
 modules do not depend on the protocol:
 
-- `watchers` and `range_index` send changes to the clients that watch keys.
+- `watchers` and `interval_index` send changes to the clients that watch keys.
 - `read_responder` and `backup_streams` send large responses at the pace of each client.
 - `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
   disk space free to do both.

@@ -89,7 +89,7 @@ def acquire_folder(lock: int) -> bool:
             silent_s += POLL_INTERVAL_S
         if silent_s >= KILL_TIMEOUT_S:
             who = f"process {holder}" if holder > 0 else "in another container or on another host"
-            raise TimeoutError(f"its server ({who}) is not responding and cannot be killed")
+            raise TimeoutError(f"the folder server ({who}) is not responding and cannot be killed")
         if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == lock_holder(lock):
             os.kill(holder, signal.SIGKILL)
         if not silent_s and _accepts_clients():

@@ -14,7 +14,7 @@ import pytest
 import quorate
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.async_client import store_of
-from quorate.service.client.etcd.connection import ResponseStream
+from quorate.service.client.etcd.member_connection import ResponseStream
 from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd, Member

@@ -11,7 +11,7 @@ import pytest
 import quorate
 import quorate.sql
 from quorate import Key, KeyRange
-from quorate.service.client.etcd import keys
+from quorate.service.client.etcd import kv
 from quorate.service.client.rpc import watch
 from quorate.testing import World, run_seed, start_service
 from servers.etcd import Etcd
@@ -59,7 +59,7 @@ async def test_calls_have_the_same_results_as_on_our_own_store(etcd: Etcd) -> No
             return await exercise(client)
 
     expected = (await asyncio.to_thread(run_seed, on_our_own, 0)).result
-    with mock.patch.object(keys, "PAGE_KEYS", 2):
+    with mock.patch.object(kv, "PAGE_KEYS", 2):
         async with connect(etcd.url) as client:
             assert await exercise(client) == expected
 

@@ -10,7 +10,7 @@ from typing import Any, ParamSpec
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.service.client.etcd.connection import GrpcConnection, ResponseStream
+from quorate.service.client.etcd.member_connection import GrpcConnection, ResponseStream
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
 from waiting import HANG_S

@@ -287,7 +287,7 @@ async def test_a_transaction_that_has_ended_accepts_no_writes(world: World) -> N
             return t
 
         ended = await begin()
-        with pytest.raises(UsageError, match="this transaction has ended"):
+        with pytest.raises(UsageError, match="await"):
             ended.put("a", 1)
 
 

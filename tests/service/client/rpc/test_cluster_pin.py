@@ -11,7 +11,7 @@ import pytest
 from quorate import AsyncClient, Client, LocalCluster, Unavailable
 from quorate.errors import UsageError
 from quorate.service.addresses import address
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import MemberAction, Reconfigure, Status
 from quorate.service.client.rpc.admin import send_request, status

@@ -8,7 +8,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.replication.paxos.lease_clock import CHECKPOINT_MS, LeaseClock
+from quorate.service.replication.paxos.lease_clock import TICK_INTERVAL_MS, LeaseClock
 from quorate.service.store.leases import Leases
 from quorate.service.store.log_entry import Stamp
 from quorate.testing import World, simulate
@@ -76,7 +76,7 @@ async def test_nothing_is_written_by_a_former_leader_or_without_leases(world: Wo
     empty.machine.leases.revoke(empty.grant(300))
     await asyncio.sleep(0.4)
     with mock.patch.object(LeaseClock, "schedule") as schedule:
-        await asyncio.sleep(2 * CHECKPOINT_MS / 1000)
+        await asyncio.sleep(2 * TICK_INTERVAL_MS / 1000)
     assert (deposed.due, empty.due, schedule.call_count) == ([], [], 0)
 
 

@@ -1,9 +1,9 @@
 """The client's transport for an etcd cluster. These modules require the extra ``quorate[etcd]``.
 
-`transport` receives Quorate's commands, and `translation` turns them into etcd's requests. `keys`,
+`transport` receives Quorate's commands, and `translation` turns them into etcd's requests. `kv`,
 `leases`, `queues` and `watches` make the calls. `channel` chooses a member and retries, over the
-HTTP/2 `connection`; `errors` classifies etcd's errors. `store_id` keeps the id on which fencing
-tokens are based, and `member_status` serves `quorate status`.
+HTTP/2 `member_connection`; `errors` classifies etcd's errors. `store_id` keeps the id on which
+fencing tokens are based, and `member_status` serves `quorate status`.
 
 etcd has no client sessions, so it cannot recognize a duplicate request. The invariants are:
 

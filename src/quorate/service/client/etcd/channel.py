@@ -26,7 +26,7 @@ from quorate.service.api.errors import (
     Unavailable,
 )
 from quorate.service.client.etcd import errors
-from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
+from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.client.rpc.connection import CONNECT_ERRORS
 from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
 from quorate.service.etcd import schema

@@ -9,7 +9,7 @@ import secrets
 from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, PermissionDenied, Unavailable
 from quorate.service.client.etcd import store_id
 from quorate.service.client.etcd.errors import LeaseExists
-from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.kv import EtcdKeys
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
 

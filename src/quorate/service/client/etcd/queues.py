@@ -17,7 +17,7 @@ from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, WrongStore
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.kv import EtcdKeys
 from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget

@@ -19,7 +19,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.kv import EtcdKeys
 from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
 from quorate.service.client.etcd.queues import Queues, queue_key
 from quorate.service.client.etcd.watches import WatchFeeder

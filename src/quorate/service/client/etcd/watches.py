@@ -14,8 +14,8 @@ from quorate.service.api.errors import Code, Compacted, ServiceError, Unavailabl
 from quorate.service.api.messages import NO_REVISION, Relation, Target
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import BACKOFF_FIRST_S, BACKOFF_MAX_S, until
-from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
-from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.kv import EtcdKeys
+from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.client.rpc.watch import Position, WatchBuffer
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
@@ -118,7 +118,7 @@ class WatchFeeder:
         else:
             raise Compacted("the store was replaced or restored")
         if connection.is_retired:  # the snapshot may come from another store than the stream
-            raise NotSent("the connection has ended")
+            raise NotSent("connection is closed")
         self._backoff.reset()
 
     async def _receive(self, stream: ResponseStream) -> schema.WatchResponse:

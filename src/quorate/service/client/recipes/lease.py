@@ -6,7 +6,8 @@ always end first:
     client   send --------------------- 0.9 * ttl --------------------| stops relying
     store           receive ------------------- at least ttl -------------------| expires
 
-The store's half of this argument is in `replication/paxos/lease_clock.py`.
+The store's half of this argument is in `replication/paxos/lease_clock.py` for Paxos, and in
+`protocols/pbft/clock.py` for PBFT.
 
 Source: Gray and Cheriton, Leases, SOSP 1989.
 """
@@ -157,6 +158,8 @@ class Renewal:
             # The timeout ends the loop at the deadline even if the leader never responds. Without
             # it, a partitioned holder would wait for the response, and `on_expiry` would not
             # cancel the code that the lock guards until long after the next holder had started.
+            # On an event loop whose clock stops during a system suspend, the timeout fires late;
+            # `remaining_s`, and so `held`, is correct even then.
             with contextlib.suppress(ServiceError, TimeoutError):
                 async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
                     if not await self._keep_alive():

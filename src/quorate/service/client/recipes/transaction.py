@@ -110,7 +110,7 @@ class AsyncTransaction:
 
     def _key(self, key: str | bytes) -> bytes:
         if self._attempt.has_ended:
-            raise UsageError("this transaction has ended: its function must await what uses it")
+            raise UsageError("transaction has ended; await its operations before returning")
         return as_bytes(key)
 
 

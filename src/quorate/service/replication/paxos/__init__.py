@@ -6,9 +6,9 @@ The protocol itself is in `quorate.protocols.reconfigurable_paxos`. `replicator`
 - `read_index`, which makes reads linearizable without writing to the log;
 - `batching`, which times the rounds of both, and detects stalled rounds;
 - `lease_clock`, which measures the time by which leases expire;
-- `membership` and `health_check`, which add and remove members;
+- `membership` and `member_probe`, which add and remove members;
 - `state_transfer`, which copies a snapshot to a replica that has fallen behind;
-- `scrubbing` and `corruption`, which detect damaged files and diverged stores.
+- `scrubbing` and `divergence_check`, which detect damaged files and diverged stores.
 
 Invariants:
 

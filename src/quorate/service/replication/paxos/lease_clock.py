@@ -10,7 +10,8 @@ successful renewal; `client/recipes/lease.py` has that half of the argument. The
 therefore keep the lease for at least one TTL of real time from that moment. The leader reads the
 time for an entry only after the renewals in it have arrived, so it is enough that:
 
-    From any renewal on, the store's time advances no faster than real time.
+    The store's time never exceeds the time that it recorded for a renewal by more than the real
+    time since that renewal was sent.
 
 The store's time may fall behind, which only delays an expiry. Four rules keep it from running
 ahead, and each has a comment where it is enforced:
@@ -19,7 +20,8 @@ ahead, and each has a comment where it is enforced:
 2. Readings of two different boot clocks are never compared (`_clock_id`).
 3. A replica counts from the latest entry, and discards its earlier estimate (`synchronize`).
 4. An entry's time counts only if its leader had applied all earlier entries
-   (`StateMachine.apply`).
+   (`StateMachine.apply`). If an entry whose time is ignored has renewals, every replica restarts
+   its count when it applies the entry.
 
 Boot clocks may run at slightly different rates; the holder's safety margin covers that. ADR 29 has
 the alternatives that were rejected.
@@ -38,7 +40,7 @@ from quorate.kernel import NodeId
 from quorate.service.store.log_entry import Stamp
 from quorate.service.store.state_machine import StateMachine
 
-CHECKPOINT_MS = 1_000
+TICK_INTERVAL_MS = 1_000
 """While there are leases, the leader writes the time into the log at least this often. A replica
 that has to restart its count, as after a reboot, loses at most this much of the counted time."""
 TIMER_MARGIN_S = 0.001
@@ -124,7 +126,9 @@ class LeaseClock:
 
     def _due_in_ms(self) -> int:
         machine = self._machine
-        return min(machine.leases.next_expiry_ms, machine.now_ms + CHECKPOINT_MS) - self._now_ms()
+        return (
+            min(machine.leases.next_expiry_ms, machine.now_ms + TICK_INTERVAL_MS) - self._now_ms()
+        )
 
     def _on_timer(self) -> None:
         self._timer = None

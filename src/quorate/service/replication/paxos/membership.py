@@ -17,7 +17,7 @@ from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavaila
 from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Reconfigure
 from quorate.service.config import Config, Replica
 from quorate.service.replication.operator_events import OperatorEvents
-from quorate.service.replication.paxos.health_check import HealthCheck
+from quorate.service.replication.paxos.member_probe import HealthCheck
 from quorate.service.replication.replicator import not_leader
 
 CHANGE_TIMEOUT_S = 20.0

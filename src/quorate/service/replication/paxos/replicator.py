@@ -23,9 +23,9 @@ from quorate.service.replication.backup_streams import BackupStreams
 from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.paxos.batching import Batcher
-from quorate.service.replication.paxos.corruption import CorruptionDetector, Digest
-from quorate.service.replication.paxos.health_check import HealthCheck, HealthPing, HealthPong
+from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
 from quorate.service.replication.paxos.lease_clock import LeaseClock
+from quorate.service.replication.paxos.member_probe import HealthCheck, HealthPing, HealthPong
 from quorate.service.replication.paxos.membership import Membership
 from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.paxos.read_index import PendingReads, Read

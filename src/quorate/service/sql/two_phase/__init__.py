@@ -9,8 +9,9 @@ Terms
 A *branch* is the part of a transaction that runs in one database. A *prepared* branch has been made
 durable and holds its locks; its database has promised to commit it or roll it back on request, and
 to do neither on its own. A *decision counter* is a key in the store; transaction n of a counter is
-committed if and only if the counter reaches n. A *commit marker* is a row that a branch writes just
-before it prepares, and that therefore becomes visible exactly when the branch commits.
+committed if and only if the counter reaches n. Each database has one *commit marker* for each
+counter: a row in `quorate_receipts`, whose column `lane` is the counter's name. A branch sets the
+marker to its own number just before it prepares, so the number is visible once the branch commits.
 
 Why a commit cannot be half done
 --------------------------------
@@ -26,8 +27,13 @@ Why a commit cannot be half done
 5. A counter is deleted only after every database has shown its commit marker, so no branch that
    still has to commit can find its decision missing. (`garbage_collector`)
 
-None of these steps depends on a clock. They do assume that a database keeps what it has prepared or
-committed (`requirements` checks its settings); where one does not, the result is `HeuristicMixed`.
+A commit marker also proves a commit, which recovery uses if the store was restored from a backup.
+
+None of these steps depends on a clock. They need linearizable reads, and sessions, so that a resent
+decision is applied once and returns its first result; etcd has no sessions.
+
+The steps also assume that a database keeps what it has prepared or committed (`requirements` checks
+its settings); where one does not, the result is `HeuristicMixed`.
 A reader may still see one database commit before another: the commit is atomic, but not isolated.
 `examples/specs/decision_counters.py` is a model of these rules, with a mutant for each.
 

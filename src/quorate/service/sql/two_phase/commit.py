@@ -156,7 +156,8 @@ class Commit:
             return
         self._prepare(list(writers))
         self._decide(list(writers.values()))
-        # The transaction is committed now. From here on, a failure only delays a branch.
+        # The transaction is committed now. From here on, a failure only delays a branch, unless its
+        # database has lost it.
         unconfirmed = [branch for branch in writers if not self._commit_branch(branch)]
         for branch in unconfirmed:
             self._offload(self._commit_elsewhere, branch, writers[branch])
@@ -211,6 +212,9 @@ class Commit:
         except Exception:
             self.outcome = self._resolve_unconfirmed_decision()
         else:
+            # The session applies a resent write at most once, and returns its first result. So
+            # False means that the counter was closed or deleted, and never that this coordinator's
+            # own earlier attempt had already advanced it.
             self.outcome = Outcome.COMMITTED if is_committed else Outcome.ABORTED
         if self.outcome is Outcome.UNKNOWN:
             raise InDoubt(str(self._transaction), "the store did not confirm the decision")

@@ -112,8 +112,8 @@ class Coordinator:
         store = store_of(async_client_of(client))
         if not store.target.has_sessions:
             raise Unsupported(
-                f"two-phase commit is not supported on {store.name}, where a decision that timed "
-                "out could still take effect later; use a Quorate cluster, or the outbox"
+                f"two-phase commit is not supported on {store.name}, which cannot deduplicate "
+                "retried writes; use a Quorate cluster, or the outbox"
             )
         self._timeouts = Timeouts(
             _positive("lock_timeout", lock_timeout), _positive("idle_timeout", idle_timeout)

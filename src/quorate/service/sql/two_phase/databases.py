@@ -92,8 +92,8 @@ class Database:
 
     def has_commit_marker(self, id: TransactionId) -> bool:
         """Return whether the database has committed its branch of a transaction."""
-        # A later number counts, too. All transactions of a counter write the same row, which a
-        # prepared branch keeps locked, so a later one can commit only after this one has ended.
+        # A later number counts, too. A counter is reused only after its transaction has committed
+        # in every database (`Commit.release_counter`), and is never reused after an abort.
         where = f"lane = '{id.counter_name}' AND number >= {id.number}"
         return bool(self._run(f"SELECT 1 FROM quorate_receipts WHERE {where}"))
 

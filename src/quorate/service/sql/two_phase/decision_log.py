@@ -65,6 +65,8 @@ class CounterRecord(msgspec.Struct, frozen=True):
         closed: Whether the count is final.
         owed: For each database id, the number of the last committed transaction that wrote to that
             database. The counter must be kept until each shows the commit marker for that number.
+            The last number suffices, because a counter is reused only after all branches of its
+            earlier transactions have committed.
     """
 
     count: int = 0
@@ -191,6 +193,8 @@ class DecisionLog:
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
         key = PREFIX + id.counter_name
+        # This read must be linearizable. A stale one could miss the counter, and recovery would
+        # then roll back a branch of a committed transaction.
         items = self._client.range(key, key + "\0")  # unlike `get`, this returns the store id
         item = items[0] if items else None
         record = CounterRecord.of(item) if item else None

@@ -79,14 +79,14 @@ class _Feed:
     def read(self, push: Push) -> list[Any]:
         """Return the frames that a push completes. Raises BadMessage for a gap or invalid data."""
         if push.offset != self._offset:
-            raise BadMessage("a gap in a feed")
+            raise BadMessage("watch message is out of sequence")
         if len(push.data) > PUSH_BYTES:  # all its frames would be in memory at once
-            raise BadMessage("a push that is too long")
+            raise BadMessage("watch message exceeds the size limit")
         self._offset += len(push.data)
         try:
             return [_decode(body) for body in self._reader.feed(push.data)]
         except DECODE_ERRORS as error:
-            raise BadMessage("an invalid frame in a feed") from error
+            raise BadMessage("invalid frame in watch stream") from error
 
 
 def _decode(body: bytes) -> Any:
@@ -258,11 +258,11 @@ class QuorumWatches:
             return
         try:
             if isinstance(message, FeedLost):
-                raise BadMessage("a feed has ended")
+                raise BadMessage("watch stream was closed")
             for frame in feed.read(message):
                 self._on_frame(feed, frame)
                 if self.is_flooding(feed):
-                    raise BadMessage("too many events that nobody confirms")
+                    raise BadMessage("too many unconfirmed watch events")
         except BadMessage:
             self._discard(feed)
         for each in self._feeds.values():

@@ -150,7 +150,7 @@ class GrpcConnection(asyncio.Protocol):
     ) -> ResponseStream:
         """Send a request. Raises NotSent."""
         if self.is_retired:
-            raise NotSent("the connection has ended")
+            raise NotSent("connection is closed")
         headers = [
             (":method", "POST"),
             (":scheme", self._scheme),
@@ -185,7 +185,7 @@ class GrpcConnection(asyncio.Protocol):
             self._http.reset_stream(stream.id, h2.errors.ErrorCodes.CANCEL)
         self._flush()
         if self.is_retired and self.is_idle:
-            self.abort("the connection has ended")
+            self.abort("connection is closed")
 
     def retire(self, why: str) -> None:
         """Accept no new calls, and fail the idempotent ones so that they are retried elsewhere.

@@ -9,7 +9,7 @@ import pytest
 
 from quorate import LocalCluster
 from quorate.errors import UsageError
-from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config import (
     Members,
     save_config,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from quorate.service.replication.paxos.corruption import CorruptionDetector, Digest
+from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
 from service.fakes import fake_node
 
 

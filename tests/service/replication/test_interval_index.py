@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.service.replication.range_index import IndexedRange, RangeIndex
+from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 
 KEYS = [b"", b"a", b"a\0", b"aa", b"ab", b"b", b"ba", b"c", b"\xff", b"\xff\xff"]
 
