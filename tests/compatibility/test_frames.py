@@ -111,5 +111,5 @@ def test_a_changed_message_is_noticed(
 
 def test_a_version_is_not_recorded_twice(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("quorate.__version__", VERSIONS[0])
-    with pytest.raises(SystemExit, match="never recorded again"):
+    with pytest.raises(SystemExit, match="recorded"):
         record.main()

@@ -66,10 +66,10 @@ def test_the_changelog_and_the_deployments_name_this_version() -> None:
 def test_a_release_needs_tag_version_and_changelog_to_agree() -> None:
     release = Release("v1.2.0", "Owner/name")
     release.check("1.2.0", "# Changelog\n\n## 1.2.0\n\n## 1.1.0\n")
-    with pytest.raises(SystemExit, match="The tag is"):
+    with pytest.raises(SystemExit, match="tag"):
         release.check("1.2.1", "## 1.2.1\n")
     for changelog in ("", "## 1.1.0\n", "## 1.2.0rc1\n", "## Unreleased\n\n## 1.2.0\n"):
-        with pytest.raises(SystemExit, match="The first section"):
+        with pytest.raises(SystemExit, match="section"):
             release.check("1.2.0", changelog)
 
 

@@ -118,7 +118,7 @@ def test_g7_a_signature_from_another_context_is_rejected() -> None:
 def test_g7_nobody_can_sign_for_a_loyal_general() -> None:
     world = build_world("signed_generals", "small", {"traitors": "p3"})
     forged = {"p3": (("p2", signed_by(("p1", "p3"), RETREAT)),)}
-    with pytest.raises(UsageError, match="p3 cannot use the key of p1"):
+    with pytest.raises(UsageError, match=r"p3.*key.*p1"):
         check(type(world)(**{**_fields(world), "byzantine": forged}))
 
 

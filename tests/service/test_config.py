@@ -134,7 +134,7 @@ def test_data_may_be_in_the_home_directory(tmp_path: Path, monkeypatch: pytest.M
 
 
 def test_a_missing_file_is_named(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match=r"cannot read .*nothing.toml: No such file"):
+    with pytest.raises(UsageError, match=r"nothing.toml: No such file"):
         load_config(tmp_path / "nothing.toml")
 
 

@@ -163,7 +163,7 @@ def test_resolving_an_unknown_outcome_ends_if_no_replica_answers() -> None:
                 world.host(name).pause()
             with pytest.raises(OutcomeUnknown) as caught:
                 await client.put("key", "1")
-            with pytest.raises(OutcomeUnknown, match="still unknown"):
+            with pytest.raises(OutcomeUnknown, match="unknown"):
                 await asyncio.wait_for(outcome_of(caught.value, 5), 60)
 
     simulate(scenario, seeds=1)

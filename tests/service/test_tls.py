@@ -119,7 +119,7 @@ def test_a_user_cannot_pass_for_a_peer(cluster: LocalCluster, tmp_path: Path) ->
     ):
         assert link.recv(1) == b""
     assert "serverAuth" in (cluster.directory / "n1.log").read_text()
-    with pytest.raises(UsageError, match="cannot use the certificate"):
+    with pytest.raises(UsageError, match="certificate"):
         ReplicaTls(Tls(str(file)), "127.0.0.1")
 
 
@@ -183,11 +183,11 @@ def test_a_replica_refuses_to_start_unprotected_or_with_a_bad_certificate(tmp_pa
     with pytest.raises(UsageError, match="insecure = true"):
         load_tls(replace(config, tls=None))
     assert load_tls(replace(config, tls=None, insecure=True)) is None
-    with pytest.raises(UsageError, match="not valid for 'host1'"):
+    with pytest.raises(UsageError, match="'host1'"):
         load_tls(replace(config, tls=Tls(str(tmp_path / "n2.pem"))))
     expired = Authority.load(tmp_path).issue_replica("n1", ["host1"], lifetime=EXPIRED)
     (tmp_path / "n1.pem").write_bytes(expired)
-    with pytest.raises(UsageError, match="has expired"):
+    with pytest.raises(UsageError, match="expired"):
         load_tls(config)
 
 

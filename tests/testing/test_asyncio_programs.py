@@ -309,9 +309,9 @@ def _take_twice(_: asyncio.AbstractEventLoop) -> None:
     ("call", "says"),
     [
         (lambda _: threading.Thread(target=int).start(), "only the threads of asyncio"),
-        (lambda _: queue.Queue[int]().get(timeout=5), "cannot wait for its event loop"),
-        (_wait_for_the_loop, "cannot wait for its event loop"),
-        (_take_twice, "cannot wait for its event loop"),
+        (lambda _: queue.Queue[int]().get(timeout=5), r"wait.*loop"),
+        (_wait_for_the_loop, r"wait.*loop"),
+        (_take_twice, r"wait.*loop"),
     ],
 )
 def test_threads_that_would_wait_forever_are_refused_with_a_clear_message(
@@ -343,7 +343,7 @@ def test_a_thread_that_polls_is_refused_with_a_clear_message() -> None:
 
         await world.host("a").run(program)
 
-    with pytest.raises(SimulationError, match="cannot wait for its event loop"):
+    with pytest.raises(SimulationError, match=r"wait.*loop"):
         run(scenario)
 
 

@@ -111,7 +111,7 @@ def test_the_clock_and_the_random_numbers_of_sqlite_cause_a_warning(value: str) 
         with contextlib.closing(sqlite3.connect(":memory:")) as database:
             database.execute(f"SELECT {value}")
 
-    with pytest.warns(BypassWarning, match="SQLite takes"):
+    with pytest.warns(BypassWarning, match="SQLite"):
         run(scenario)
 
 

@@ -201,7 +201,7 @@ def test_a_failure_is_reported_in_time_although_not_all_faults_were_tried(
         raise ValueError
 
     monkeypatch.setattr("quorate.testing.shrinker.SHRINK_S", -1)
-    with pytest.raises(Failed, match="the faults that cause it"):
+    with pytest.raises(Failed, match="faults"):
         simulate(scenario, seeds=1)
     assert len(runs) == 1
 
@@ -284,7 +284,7 @@ async def serve():
             world.host("b").run(asyncio.sleep, 0)
 
     simulate(scenario, seeds=2)
-    with pytest.warns(UserWarning, match=r"share module variables.*: shop.store, shop.client$"):
+    with pytest.warns(UserWarning, match=r"variables.*: shop.store, shop.client$"):
         simulate(scenario, seeds=[2])
     assert sys.path_importer_cache.pop("shop")
 

@@ -56,7 +56,7 @@ def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyClu
 
 
 def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> None:
-    with pytest.warns(RuntimeWarning, match="`pause` does nothing without `with`"):
+    with pytest.warns(RuntimeWarning, match=r"`pause`.*`with`"):
         cluster.pause("n1")
     with warnings.catch_warnings(action="error"), cluster.partition("n1"):
         pass

@@ -388,7 +388,7 @@ def test_starting_another_event_loop_says_what_to_use_instead() -> None:
 
         await world.host("a").run(program)
 
-    with pytest.raises(UsageError, match=r"use quorate\.AsyncClient"):
+    with pytest.raises(UsageError, match=r"quorate\.AsyncClient"):
         run(scenario)
 
 

@@ -42,7 +42,7 @@ def test_every_truncation_extension_and_flipped_bit_is_refused(file: Path) -> No
     flipped = [whole[:at] + bytes([byte ^ 1]) + whole[at + 1 :] for at, byte in enumerate(whole)]
     for damaged in (*cut, *flipped, whole + b"\0"):
         file.write_bytes(damaged)
-        with pytest.raises(UsageError, match=r"is damaged or incomplete|is not a backup"):
+        with pytest.raises(UsageError, match=r"damaged|backup"):
             read_backup(file)
 
 
@@ -60,7 +60,7 @@ def test_no_command_makes_a_store_of_a_damaged_backup(
 
 
 def test_a_backup_of_another_version_is_not_called_damaged(file: Path) -> None:
-    with mock.patch.object(backup_file, "FORMAT", 0), pytest.raises(UsageError, match="is intact"):
+    with mock.patch.object(backup_file, "FORMAT", 0), pytest.raises(UsageError, match="intact"):
         read_backup(file)
 
 

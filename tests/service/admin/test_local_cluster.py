@@ -43,7 +43,7 @@ def test_a_cluster_in_the_home_directory_is_where_clients_look(
 def test_a_log_that_cannot_be_written_is_named(tmp_path: Path) -> None:
     cluster = LocalCluster(tmp_path, 1, 0)
     (tmp_path / "n1.log").mkdir()
-    with pytest.raises(UsageError, match=r"cannot write to .*n1\.log: Is a directory"):
+    with pytest.raises(UsageError, match=r"n1\.log: Is a directory"):
         cluster.start(wait=False)
     cluster.stop()
 

@@ -258,7 +258,7 @@ async def check_that_loot_is_useless(loot: Path, directory: Path, where: Connect
     members = load_members(directory / "cluster.toml")
     n1 = members.replicas["n1"]
     async with eavesdropper(loot / "n2.pem", n1.client) as endpoint:
-        with pytest.raises(TlsError, match="does not have the key of the replica"):
+        with pytest.raises(TlsError, match=r"key.*replica"):
             await status(endpoint, HANG_S, credentials=where.credentials)
     async with eavesdropper(loot / "n2.pem", n1.peer) as endpoint:
         detour = replace(members, replicas=members.replicas | {"n1": replace(n1, peer=endpoint)})

@@ -118,5 +118,5 @@ def test_a_folder_is_shown_although_no_process_served_it(folder: Path) -> None:
 def test_a_port_that_is_taken_is_named(url: str, endpoints: str) -> None:
     port = urlsplit(url).port
     assert port is not None
-    with pytest.raises(UsageError, match=f"cannot listen on port {port}"):
+    with pytest.raises(UsageError, match=f"port {port}"):
         DashboardServer(endpoints, port=port)

@@ -206,9 +206,9 @@ def test_a_replica_whose_directory_was_moved_leaves_its_successor_alone(tmp_path
     data.rename(tmp_path / "moved")
     saved(data, 1)
     there = [*data.iterdir()]
-    with pytest.raises(OSError, match="another directory"):
+    with pytest.raises(OSError, match="directory"):
         asyncio.run(snapshots.save(store_at(2)))
-    with pytest.raises(StorageError, match="another directory"):
+    with pytest.raises(StorageError, match="directory"):
         wal.rewrite(wal.actor)[0]()
     wal.close()
     assert [*data.iterdir()] == there

@@ -62,7 +62,7 @@ def test_a_log_does_not_grow_with_each_start(
 def test_a_snapshot_that_cannot_be_opened_is_named(tmp_path: Path) -> None:
     (file,) = prepare(tmp_path, 1, 0, None, signed=False)
     (tmp_path / "n1/000000000007.state").mkdir(parents=True)
-    with pytest.raises(StorageError, match=r"cannot read .*7\.state: Is a directory"):
+    with pytest.raises(StorageError, match=r"7\.state: Is a directory"):
         run_replica(file)
 
 

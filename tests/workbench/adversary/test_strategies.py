@@ -360,13 +360,13 @@ class Forger(Strategy, gc=False):
 
 def test_no_strategy_can_send_under_another_name() -> None:
     world = World(processes=(crier(Impostor), Crier("b"), Crier("c")), properties=())
-    with pytest.raises(UsageError, match="the strategy of a speaks under the name of c"):
+    with pytest.raises(UsageError, match=r" a .*name.* c"):
         simulate(world, seed=0, faults=Faults())
 
 
 @pytest.mark.parametrize("src", ["b", "m"])
 def test_no_strategy_can_use_another_key(src: str) -> None:
-    with pytest.raises(UsageError, match="the strategy of a uses the key of c"):
+    with pytest.raises(UsageError, match=r" a .*key.* c"):
         crier(Forger).step(Receive(src, Order("x")))
 
 

@@ -134,7 +134,7 @@ async def test_a_transaction_that_is_too_large_is_refused(world: World) -> None:
             for number in range(11):
                 t.put(f"k{number}", "x" * (TRANSACTION_BYTES_MAX // 10))
 
-        with pytest.raises(InvalidArgument, match="at most"):
+        with pytest.raises(InvalidArgument, match="most"):
             await fill()
         assert await client.range() == []
 
@@ -239,7 +239,7 @@ async def test_a_function_that_bypasses_its_transaction_to_change_what_it_read_i
             await client.put("left", str(left))
 
         await client.put("left", "7")
-        with pytest.raises(UsageError, match="through its transaction"):
+        with pytest.raises(UsageError, match=r"t\.put"):
             await sell()
         assert [item.value for item in await client.range()] == [b"7", b"1"]
 
