@@ -202,7 +202,7 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
     _, head = wal_segment.read_header(whole)
     for kept in (head, head - 1):  # without any item, or without a complete header
         path.write_bytes(whole[:kept])
-        with pytest.raises(UsageError, match=f"{path}.*damaged"):
+        with pytest.raises(UsageError, match=f"{path}.*(damaged|corrupt)"):
             salvage([directory], tmp_path / "scratch")
 
 

@@ -98,7 +98,7 @@ def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_ba
     store = StateMachine()
     advance(store, 1, 5 << RANDOM_BITS)
     assert write(store, 1, OpenSession(), Grant(1000))[1].lease == (5 << RANDOM_BITS) + 1
-    advance(store, 1, 4 << RANDOM_BITS, EntryKind.NEW_STORE_ID)
+    advance(store, 1, 4 << RANDOM_BITS, EntryKind.RESTORED)
     assert fencing_token(store.store_id, 0) == fencing_token(5 << RANDOM_BITS, TOKEN_MARGIN)
     assert write(store, 3, Grant(1000))[0].lease == store.store_id + 1
 

@@ -28,11 +28,14 @@ class EntryKind(enum.IntEnum):
     TICK = 1
     """Only advances the time, because a lease is due or no time has been written for a while."""
     NEW_STORE_ID = 2
-    """Gives the store a new id, because it was restored from a copy."""
+    """Like `RESTORED`, but also starts a new lineage. It is no longer proposed. Older logs have it,
+    and the conditional writes after it name the id that it produces."""
     PURGE_SESSIONS = 3
     """Drops the sessions that their clients have closed."""
     DROP_HISTORY = 4
     """Discards the history, whose old values would keep a full disk full."""
+    RESTORED = 5
+    """Gives the store a new id in the same lineage, because it was restored from a copy."""
 
 
 class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -142,8 +142,12 @@ class StateMachine:
             # before they were sent. The replica that read it must not go on counting from that
             # reading, or it would deduct those seconds from the renewed leases.
             self.stamp = Stamp()
-        if entry.kind is EntryKind.NEW_STORE_ID:
+        if entry.kind is EntryKind.RESTORED:
             self._change_store_id(entry.origin)
+        elif entry.kind is EntryKind.NEW_STORE_ID:
+            self._set_store_id(
+                store_ids.id_in_new_lineage(self.store_id, self.revision, entry.origin)
+            )
         elif entry.kind is EntryKind.PURGE_SESSIONS:
             self.sessions.purge_closed(self.now_ms)
         elif entry.kind is EntryKind.DROP_HISTORY:

@@ -203,7 +203,7 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
         submit(leader, FakeClient(), first_write())
         await asyncio.sleep(0)
         assert [entry.kind for entry in node.entries()] == [
-            EntryKind.NEW_STORE_ID,
+            EntryKind.RESTORED,
             EntryKind.WRITES,
         ]
 
@@ -215,9 +215,9 @@ def test_a_copy_is_another_store_though_its_original_was_a_copy_too(tmp_path: Pa
 
     async def body() -> None:
         leader, node = restored_leader(tmp_path)
-        leader.on_output("n1", Decided(1, encode_entry(EntryKind.NEW_STORE_ID, 1, 0, Stamp())))
+        leader.on_output("n1", Decided(1, encode_entry(EntryKind.RESTORED, 1, 0, Stamp())))
         leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
-        assert [entry.kind for entry in node.entries()] == [EntryKind.NEW_STORE_ID]
+        assert [entry.kind for entry in node.entries()] == [EntryKind.RESTORED]
         leader.on_output("n1", Decided(2, node.proposed()[0]))
         leader.on_output("n1", multi_paxos.Leading(Ballot(5, "n1")))
         assert len(node.proposed()) == 1

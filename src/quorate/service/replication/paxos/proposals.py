@@ -158,7 +158,7 @@ class Proposals:
         the same id, the copy would issue them again, to different writes and lock holders.
         """
         if not self._changed_store_id and self._is_restored_copy():
-            self._propose(EntryKind.NEW_STORE_ID)
+            self._propose(EntryKind.RESTORED)
 
     def _propose(
         self,
@@ -182,8 +182,8 @@ class Proposals:
         # Recognize our entry by its origin and number, never by its slot. Another leader may have
         # filled the slot that we proposed it for, and our clients would get that leader's results.
         if entry.origin != self._origin:
-            return  # another process's NEW_STORE_ID does not count: it may be older than the copy
-        if entry.kind is EntryKind.NEW_STORE_ID:
+            return  # another process's RESTORED does not count: it may be older than the copy
+        if entry.kind is EntryKind.RESTORED:
             self._changed_store_id = True
         if not entry.number or entry.number != self._number:
             return
