@@ -26,6 +26,7 @@ def test_a_fence_rejects_a_run_once_a_later_one_has_passed() -> None:
     first, second = job_run(), singleton_run()
     with closing(sqlite3.connect(":memory:")) as database:
         quorate.create_fence(database)
+        assert (first.namespace, first.lineage) == ("", None)
         quorate.fence(database, first)
         quorate.fence(database, second)
         with pytest.raises(quorate.Fenced):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import time
 from datetime import UTC, datetime
+from types import SimpleNamespace
 from typing import Any, cast
 
 from quorate.errors import InvalidType, InvalidValue
@@ -43,7 +44,8 @@ class _Holder(Contender):
     """Holds a lock without a store, for as long as `is_lost` is not set."""
 
     def __init__(self, name: str) -> None:
-        super().__init__(LockSpec(cast("Any", None), name, ttl=10))
+        no_store = cast("Any", SimpleNamespace(namespace=""))
+        super().__init__(LockSpec(no_store, name, ttl=10))
         self.token = _tokens.next()
         self.is_lost = False
 
