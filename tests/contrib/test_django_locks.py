@@ -39,7 +39,7 @@ from django.db import IntegrityError, connection, connections, transaction
 from django.test import Client, TestCase, TransactionTestCase
 
 import quorate
-from quorate.contrib.django import client
+from quorate.contrib.django import client, coordinator
 from shop.models import Counter
 
 def is_locked():
@@ -67,7 +67,7 @@ other = quorate.Client(timeout=60)
 
 
 class Everywhere:
-    databases = {"default", "ledger"}
+    databases = {"default", "ledger", "second"}
 
     def test_outside_a_transaction_the_release_is_immediate(self):
         block()
@@ -167,6 +167,18 @@ class WithRealCommits(Everywhere, TransactionTestCase):
                 is_locked()
         assert not Counter.objects.exists()
 
+    def test_a_global_transaction_holds_the_lock(self):
+        with coordinator.transaction() as tx:
+            tx.enlist("default")
+            tx.enlist("second")
+            Counter.objects.using("second").create()
+            block()
+            assert is_locked()
+        assert not is_locked()
+        assert Counter.objects.count() == Counter.objects.using("second").count() == 1
+
+    test_the_coordinator_works_on_the_next_tests_store = test_a_global_transaction_holds_the_lock
+
     def test_without_autocommit(self):
         transaction.set_autocommit(False)
         self.addCleanup(transaction.set_autocommit, True)
@@ -188,6 +200,9 @@ def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Pat
         "ENGINE": "django.db.backends.postgresql", "NAME": postgres.name, "HOST": HOST,
         "PORT": postgres.server.port, "USER": postgres.server.user, "ATOMIC_REQUESTS": True,
     }  # fmt: skip
-    settings = f"DATABASES = {{'default': {default}, 'ledger': DATABASES['default']}}"
+    second = {**default, "NAME": f"{postgres.name}_2", "ATOMIC_REQUESTS": False}
+    settings = (
+        f"DATABASES = {{'default': {default}, 'second': {second}, 'ledger': DATABASES['default']}}"
+    )
     write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
-    assert "Ran 18 tests" in manage(tmp_path, "test", "--noinput")
+    assert "Ran 20 tests" in manage(tmp_path, "test", "--noinput")

@@ -19,6 +19,7 @@ from quorate.service.client.core import TEST_STORE_VARIABLE
 from quorate.service.client.recipes.mirror import restart_mirrors
 from quorate.service.client.rpc.folder_launcher import module_command
 from quorate.service.client.sync_client import live_clients, loop_of
+from quorate.service.sql.two_phase.coordinator import reset_coordinators
 
 VARIABLES = (TEST_STORE_VARIABLE, "QUORATE")
 """The first redirects clients. The second is for commands that need none, such as `status`."""
@@ -71,6 +72,7 @@ def _switch(variables: Mapping[str, str | None]) -> None:
     """Disconnect all clients, change the environment, and make the clients usable again."""
     # Jobs are stopped first, while their store is still the same. A job of the previous test would
     # otherwise write to the next test's store, or to the production store after the last test.
+    reset_coordinators()
     blocking, asynchronous = list(live_clients), list(live_async_clients)
     for client in blocking:
         client.close()

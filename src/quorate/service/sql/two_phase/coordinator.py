@@ -7,6 +7,7 @@ import random
 from collections.abc import Callable, Coroutine, Mapping
 from datetime import timedelta
 from typing import Any, Concatenate, ParamSpec, Protocol, Self, TypeVar, overload
+from weakref import WeakSet
 
 from quorate._util.fork import PerProcess
 from quorate.errors import InvalidType, InvalidValue, UsageError
@@ -33,6 +34,8 @@ MAINTENANCE_S = 60.0
 
 P = ParamSpec("P")
 T = TypeVar("T")
+
+_live_coordinators: WeakSet[Coordinator] = WeakSet()
 
 
 class KeyedDecorator(Protocol):
@@ -130,6 +133,7 @@ class Coordinator:
         self._background = BackgroundThreads(self._health)
         self._per_process: PerProcess[Services] = PerProcess()
         self._services()
+        _live_coordinators.add(self)
 
     def __enter__(self) -> Self:
         return self
@@ -318,13 +322,16 @@ class Coordinator:
     def close(self) -> None:
         """Stop recovery, and close the coordinator's connections. This does not close `client`."""
         self._is_closed = True
+        self._stop_services()
+        if self._owns_client:
+            self._client.close()
+
+    def _stop_services(self) -> None:
         if services := self._per_process.get():
             self._background.stop()
             services.recovery.close()
             for database in services.databases:
                 database.close()
-        if self._owns_client:
-            self._client.close()
 
     def _services(self) -> Services:
         """Return the parts of the coordinator for this process, and create them on first use."""
@@ -368,6 +375,19 @@ class Coordinator:
         database.inspect()
         while database.delete_old_keys(self._key_retention_s):
             pass
+
+
+def reset_coordinators() -> None:
+    """For tests: stop all coordinators, and let each start from scratch on its next use.
+
+    A coordinator's decision counters exist only in the previous test's store, and its open
+    connections would prevent the test database from being dropped.
+    """
+    for coordinator in list(_live_coordinators):
+        if not coordinator._is_closed:
+            coordinator._stop_services()
+        coordinator._per_process.discard()
+        coordinator._is_closed = False
 
 
 def _blocking_twin(client: AsyncClient) -> Client:
