@@ -1308,7 +1308,6 @@ class AsyncClient:
         """
         require_asyncio()
         lifecycle = GracefulShutdown(self._runner, grace)
-        lifecycle.warn_if_idle()
         await lifecycle.run_until_signal()
 
     @contextlib.asynccontextmanager

@@ -41,7 +41,6 @@ class BackgroundJobs:
         with self._loop.mutex:
             if (running := self._running()) is not None:
                 return running
-            lifecycle.warn_if_idle()
             may_reload = not is_foreground and reloaders.may_become_watcher()
             work = _run_unless_watcher(lifecycle) if may_reload else lifecycle.run()
             running = _BackgroundRun(lifecycle, self._loop.submit(work))

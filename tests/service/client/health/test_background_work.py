@@ -4,23 +4,34 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import os
+import sqlite3
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
+from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, HealthProblem, HealthReason, LeaseExpired, Mirror, SingletonRun
+from quorate import (
+    AsyncClient,
+    HealthProblem,
+    HealthReason,
+    LeaseExpired,
+    Mirror,
+    SingletonRun,
+    Unauthenticated,
+)
+from quorate.service.client.jobs import monitor
+from quorate.sql import Outbox, OutboxMessage, create_outbox
 from quorate.testing import World, simulate, start_service
 from service.client.helpers import logged_problems
+from service.mistakes.table import Immediate, forever
+from service.test_users import connect, start_secured
 from waiting import eventually
 
 LIMIT_S = 20.0
 Work = Callable[[AsyncClient], AbstractAsyncContextManager[object]]
-
-
-async def forever() -> None:
-    await asyncio.Event().wait()
 
 
 async def problem_of(client: AsyncClient, reason: HealthReason) -> HealthProblem:
@@ -231,3 +242,76 @@ async def test_a_mirror_that_cannot_decode_ages_and_names_the_key(
         await asyncio.sleep(2)
         assert (client.health().problems, config.age < 2) == ((), True)
         assert config.value != before
+
+
+@simulate(seeds=1)
+async def test_a_singleton_that_cannot_write_names_the_full_store(world: World) -> None:
+    start_service(world, ["n1"])
+    client = AsyncClient()
+
+    @client.singleton("writer")
+    async def writer() -> None:
+        await client.put("ballast", bytes(2000))
+        await client.put("progress", "1")
+
+    await client.set_limits(quota_bytes=1000)
+    async with client.lifespan(grace=0):
+        assert "writer" in (await problem_of(client, HealthReason.STORE_FULL)).subject
+
+
+@simulate(seeds=1)
+async def test_jobs_that_were_denied_stay_unhealthy_and_leave_a_last_heartbeat(
+    world: World,
+) -> None:
+    await start_secured(world).users.whoami()
+    client = connect("qrt_wrong")
+    os.environ["QUORATE_HEALTH_DIR"] = "health"
+    with mock.patch.object(monitor, "HeartbeatFile") as file, pytest.raises(Unauthenticated):
+        async with leader(client):
+            await asyncio.sleep(100)
+    (problem,) = client.health().problems
+    assert problem.reason is HealthReason.UNAUTHENTICATED
+    assert file().mock_calls[-1] == mock.call.write(client.health(), has_stopped=True)
+
+
+@simulate(seeds=1)
+async def test_a_relay_reports_a_slow_handler_and_failing_and_dead_messages(world: World) -> None:
+    start_service(world, ["n1"])
+    client, outbox = AsyncClient(), Outbox("orders")
+    uri = f"file:{id(world)}?mode=memory&cache=shared"
+
+    async def open_database() -> sqlite3.Connection:
+        return sqlite3.connect(uri, uri=True, factory=Immediate)
+
+    @outbox.relay(client, open_database, attempts=2, backoff=10)
+    async def send(message: OutboxMessage) -> None:
+        await asyncio.sleep(0 if message.failures else 15)
+        raise OSError("broker is down")
+
+    with contextlib.closing(sqlite3.connect(uri, uri=True)) as database:
+        create_outbox(database)
+        with database:
+            message_id = outbox.send(database, "order 1")
+        async with client.lifespan(grace=0):
+            assert message_id in (await problem_of(client, HealthReason.RUN_OVERDUE)).cause
+            assert "broker" in (await problem_of(client, HealthReason.DELIVERY_FAILING)).cause
+            await asyncio.sleep(30)
+            (problem,) = client.health().problems
+            assert "Outbox.dead()" in problem.remedy
+            with database:
+                assert outbox.discard(database, message_id)
+            await without_problems(client)
+
+
+@simulate(seeds=1)
+async def test_a_relay_reports_a_database_that_hangs(world: World) -> None:
+    start_service(world, ["n1"])
+    client = AsyncClient()
+
+    @Outbox("orders").relay(client, forever)
+    async def send(message: OutboxMessage) -> None:
+        pass
+
+    async with client.lifespan(grace=0):
+        assert "orders" in (await problem_of(client, HealthReason.STALLED)).subject
+    assert client.health().problems == ()

@@ -20,6 +20,7 @@ from quorate.service.sql.outbox.relay import Relay
 from quorate.service.sql.status import OutboxStatus, read_statuses
 from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox, record_once
 from quorate.testing import World, run_seed, start_service
+from service.mistakes.table import Immediate
 from service.patches import patched
 from service.sql.outbox.promises import MUTANTS, Promise, always, broken_promises
 
@@ -27,13 +28,6 @@ pytestmark = pytest.mark.slow
 
 OUTBOX = Outbox("orders")
 Handler = Callable[[OutboxMessage], Awaitable[None]]
-
-
-class Immediate(sqlite3.Connection):
-    """Counts as asynchronous, but needs no thread, which would be outside the simulation."""
-
-    async def execute(self, *_: Any) -> Any:
-        raise NotImplementedError("the adapter uses cursors")
 
 
 class Shop:

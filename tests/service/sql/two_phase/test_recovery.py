@@ -143,15 +143,19 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
         items = accounts.client.range(prefix=STATUS_PREFIX)
         return [status.ids for status in decode_statuses(item[:2] for item in items)]
 
+    def problems() -> list[quorate.HealthReason]:
+        return [problem.reason for problem in accounts.client.health().problems]
+
     wait_until(lambda: published() == [(id,), (id,)])
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]
+    wait_until(lambda: problems() == [quorate.HealthReason.WRONG_STORE] * 2)
     assert survivor.outcome(id) is Outcome.UNKNOWN
     with pytest.raises(DatabaseUnsuitable, match="adopt=True"):
         survivor.resolve(id)
     assert len(accounts.prepared()) == 3
 
     assert survivor.resolve(id, adopt=True) is Outcome.ABORTED
-    wait_until(lambda: published() == [(), ()])
+    wait_until(lambda: published() == [(), ()] and not problems())
     assert accounts.moved() == (0, 0)
     postgres.sql("ROLLBACK PREPARED 'q1.1.2.3.0'")
     accounts.postgres.sql("ROLLBACK PREPARED '_sa_1'")

@@ -95,7 +95,8 @@ class HeartbeatFile:
         # When gunicorn replaces a worker that was killed, or Docker restarts the container, the old
         # file remains. If the new worker left it there, the probe would fail forever.
         for path, heartbeat in _read(self._path.parent).items():
-            if heartbeat.has_died or (heartbeat.has_stopped and heartbeat.pid == self._pid):
+            was_restarted = heartbeat.has_stopped and heartbeat.pid == self._pid
+            if path != self._path and (heartbeat.has_died or was_restarted):
                 path.unlink(missing_ok=True)
 
 

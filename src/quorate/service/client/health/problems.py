@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from datetime import datetime
 
 import msgspec
@@ -30,6 +31,7 @@ class HealthReason(enum.StrEnum):
         INVALID_VALUE: A stored value cannot be decoded, for example as the type of a mirror.
         LEASE_EXPIRED: The lease of a `with` block has expired, and its keys were deleted.
         FENCED: A resource rejects a singleton, because it has seen a newer fencing token.
+        MISSING_TABLE: One of Quorate's tables has not been created in a database.
         SINGLETON_FAILING: A singleton or an outbox relay raised an exception in this process.
         RECOVERY_FAILING: A coordinator cannot finish or clean up the transactions in a database.
         STALLED: An event loop is blocked or has ended, or a database does not respond.
@@ -38,7 +40,7 @@ class HealthReason(enum.StrEnum):
         INTERNAL_ERROR: A background task raised an unexpected exception.
         VERSION_INACTIVE: Other workers have a newer definition of the job, so they run it.
         JOB_NAME_CLASH: Another program has a job of the same name, and they share that job.
-        NO_JOBS: `run` or `start` was called on a client that has no jobs.
+        NO_JOBS: `run`, `start` or `lifespan` was called on a client that has no jobs.
         JOB_PAUSED: An operator has paused the job.
         LOCK_LOST: A worker has lost the lock of a job.
         LOCK_HELD: A job is due, but a process that is not running the job holds its lock.
@@ -60,6 +62,7 @@ class HealthReason(enum.StrEnum):
     INVALID_VALUE = enum.auto()
     LEASE_EXPIRED = enum.auto()
     FENCED = enum.auto()
+    MISSING_TABLE = enum.auto()
     SINGLETON_FAILING = enum.auto()
     RECOVERY_FAILING = enum.auto()
     STALLED = enum.auto()
@@ -194,6 +197,27 @@ _DIAGNOSES: list[tuple[type[Exception] | tuple[type[Exception], ...], HealthReas
     ),
     (errors.ServiceError, HealthReason.REQUEST_REJECTED, "run `quorate doctor`"),
 ]
+
+
+_MISSING_TABLE = re.compile(
+    r'no such table: (quorate_\w+)|relation "(quorate_\w+)" does not exist'
+    r"|Table '[^']*\.(quorate_\w+)' doesn't exist"
+)
+"""The messages of SQLite, PostgreSQL and MariaDB, which every driver and framework passes on."""
+_TABLE_CREATORS = {
+    "quorate_fence": "quorate.create_fence()",
+    "quorate_outbox": "quorate.sql.create_outbox()",
+    "quorate_inbox": "quorate.sql.create_inbox()",
+}
+
+
+def missing_table_remedy(error: BaseException) -> str | None:
+    """If a database reports that one of Quorate's tables is missing, return how to create it."""
+    match = _MISSING_TABLE.search(str(error))
+    if match is None:
+        return None
+    creator = _TABLE_CREATORS.get("".join(match.groups("")), "Coordinator.install()")
+    return f"create the table with {creator}, or in Django with `manage.py migrate`"
 
 
 def diagnose(error: BaseException, store: str) -> tuple[HealthReason, str]:

@@ -181,6 +181,7 @@ class HealthIndicator:
         old = problems.get(self)
         is_same = old is not None and old.reason is reason
         since = old.since if old and is_same else datetime.fromtimestamp(time.time(), UTC)
+        cause = " ".join(cause.split())  # the errors of database drivers have several lines
         problem = problems[self] = HealthProblem(self._subject, reason, cause, remedy, since)
         if old is not None and not is_same:
             self._registry._log_end(old, has_recovered=False)

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+import msgspec
+
 from quorate._util import clock
-from quorate.service.api.errors import Fenced, WrongStore
-from quorate.service.client.health.problems import HealthReason, diagnose
+from quorate.service.api.errors import Fenced, StoreFull, WrongStore
+from quorate.service.client.health.problems import HealthReason, diagnose, missing_table_remedy
 from quorate.service.client.health.registry import STALL_S, HealthRegistry
 from quorate.service.client.jobs.invocation import describe
 from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
@@ -67,8 +69,10 @@ class JobHealth:
         """Record that a singleton has failed, or that a run has failed its last attempt."""
         reason = HealthReason.SINGLETON_FAILING if self._is_singleton else HealthReason.RUN_FAILED
         remedy = f"see the logged traceback, and `quorate jobs show {self._argument}`"
-        if self._is_singleton and isinstance(error, Fenced | WrongStore):
+        if self._is_singleton and isinstance(error, Fenced | StoreFull | WrongStore):
             reason, remedy = diagnose(error, self._registry.store_name)
+        elif self._is_singleton and (how_to_create := missing_table_remedy(error)):
+            reason, remedy = HealthReason.MISSING_TABLE, how_to_create
         self._outcome.report(reason, f"failed with {describe(error)}", remedy)
 
     def check_requests(self, renewed_at: float) -> None:
@@ -122,9 +126,10 @@ class JobHealth:
         if self._clash.reason is not None:  # that is the real cause, and has another remedy
             self._obstacle.close()
         elif clock.now() > self._active_at + SETTLE_S:
+            options = msgspec.json.encode(active).decode()
             self._obstacle.report(
                 HealthReason.VERSION_INACTIVE,
-                f"not run by this worker, because another definition is active: {active}",
+                f"not run by this worker, because another definition is active: {options}",
                 "this is normal during a deployment; otherwise deploy the same code everywhere",
             )
 

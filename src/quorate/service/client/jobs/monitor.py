@@ -37,8 +37,8 @@ class JobMonitor:
     def __init__(self, store: ClientCore, workers: Sequence[Worker]) -> None:
         self._store = store
         self._workers = workers
-        self._connection = store.health.indicator("jobs")
-        self._progress = store.health.indicator("jobs")
+        self._connection = store.health.indicator("worker")
+        self._progress = store.health.indicator("worker")
         self._heartbeat = store.health.indicator("heartbeat")
         directory = os.environ.get(DIRECTORY_VARIABLE)
         self._file = HeartbeatFile(Path(directory)) if directory else None
@@ -83,7 +83,7 @@ class JobMonitor:
                 try:
                     await store.get(key, timeout_s)
                 except ServiceError as error:
-                    self._connection.report_error(error, "no run can start")
+                    self._connection.report_error(error, "no job can start")
                     continue
                 responded_at = clock.now()
                 store.health.note_response()

@@ -86,8 +86,7 @@ class Scheduler:
             raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")
         self._specs[spec.name] = spec
 
-    def warn_if_empty(self) -> None:
-        """Report it if there is no job to run."""
+    def _warn_if_empty(self) -> None:
         if self.is_empty:
             self._idleness.report(
                 HealthReason.NO_JOBS,
@@ -111,6 +110,7 @@ class Scheduler:
         running = _Running(self._start_workers(), stopped)
         self._running.set(running)
         self._denial.close()
+        self._warn_if_empty()
         monitor = JobMonitor(self._store, running.workers)
         monitor.start()
         try:

@@ -39,10 +39,6 @@ class GracefulShutdown:
             self._force_requested.set()
         self.stop()
 
-    def warn_if_idle(self) -> None:
-        """Log a warning if there is no job."""
-        self._scheduler.warn_if_empty()
-
     async def run(self) -> None:
         """Run until the jobs have stopped. A cancellation counts as `interrupt`, and is raised."""
         running = asyncio.create_task(self._scheduler.run())

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 
 from quorate.service.api.errors import ServiceError
-from quorate.service.client.health.problems import HealthReason
+from quorate.service.client.health.problems import HealthReason, missing_table_remedy
 from quorate.service.client.health.registry import STALL_S, HealthIndicator, HealthRegistry
 
 STOP_WAIT_S = 2.0
@@ -64,10 +64,12 @@ class BackgroundThreads:
         except Exception as error:
             if self._stopped.is_set():
                 return
+            cause = f"failed and will be retried: {error}"
             if isinstance(error, ServiceError):
                 failure.report_error(error, "failed and will be retried")
+            elif how_to_create := missing_table_remedy(error):
+                failure.report(HealthReason.MISSING_TABLE, cause, how_to_create)
             else:
-                cause = f"failed and will be retried: {error}"
                 failure.report(HealthReason.RECOVERY_FAILING, cause, REMEDY)
         else:
             failure.recover()
