@@ -59,7 +59,7 @@ def test_a_new_call_leaves_the_previous_one_open() -> None:
 
 
 def test_an_end_without_a_beginning_is_an_error() -> None:
-    with pytest.raises(UsageError, match="a outputs Returned, but it has no operation"):
+    with pytest.raises(UsageError, match=r"^a .*Called.*Returned"):
         seen([("a", Returned())])
 
 

@@ -87,7 +87,7 @@ class History(Observer, frozen=True):
             )
             mine = (*mine, call)
         elif not mine or mine[-1].returned is not None:
-            raise UsageError(f"{node} outputs Returned, but it has no operation that was Called")
+            raise UsageError(f"{node} must output Called before it outputs Returned")
         else:
             done = msgspec.structs.replace(mine[-1], result=output.result, returned=now)
             mine = (*mine[:-1], done)
@@ -113,7 +113,9 @@ def linearizable(model: Model, name: str = "linearizable") -> Property:
     def explained(operations: tuple[Operation, ...]) -> bool:
         outcome = check_history(operations, model)
         if outcome.verdict == "unknown":
-            raise UsageError(f"a history is too long to be judged: {outcome.reason}")
+            raise UsageError(
+                f"the history is too long to check for linearizability: {outcome.reason}"
+            )
         return outcome.verdict == "holds"
 
     def holds(view: View) -> bool:

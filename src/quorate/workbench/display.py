@@ -17,9 +17,11 @@ if TYPE_CHECKING:
     from quorate.kernel import Trace
     from quorate.workbench.traces.diagram_model import SpaceTime
 
-PROTOCOL_HELP = "One of quorate protocols, or your own FILE.py."
+PROTOCOL_HELP = "A name from `quorate protocols`, or your own FILE.py."
 
-ProtocolName = Annotated[str, typer.Argument(metavar="PROTOCOL", help="See: quorate protocols.")]
+ProtocolName = Annotated[
+    str, typer.Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")
+]
 
 ProtocolOrFile = Annotated[str, typer.Argument(metavar="PROTOCOL", help=PROTOCOL_HELP)]
 
@@ -28,7 +30,12 @@ Settings = Annotated[
 ]
 
 MutantName = Annotated[
-    str | None, typer.Option("--mutant", metavar="NAME", help="Run this broken variant instead.")
+    str | None,
+    typer.Option(
+        "--mutant",
+        metavar="NAME",
+        help="Run this mutant, a deliberately broken variant of the protocol.",
+    ),
 ]
 
 
@@ -39,7 +46,9 @@ def _trace_file(path: Path | None) -> Path | None:
 
     # Fail now, not after hours of search, whose result would be lost.
     if path.is_dir() or not os.access(path if path.exists() else path.parent, os.W_OK):
-        raise UsageError(f"cannot write {path}: name a file in a directory that you may write to")
+        raise UsageError(
+            f"cannot write {path}: the path must be a file in an existing, writable directory"
+        )
     return check_name(path)
 
 
@@ -61,9 +70,9 @@ def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
     for pair in pairs:
         name, equals, value = map(unquoted, unquoted(pair).partition("="))
         if not (name and equals):
-            raise UsageError(f"--set takes NAME=VALUE, not {pair!r}")
+            raise UsageError(f"--set must be NAME=VALUE, got {pair!r}")
         if name in settings:
-            raise UsageError(f"--set {name} is given twice")
+            raise UsageError(f"--set {name} must be given only once")
         settings[name] = value
     return settings
 

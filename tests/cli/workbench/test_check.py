@@ -97,7 +97,7 @@ def test_a_trace_that_cannot_be_written_is_refused_before_the_search(
     for path in (tmp_path / "no" / "trace.json", tmp_path):
         code, _, err = quorate("check", "paxos", "--mutant", "quorum_too_small", "--trace", path)
         assert code == BAD_ARGUMENTS
-        assert "cannot write" in err
+        assert str(path) in err
 
 
 @pytest.fixture

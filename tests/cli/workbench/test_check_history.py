@@ -125,9 +125,9 @@ def test_a_register_with_an_initial_value_needs_an_option_that_is_named(
     assert run([*command, "lock", "--initial", "0"]) == BAD_ARGUMENTS
     capsys.readouterr()
     assert run([*command, "register"]) == BAD_ARGUMENTS
-    assert "has no operation 'cas'; try --model cas-register" in refusal(capsys)
+    assert re.search(r"'cas'.*--model cas-register", refusal(capsys))
     assert run(command[:-1]) == BAD_ARGUMENTS
-    assert "--model is missing; try --model cas-register" in refusal(capsys)
+    assert "--model cas-register" in refusal(capsys)
 
 
 def test_a_history_with_put_and_delete_needs_the_key_value_model(
@@ -139,7 +139,7 @@ def test_a_history_with_put_and_delete_needs_the_key_value_model(
             for kind in ("invoke", "ok"):
                 file.write(f'{{"process": 0, "type": "{kind}", "f": "{f}", "value": 1}}\n')
     assert run(["check-history", str(path), "--model", "register"]) == BAD_ARGUMENTS
-    assert "has no operation 'delete'; try --model key-value" in refusal(capsys)
+    assert re.search(r"'delete'.*--model key-value", refusal(capsys))
 
 
 @pytest.mark.parametrize(
@@ -198,7 +198,7 @@ def test_a_custom_model_can_be_read_from_a_file(
     assert run([*command, f"{tmp_path}/models.py:Counter"]) == 1
     capsys.readouterr()
     assert run([*command, f"{tmp_path}/models.py:Count"]) == BAD_ARGUMENTS
-    assert "has no model Count; it has: Counter" in refusal(capsys)
+    assert re.search(r"\bCount\b.*: Counter", refusal(capsys))
     assert run([*command, f"{tmp_path}/model.py:Counter"]) == BAD_ARGUMENTS
     assert ".py" in refusal(capsys)
 
@@ -210,15 +210,15 @@ GOOD = f"name, operations, initial = 'own', ('write',), 0; {STEP}"
 @pytest.mark.parametrize(
     ("body", "said"),
     [
-        ("operations, initial = ('write',), 0", "has no name"),
-        ("name, operations = 'own', ('write',)", "has no initial"),
-        ("def __init__(self, size): pass", "fails: .*'size'"),
-        ("name, operations, initial = 'own', ('write',), None", "initial must be a value"),
+        ("operations, initial = ('write',), 0", r"Own .* name"),
+        ("name, operations = 'own', ('write',)", r"Own .* initial"),
+        ("def __init__(self, size): pass", r"Own\(\): .*'size'"),
+        ("name, operations, initial = 'own', ('write',), None", r"own\.initial .*None"),
         ("name, operations, initial = 'own', ('write',), []", "initial: unhashable"),
-        (f"{GOOD}return [value]", "own cannot take write 1 of process 0 .*: unhashable"),
-        (f"{GOOD}return state[value]", "own cannot take write 1 .*not subscriptable in .*line 5"),
-        (f"{GOOD}self.now = value; return state", "changes the model"),
-        (f"seen = []; {GOOD}self.seen.append(value); return state", "changes the model"),
+        (f"{GOOD}return [value]", "own .*write 1 .*process 0 .*: unhashable"),
+        (f"{GOOD}return state[value]", "own .*write 1 .*not subscriptable in .*line 5"),
+        (f"{GOOD}self.now = value; return state", r"own\.step "),
+        (f"seen = []; {GOOD}self.seen.append(value); return state", r"own\.step "),
     ],
 )
 def test_errors_in_a_custom_model_are_named(

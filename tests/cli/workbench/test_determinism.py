@@ -155,4 +155,4 @@ def test_a_trace_written_from_python_says_how_it_can_be_replayed(
     """The error used to be that there is no protocol ''."""
     Trace(Header(protocol="", executor="check"), ()).write(tmp_path / "run.json")
     assert run(["replay", str(tmp_path / "run.json")]) != 0
-    assert "does not say which file it is from" in " ".join(capsys.readouterr().err.split())
+    assert 'header=Header(protocol="FILE.py"' in " ".join(capsys.readouterr().err.split())

@@ -92,14 +92,14 @@ def test_a_scenario_can_be_printed_as_json_and_write_a_trace(
 @pytest.mark.parametrize(
     ("command", "message"),
     [
-        ("paxos --scenario war", "there is no scenario 'war'."),
+        ("paxos --scenario war", "'war'"),
         ("paxos --scenario war.toml", "cannot read war.toml"),
-        ("paxos --scenario leader-crash --seeds 3", "give --seed or --scenario for one run"),
+        ("paxos --scenario leader-crash --seeds 3", "--seeds"),
         (
             "paxos --adversary silent",
-            "--adversary takes NAME=NODE, such as silent=n1, not",
+            "NAME=NODE",
         ),
-        ("paxos --adversary silent=x", "there is no node 'x' for silent."),
+        ("paxos --adversary silent=x", "'x'"),
     ],
 )
 def test_bad_arguments_are_named(
@@ -155,7 +155,7 @@ def test_coverage_says_where_the_states_are_not_known(capsys: pytest.CaptureFixt
     assert "Timed" in out
     code, _, err = call(capsys, "lease --seed 1 --coverage")
     assert code == BAD_ARGUMENTS
-    assert "--coverage needs many seeds of one protocol" in err
+    assert "--coverage" in err
 
 
 def test_a_message_with_half_a_character_is_refused_with_a_clear_message(

@@ -115,12 +115,12 @@ def test_a_replay_judges_by_the_file_as_it_is_now(
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ("simulate JUG --calm", "--calm is for actors"),
-        ("check JUG --crashes 0", "--crashes is for actors"),
-        ("simulate paxos --steps-max 3", "--steps-max is for specifications"),
+        ("simulate JUG --calm", "--calm"),
+        ("check JUG --crashes 0", "--crashes"),
+        ("simulate paxos --steps-max 3", "--steps-max"),
         ("check JUG --trace JUG.shiviz", ".html, .txt"),
         ("check JUG --mutant brim", "no_brim"),
-        ("check JUG:Lazy --mutants --trace JUG.json", "is for one mutant"),
+        ("check JUG:Lazy --mutants --trace JUG.json", "--trace"),
     ],
 )
 def test_options_that_do_not_apply_are_refused(

@@ -240,7 +240,7 @@ def test_a_value_that_nobody_wrote_violates_every_level(
 def test_registers_may_begin_with_another_value_than_nil() -> None:
     assert judged(REGISTERS, history("x?0 x:1", "x?1"), STRICT, initial=0).verdict == "holds"
     assert judged(REGISTERS, history("x? x:1", "x?1"), STRICT, initial=0).verdict == "violated"
-    with pytest.raises(UsageError, match="also its initial value"):
+    with pytest.raises(UsageError, match=r" x\b.*initial"):
         judged(REGISTERS, history("x:0"), STRICT, initial=0)
 
 
@@ -342,7 +342,7 @@ def test_an_uninformative_history_is_not_judged() -> None:
 
 
 def test_a_value_written_twice_is_refused() -> None:
-    with pytest.raises(UsageError, match="1 is written to x twice"):
+    with pytest.raises(UsageError, match=r"^1 .* x "):
         judged(LISTS, history("x+1", "x+1"), SER)
 
 

@@ -172,15 +172,15 @@ def test_edn_is_read(text: str, value: Any) -> None:
 @pytest.mark.parametrize(
     ("text", "problem"),
     [
-        ('{:type :invoke}\n\n{:type :ok "', "line 3: .*a string does not end"),
-        ("{:type :invoke\n:f}", "line 2: .*a key without a value"),
-        ("{:type :invoke :f :read}\n[1 2]", "line 2: .*1 is not a map"),
+        ('{:type :invoke}\n\n{:type :ok "', "line 3: .*string"),
+        ("{:type :invoke\n:f}", "line 2: .*key"),
+        ("{:type :invoke :f :read}\n[1 2]", r"line 2: .*map.* 1\b"),
         ("{:type :began :f :read}", "line 1: .*'began'"),
-        ("{:type :invoke\n:f [", "line 2: .* is not closed"),
-        ("{:type :invoke :f #_}", "nothing follows #_"),
-        ("0\t:invoke\t:write\t1 2", "line 1: .*2 values where there should be one"),
-        ("0\t:invoke\t:write", "line 1: .*0 values where there should be one"),
-        ("INFO x - 0\t:invoke\t:write\t[1", "line 1: .*is not closed"),
+        ("{:type :invoke\n:f [", "line 2: "),
+        ("{:type :invoke :f #_}", "#_"),
+        ("0\t:invoke\t:write\t1 2", r"line 1: .* 2\)"),
+        ("0\t:invoke\t:write", r"line 1: .* 0\)"),
+        ("INFO x - 0\t:invoke\t:write\t[1", "line 1: "),
     ],
 )
 def test_an_invalid_history_is_refused_with_the_line(
@@ -193,7 +193,7 @@ def test_an_invalid_history_is_refused_with_the_line(
 def test_the_end_of_an_operation_must_match_its_beginning(tmp_path: Path) -> None:
     begin = '{"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}\n'
     for end in ('"f": "read"', '"f": "write", "key": "y"'):
-        with pytest.raises(UsageError, match=r"entry 2: process 0 ends '.*', but it had begun '"):
+        with pytest.raises(UsageError, match=r"entry 2: process 0 .*'.*'.*'(write|x)'"):
             read(tmp_path, f'{begin}{{"process": 0, "type": "ok", {end}}}')
     [operation] = read(tmp_path, f'{begin}{{"process": 0, "type": "ok"}}')
     assert operation.returned == 2
@@ -306,7 +306,7 @@ def test_values_of_independent_keys_are_split_into_key_and_value(tmp_path: Path)
     assert (cas.key, cas.argument) == (None, (7, (1, 2)))
     [cas] = read(tmp_path, "\n".join(calls), independent=True)
     assert (cas.key, cas.argument) == (7, (1, 2))
-    with pytest.raises(UsageError, match=r"entry 1: 3 is not \[key value\]; try --no-independent"):
+    with pytest.raises(UsageError, match=r"entry 1: .* 3; .*--no-independent"):
         read(tmp_path, "0\t:invoke\t:write\t3", independent=True)
 
 

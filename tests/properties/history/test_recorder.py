@@ -88,17 +88,17 @@ def test_in_a_report_different_values_look_different(written: object, seen: obje
 @pytest.mark.parametrize(
     ("text", "problem"),
     [
-        ("", "holds no history"),
-        ("words\n", "line 1: .*neither a JSON object nor"),
+        ("", "/file "),
+        ("words\n", "line 1: .*JSON"),
         ('\n{"process": 0, "type": "begin", "f": "read"}', "line 2: .*'begin'"),
         ('{"process": 0, "f": "read"}', "line 1: .*`type`"),
-        ("0\t:invoke\t:cas\t[1 2", "is not closed"),
-        ("0\t:invoke\t:cas\t1]", "has no opening bracket"),
-        ('{"process": 0, "type": "ok", "f": "read"}', "ends an operation .ok. that it did not"),
+        ("0\t:invoke\t:cas\t[1 2", "line 1: "),
+        ("0\t:invoke\t:cas\t1]", r"line 1: .*'\]'"),
+        ('{"process": 0, "type": "ok", "f": "read"}', r"entry 1: process 0 .*\(ok\)"),
         (
             '{"process": 0, "type": "invoke", "f": "read"}\n'
             '{"process": 0, "type": "invoke", "f": "write"}',
-            "entry 2: process 0 calls write while its read is open",
+            "entry 2: process 0 .*write .*read ",
         ),
     ],
 )
@@ -112,8 +112,8 @@ def test_an_invalid_history_is_refused_with_the_reason(
 
 
 def test_an_unreadable_file_is_named(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match=r"cannot read .*nowhere: No such file"):
+    with pytest.raises(UsageError, match="nowhere"):
         read_history(tmp_path / "nowhere")
     (tmp_path / "binary").write_bytes(b"\xff\xfe\x00")
-    with pytest.raises(UsageError, match="is not text"):
+    with pytest.raises(UsageError, match=r"binary .*UTF-8"):
         read_history(tmp_path / "binary")

@@ -152,5 +152,5 @@ def test_a_thousand_calls_of_ten_clients_can_be_judged(stale: bool) -> None:
 
 def test_only_registers_are_judged() -> None:
     strange = Operation(process=1, name="cas", called=1, returned=2)
-    with pytest.raises(UsageError, match="no operation 'cas'"):
+    with pytest.raises(UsageError, match="'cas'"):
         check_sequential([strange])

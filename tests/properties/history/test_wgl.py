@@ -354,7 +354,7 @@ def test_a_hard_object_leaves_steps_for_the_others() -> None:
 
 
 def test_an_unknown_operation_is_named() -> None:
-    with pytest.raises(UsageError, match="register has no operation 'cas'; it has: read, write"):
+    with pytest.raises(UsageError, match=r"register .*'cas'.*: read, write"):
         check_history([operation("cas", (1, 2), True, 0, 1)], Register())
 
 

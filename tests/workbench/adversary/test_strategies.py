@@ -146,9 +146,9 @@ def test_a_process_may_be_armed_like_a_role(name: str) -> None:
 @pytest.mark.parametrize(
     ("strategies", "text"),
     [
-        ([("p1", "kind")], "there is no adversary 'kind'. There is: silent, equivocator"),
-        ([("p1", "silent:Accept")], "there is no adversary 'silent:Accept'"),
-        ([("p9", "silent")], "there is no node 'p9' for silent. There is: p1, p2, a1"),
+        ([("p1", "kind")], "'kind'.*: silent, equivocator"),
+        ([("p1", "silent:Accept")], "'silent:Accept'"),
+        ([("p9", "silent")], "'p9'.*silent.*: p1, p2, a1"),
     ],
 )
 def test_unknown_adversaries_and_nodes_are_refused(
@@ -360,13 +360,13 @@ class Forger(Strategy, gc=False):
 
 def test_no_strategy_can_send_under_another_name() -> None:
     world = World(processes=(crier(Impostor), Crier("b"), Crier("c")), properties=())
-    with pytest.raises(UsageError, match=r" a .*name.* c"):
+    with pytest.raises(UsageError, match=r" a .*role.* c\b"):
         simulate(world, seed=0, faults=Faults())
 
 
 @pytest.mark.parametrize("src", ["b", "m"])
 def test_no_strategy_can_use_another_key(src: str) -> None:
-    with pytest.raises(UsageError, match=r" a .*key.* c"):
+    with pytest.raises(UsageError, match=r" a .*key.* c\b"):
         crier(Forger).step(Receive(src, Order("x")))
 
 

@@ -78,9 +78,9 @@ def test_the_command_opens_a_recorded_run_until_ctrl_c(
 
 
 def test_the_command_reports_mistakes_before_it_serves(server: PlaygroundServer) -> None:
-    with pytest.raises(UsageError, match="Did you mean paxos"):
+    with pytest.raises(UsageError, match=r"\bpaxos\b"):
         play_command("paxoss")
-    with pytest.raises(UsageError, match="has its own world"):
+    with pytest.raises(UsageError, match="--world, --set"):
         play_command(claim="three-generals", world="small")
-    with pytest.raises(UsageError, match="cannot listen on port"):
+    with pytest.raises(UsageError, match="--port 0"):
         play_command("paxos", port=server.server_port)

@@ -52,7 +52,7 @@ def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.Monkey
         async with asyncio.timeout(60), ProcessGroup([Stranger("n1")], tmp_path, print):
             await asyncio.Event().wait()
 
-    with pytest.raises(StorageError, match="the process of n1 ended"):
+    with pytest.raises(StorageError, match=r"\bn1\b"):
         run(main())
 
 
@@ -70,5 +70,5 @@ def test_a_process_that_is_killed_later_is_named(tmp_path: Path) -> None:
             group._processes[1].kill()
             await asyncio.Event().wait()
 
-    with pytest.raises(StorageError, match="the process of s1 ended"):
+    with pytest.raises(StorageError, match=r"\bs1\b"):
         run(main())

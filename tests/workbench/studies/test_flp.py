@@ -119,7 +119,7 @@ def test_an_incomplete_search_excludes_nothing() -> None:
 
 
 def test_a_protocol_that_flips_coins_is_refused() -> None:
-    with pytest.raises(UsageError, match="flips coins"):
+    with pytest.raises(UsageError, match=r"ctx\.choose"):
         flp({"begin": build_world("ben_or", "small")})
 
 

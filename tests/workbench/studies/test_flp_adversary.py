@@ -62,7 +62,7 @@ def test_an_immediate_decision_cannot_be_stalled() -> None:
 
 
 def test_a_protocol_that_flips_coins_is_refused() -> None:
-    with pytest.raises(UsageError, match="flips coins"):
+    with pytest.raises(UsageError, match=r"ctx\.choose"):
         stall(build_world("ben_or", "main"), 50)
 
 

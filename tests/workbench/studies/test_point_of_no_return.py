@@ -28,5 +28,5 @@ def test_in_two_phase_commit_the_coordinator_decides() -> None:
 
 
 def test_a_world_that_is_too_large_is_refused() -> None:
-    with pytest.raises(UsageError, match="too large to be explored to its end: 100 states"):
+    with pytest.raises(UsageError, match="100 states"):
         points_of_no_return(build_world("paxos", "late"), states_max=100)

@@ -118,12 +118,12 @@ def test_acts_after_an_impossible_one_do_not_happen() -> None:
 @pytest.mark.parametrize(
     ("act", "text"),
     [
-        (Act(do=Action.STOP, nodes=("x",)), "the scenario's stop names 'x'; there is s, c, d, and"),
-        (Act(do=Action.STOP, nodes=("sender",)), "names 'sender'; there is s, c, d, and sender or"),
-        (Act(do=Action.PARTITION, sides=(("s",), ("y",))), "partition names 'y'; there is s, c, d"),
-        (Act(do=Action.PARTITION, sides=(("s",),)), "partition needs two sides"),
-        (Act(do=Action.STOP, nodes=("rest",)), "stop names 'rest'; there is s, c, d"),
-        (Act(do=Action.STOP), "stop needs a node"),
+        (Act(do=Action.STOP, nodes=("x",)), "stop .*'x'.* s, c, d"),
+        (Act(do=Action.STOP, nodes=("sender",)), "'sender'.* s, c, d.*`once`"),
+        (Act(do=Action.PARTITION, sides=(("s",), ("y",))), "partition .*'y'.* s, c, d"),
+        (Act(do=Action.PARTITION, sides=(("s",),)), "partition .*sides ="),
+        (Act(do=Action.STOP, nodes=("rest",)), "stop .*'rest'.* s, c, d"),
+        (Act(do=Action.STOP), "stop .*nodes ="),
     ],
 )
 def test_an_unknown_node_is_named(act: Act, text: str) -> None:
@@ -160,10 +160,10 @@ def test_a_scenario_may_be_a_file(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("name", "text", "problem"),
     [
-        ("a.toml", "name = 3", "is not a scenario: "),
+        ("a.toml", "name = 3", r"a\.toml .*name"),
         ("a.toml", 'name = "a"\nshows = "b"\nact = []', "unknown field `act`"),
-        ("a.json", "{", "is not a scenario: "),
-        ("none.toml", None, "cannot read .*none.toml: No such file"),
+        ("a.json", "{", r"a\.json "),
+        ("none.toml", None, r"none\.toml"),
     ],
 )
 def test_a_file_that_is_not_a_scenario_is_refused(
@@ -274,9 +274,9 @@ def test_a_split_brain_needs_disjoint_quorums() -> None:
 
 def test_a_scenario_that_does_not_exist_or_does_not_fit_is_refused() -> None:
     built = build_world("paxos")
-    with pytest.raises(UsageError, match=r"there is no scenario 'war'\. There is: partition-and"):
+    with pytest.raises(UsageError, match=r"'war'.*: partition-and"):
         find_scenario("war", "paxos", built)
-    with pytest.raises(UsageError, match="no scenario 'two-generals' for this protocol"):
+    with pytest.raises(UsageError, match="'two-generals'"):
         find_scenario("two-generals", "paxos", built)
     everywhere = (scenarios_of(name, build_world(name)) for name in names())
     assert {each.name for some in everywhere for each in some} == {b.name for b in BUILTINS}

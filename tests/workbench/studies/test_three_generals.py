@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from itertools import product
 from pathlib import Path
 
@@ -156,7 +157,7 @@ def test_with_signatures_the_traitor_would_have_to_sign_for_the_commander() -> N
     for scene in found:
         loyal = "p1" in scene.loyal
         assert bool(scene.obstacle) is loyal
-        assert not loyal or f"{scene.traitor} cannot use the key of p1" in scene.obstacle
+        assert not loyal or re.search(rf"{scene.traitor} .*key.* p1", scene.obstacle)
 
 
 @pytest.mark.parametrize("kind", list(product((0, 1), repeat=2)))
@@ -172,7 +173,7 @@ def test_every_rule_for_relaying_is_refuted(kind: tuple[int, int], tmp_path: Pat
 
 
 def test_unsuitable_worlds_are_refused() -> None:
-    with pytest.raises(UsageError, match="for 3 processes, and this world has 4"):
+    with pytest.raises(UsageError, match=r"\b3\b.*\b4$"):
         scenes("byzantine_generals", "main", ORDERS)
 
 
@@ -214,12 +215,12 @@ def test_the_command_says_in_json_what_the_traitor_says(capsys: pytest.CaptureFi
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["--world", "main"], "name a PROTOCOL to refute"),
-        (["paxos"], "say which setting is the input"),
-        (["byzantine_generals", "--inputs", "order=a"], "--inputs takes NAME=A,B"),
-        (["byzantine_generals", "--world", "main"], "for 3 processes, and this world has 4"),
+        (["--world", "main"], "PROTOCOL"),
+        (["paxos"], "--inputs NAME=A,B"),
+        (["byzantine_generals", "--inputs", "order=a"], "'order=a'"),
+        (["byzantine_generals", "--world", "main"], "got 4"),
         (["byzantine_generals", "--inputs", "general=1,2"], "setting 'general'"),
-        (["ben_or", "--set", "nodes=3", "--inputs", "ones=1,2"], "flips coins"),
+        (["ben_or", "--set", "nodes=3", "--inputs", "ones=1,2"], "ctx.choose"),
         (["lease", "--inputs", "nodes=1,2"], "setting 'nodes'"),
         (["no_such"], "protocol 'no_such'"),
     ],

@@ -177,9 +177,9 @@ def test_a_trace_of_another_world_is_refused_with_the_step() -> None:
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None
-    with pytest.raises(UsageError, match=r"step 1, s: its effects differ"):
+    with pytest.raises(UsageError, match="step 1, s: "):
         build_diagram(trace, (Sender("s", ("c",), count=2), Counter("c")))
-    with pytest.raises(UsageError, match=r"step 2: there is no node c"):
+    with pytest.raises(UsageError, match=r"step 2: .* c$"):
         build_diagram(trace, of.processes[:1])
 
 

@@ -354,10 +354,10 @@ def test_a_trace_can_be_written_and_read_back(tmp_path: Path, end: str) -> None:
 
 
 def test_an_unknown_extension_is_refused_before_the_run() -> None:
-    with pytest.raises(UsageError, match=r"t.pdf: the end of the name .* \.json, .*\.shiviz"):
+    with pytest.raises(UsageError, match=r"t.pdf.* \.json, .*\.shiviz"):
         check_name(Path("t.pdf"))
 
 
 def test_an_unwritable_file_is_named(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match=r"cannot write .*t.edn: No such file"):
+    with pytest.raises(UsageError, match=r"t\.edn"):
         written(tmp_path, "no/t.edn")

@@ -132,7 +132,7 @@ def test_the_same_recording_twice_is_rejected() -> None:
     parts = apart(of.processes, trace, {})
     with pytest.raises(UsageError, match="of s "):
         merge([parts[0], parts[0]])
-    with pytest.raises(UsageError, match="no recording"):
+    with pytest.raises(UsageError, match="recording"):
         merge([])
 
 

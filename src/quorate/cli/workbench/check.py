@@ -24,29 +24,48 @@ Protocol = Annotated[
     typer.Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP, show_default=False),
 ]
 WorldName = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Default: small if there is one, or main.")
+    str | None,
+    typer.Option(
+        metavar="NAME", help="The world to check. Default: small if it exists, otherwise main."
+    ),
 ]
 Mutants = Annotated[
     bool,
-    typer.Option("--mutants", help="Check that each mutant of PROTOCOL, or of all, is caught."),
+    typer.Option(
+        "--mutants",
+        help="Check that each mutant of PROTOCOL, or of all protocols, violates its property.",
+    ),
 ]
 StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
-DepthMax = Annotated[int, typer.Option(min=0, help="Stop at this depth; 0: no limit.")]
+DepthMax = Annotated[int, typer.Option(min=0, help="Stop at this depth; 0 means no limit.")]
 MemoryMax = Annotated[
     int, size_option("Stop at this much memory; 0: no limit.", show_default="4GB")
 ]
 Reduce = Annotated[
-    bool, typer.Option("--reduce", help="Skip unobservable differences: far fewer states.")
+    bool,
+    typer.Option(
+        "--reduce", help="Merge states that no property can tell apart, which leaves far fewer."
+    ),
 ]
-Engine = Annotated[str, typer.Option(metavar="NAME", help="numpy: fast; plain: simple; auto.")]
+Engine = Annotated[
+    str,
+    typer.Option(
+        metavar="NAME",
+        help="The search engine: numpy is faster, plain is simpler, and auto chooses.",
+    ),
+]
 
 
 def check_command(
     protocol: Protocol = None,
     world: WorldName = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
-    network: Annotated[Network | None, typer.Option(help="Default: the world's.")] = None,
-    crashes: Annotated[int | None, typer.Option(min=0, help="Default: the world's.")] = None,
+    network: Annotated[
+        Network | None, typer.Option(help="The network model. Default: the world's.")
+    ] = None,
+    crashes: Annotated[
+        int | None, typer.Option(min=0, help="The maximum number of crashes. Default: the world's.")
+    ] = None,
     symmetry: Annotated[
         bool, typer.Option("--symmetry", help="Treat interchangeable nodes as the same.")
     ] = False,
@@ -88,7 +107,7 @@ def check_command(
         how = {**limits, "keep_going": keep_going, "symmetry": symmetry}
         if not mutants:
             return check_spec_file(target, how, trace, json)
-        refuse_options({"--mutant": mutant, "--trace": trace}, "is for one mutant, not for all")
+        refuse_options({"--mutant": mutant, "--trace": trace}, "cannot be combined with --mutants")
         from quorate.cli.workbench.spec_mutants import check_spec_mutants
 
         return check_spec_mutants(target, how, json)
@@ -96,12 +115,16 @@ def check_command(
     if mutants:
         others = (mutant, world, given, trace, network, keep_going, symmetry)
         if any(others) or crashes is not None:
-            raise UsageError("--mutants checks each mutant in its own world: leave out the others")
+            raise UsageError(
+                "--mutants checks each mutant in its own world, so it cannot be combined "
+                "with --mutant, --world, --set, --trace, --network, --crashes, --keep-going "
+                "or --symmetry"
+            )
         from quorate.cli.workbench.check_mutants import check_mutants
 
         return check_mutants((with_mutants(protocol),) if protocol else names(), options, json)
     if protocol is None:
-        raise UsageError("name a protocol; quorate protocols lists them")
+        raise UsageError("missing argument PROTOCOL; run `quorate protocols` for the choices")
     options |= {
         "network": network,
         "crashes": crashes,

@@ -85,11 +85,15 @@ def history_command(
     isolation: Isolation = None,
     initial: Initial = None,
     independent: Independent = None,
-    steps_max: Annotated[int, typer.Option(min=1, help="The most search steps.")] = STEPS_MAX,
+    steps_max: Annotated[
+        int, typer.Option(min=1, help="The maximum number of search steps.")
+    ] = STEPS_MAX,
     timeout: Annotated[
         float | None, time_option("How long to search.", show_default="no limit")
     ] = None,
-    everything: Annotated[bool, typer.Option("--all", help="Print everything found.")] = False,
+    everything: Annotated[
+        bool, typer.Option("--all", help="Print all findings, not only the first ones.")
+    ] = False,
     sequential: Annotated[
         bool,
         typer.Option("--sequential", help="Check only sequential consistency, of a register."),
@@ -105,7 +109,7 @@ def history_command(
     began = time.perf_counter()
     if model in TRANSACTION_MODELS:
         if sequential:
-            raise UsageError("--sequential is for --model register")
+            raise UsageError("--sequential requires --model register")
         level = isolation or STRICTEST
         if level not in LEVELS:
             raise unknown("level of isolation", level, LEVELS)
@@ -119,13 +123,15 @@ def history_command(
         )
         return _print_isolation(judged, began, everything, json)
     if isolation is not None:
-        raise UsageError(f"--isolation is for --model {' or '.join(TRANSACTION_MODELS)}")
+        raise UsageError(f"--isolation requires --model {' or '.join(TRANSACTION_MODELS)}")
     known = find_model(model, initial) if model else None
     entries = _read(history, independent)  # once: it may be a pipe
     known, operations = _adapted(known, recorded := operations_of(entries))
     if sequential:
         if model != Register.name or initial is not None:
-            raise UsageError("--sequential is for --model register, without --initial")
+            raise UsageError(
+                "--sequential requires --model register, and cannot be combined with --initial"
+            )
         result = check_sequential(operations, steps_max, timeout)
     else:
         result = check_history(operations, known, steps_max=steps_max, timeout_s=timeout)
@@ -242,7 +248,7 @@ def find_model(name: str, initial: str | None = None) -> Model:
     if initial is None:
         return found
     if not isinstance(found, Register):
-        raise UsageError("--initial is for registers")
+        raise UsageError("--initial requires a register model")
     return type(found)(_parse_initial(initial))
 
 
@@ -251,7 +257,7 @@ def _parse_initial(initial: str) -> Any:
     try:
         [(_, value)] = read_edn(initial)
     except ValueError as error:
-        raise UsageError(f"--initial {initial}: this is not a single EDN value") from error
+        raise UsageError(f"--initial must be a single EDN value, got {initial!r}") from error
     is_word = isinstance(value, Symbol) and not value.text.startswith(":")
     return value.text if is_word else value
 
@@ -274,15 +280,15 @@ def _load_model(file: str, name: str) -> Model:
         try:
             found = found()
         except Exception as error:
-            raise UsageError(f"{file}:{name}() fails: {error}") from error
+            raise UsageError(f"cannot create the model {file}:{name}(): {error}") from error
     lacking = [each for each in ("name", "operations", "initial") if not hasattr(found, each)]
     if isinstance(found, Model) and lacking:
-        raise UsageError(f"{file}:{name} has no {' and no '.join(lacking)}")
+        raise UsageError(f"the model {file}:{name} must define {' and '.join(lacking)}")
     if not isinstance(found, Model):
         models = [key for key, value in vars(module).items() if _is_model_class(value)]
         raise UsageError(
-            f"{file} has no model {name}; it has: {', '.join(models) or 'none'} "
-            "(a model is a subclass of quorate.workbench.history.Model)"
+            f"no model {name} in {file}; a model is a subclass of "
+            f"quorate.workbench.history.Model. Choose from: {', '.join(models) or 'none'}"
         )
     return found
 

@@ -33,7 +33,9 @@ def spec_in(target: str) -> type[Spec] | None:
     }
     if colon:
         if not known:
-            raise UsageError(f"{path}.py has no specification: for its worlds, leave out :{name}")
+            raise UsageError(
+                f"{path}.py contains no specification; to check its worlds, remove :{name}"
+            )
         if name not in known:
             raise unknown("specification", name, known)
         return known[name]
@@ -42,8 +44,8 @@ def spec_in(target: str) -> type[Spec] | None:
         return None
     if len(known) > 1:
         raise UsageError(
-            f"{target} has several specifications: name one, as in {target}:{next(iter(known))}; "
-            f"it has {', '.join(known)}"
+            f"{target} contains several specifications ({', '.join(known)}); select one, as "
+            f"in {target}:{next(iter(known))}"
         )
     return next(iter(known.values()))
 

@@ -36,7 +36,7 @@ def follow_log(
     spec = spec_in(target)
     if spec is None:
         raise UsageError(
-            f"--model takes a file with a specification (quorate.workbench.spec), not {target}"
+            f"--model must be a file with a specification (quorate.workbench.spec), got {target}"
         )
     from quorate.workbench.modelcheck.specs.trace_validation import (
         validate_log,  # which loads numpy
@@ -92,7 +92,9 @@ def _objects(log: Path, lines: Sequence[bytes]) -> Iterator[tuple[int, dict[str,
             try:
                 yield number, _object(line)
             except ValueError as error:  # msgspec's errors are ValueErrors, too
-                raise UsageError(f"{log}, line {number}: not a JSON object ({error})") from error
+                raise UsageError(
+                    f"{log}, line {number}: expected a JSON object ({error})"
+                ) from error
 
 
 def _object(line: bytes) -> dict[str, Any]:

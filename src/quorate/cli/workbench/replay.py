@@ -73,7 +73,10 @@ def replay_command(
         )
     if model is not None:
         if len(traces) > 1 or written is not None:
-            raise UsageError("--model takes one log, in the order in which it happened")
+            raise UsageError(
+                "--model requires exactly one log, in chronological order, and cannot be "
+                "combined with --trace"
+            )
         from quorate.cli.workbench.log_validation import follow_log  # which loads numpy
 
         return follow_log(traces[0], model, settings, unlogged, everything, json)
@@ -87,7 +90,9 @@ def replay_command(
     if all(header.executor == "runtime" for header in headers):
         return _replay_recordings(traces, everything, written, json)
     if len(traces) > 1:
-        raise UsageError("several files can be merged only if each is from a live node")
+        raise UsageError(
+            "only recordings of live nodes can be merged; replay other traces one at a time"
+        )
     return _replay_trace(traces[0], headers[0], everything, step, written, json)
 
 
@@ -105,8 +110,9 @@ def _replay_trace(
 ) -> int:
     if not header.protocol:
         raise UsageError(
-            f"{trace} does not say which file it is from: in Python, give check or simulate "
-            f'header=Header(protocol="FILE.py", executor="{header.executor}")'
+            f"{trace} does not name its protocol; in Python, pass "
+            f'header=Header(protocol="FILE.py", executor="{header.executor}") to check() or '
+            "simulate()"
         )
     world = world_of(header)
     recorded = read_trace(trace, messages_of(world.processes))

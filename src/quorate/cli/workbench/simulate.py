@@ -36,11 +36,11 @@ MUTANT_SEEDS = 1_000
 
 Protocol = Annotated[str | None, typer.Argument(metavar="[PROTOCOL]", help=display.PROTOCOL_HELP)]
 Everything = Annotated[bool, typer.Option("--all", help="Divide the seeds over all protocols.")]
-WorldName = Annotated[str, typer.Option(metavar="NAME", help="Which of its worlds to run.")]
+WorldName = Annotated[str, typer.Option(metavar="NAME", help="The world to run.")]
 Seed = Annotated[int | None, typer.Option(help="Run this one seed.")]
 Seeds = Annotated[int | None, typer.Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
-Calm = Annotated[bool, typer.Option("--calm", help="Inject only the faults that are set.")]
-Jobs = Annotated[int, typer.Option(min=1, help="The number of processes for the seeds.")]
+Calm = Annotated[bool, typer.Option("--calm", help="Inject only the faults given with --set.")]
+Jobs = Annotated[int, typer.Option(min=1, help="The number of worker processes.")]
 Dask = Annotated[
     str | None, typer.Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")
 ]
@@ -49,22 +49,28 @@ SchedulerName = Annotated[
     typer.Option(help="How the order of messages is chosen. [default: random]"),
 ]
 Mutants = Annotated[
-    bool, typer.Option("--mutants", help=f"Of {MUTANT_SEEDS:,} seeds, how many find each mutant.")
+    bool,
+    typer.Option("--mutants", help=f"Count how many of {MUTANT_SEEDS:,} seeds detect each mutant."),
 ]
 Coverage = Annotated[
     bool,
-    typer.Option("--coverage", help="Report which states of the protocol met which faults."),
+    typer.Option(
+        "--coverage", help="Report which faults occurred in which states of the protocol."
+    ),
 ]
 Adversaries = Annotated[
     list[str],
     typer.Option(
         "--adversary",
         metavar="NAME=NODE",
-        help=f"Make a node {', '.join(STRATEGIES)}; repeatable.",
+        help=f"Give a node a Byzantine strategy: {', '.join(STRATEGIES)}. Repeatable.",
     ),
 ]
 ScenarioName = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Play a scenario: a name, a file, or list.")
+    str | None,
+    typer.Option(
+        metavar="NAME", help="Run a scenario, given by name or as a file; 'list' prints the names."
+    ),
 ]
 Shrinking = Annotated[
     bool | None,
@@ -74,7 +80,10 @@ Shrinking = Annotated[
     ),
 ]
 StepsMax = Annotated[
-    int | None, typer.Option(min=1, help="The longest walk through a specification. [default: 100]")
+    int | None,
+    typer.Option(
+        min=1, help="The maximum length of a walk through a specification. [default: 100]"
+    ),
 ]
 
 
@@ -106,13 +115,16 @@ def simulate_command(
     For a file with a specification, each seed is a random walk through its states.
     """
     if seeds is not None and not (seed is None and scenario is None):
-        raise UsageError("give --seed or --scenario for one run, or --seeds for many, not both")
+        raise UsageError("--seeds cannot be combined with --seed or --scenario")
     if (protocol is None) != everything:
-        raise UsageError("name a protocol, or give --all, not both")
+        raise UsageError("exactly one of PROTOCOL and --all is required")
     if shrinking and (mutants or covering or scenario):
-        raise UsageError("--shrink has no effect with --mutants, --coverage or --scenario")
+        raise UsageError("--shrink cannot be combined with --mutants, --coverage or --scenario")
     if (jobs > 1 or dask) and not (seed is None and scenario is None):
-        raise UsageError("--jobs and --dask are for many seeds, not for --seed or --scenario")
+        raise UsageError(
+            "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
+            "single run"
+        )
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         refuse_options(
@@ -131,15 +143,24 @@ def simulate_command(
         count = seeds or (MUTANT_SEEDS if mutants else SEEDS)
         walks = range(count) if seed is None else range(seed, seed + 1)
         return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
-    refuse_options({"--steps-max": steps_max}, "is for specifications, not for actors")
+    refuse_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
     one = bool(adversaries or scenario or seed is not None)
     special = one or bool(mutant or world != "main")
     if mutants and (special or given or calm or trace):
-        raise UsageError("--mutants runs each mutant in its own world: leave out the others")
+        raise UsageError(
+            "--mutants runs each mutant in its own world, so it cannot be combined with "
+            "--mutant, --world, --set, --seed, --scenario, --adversary, --calm or --trace"
+        )
     if everything and special:
-        raise UsageError("--all runs the main world of each protocol: leave out the others")
+        raise UsageError(
+            "--all runs the main world of each protocol, so it cannot be combined with "
+            "--mutant, --world, --seed, --scenario or --adversary"
+        )
     if covering and (one or everything or mutants or trace):
-        raise UsageError("--coverage needs many seeds of one protocol: leave out the others")
+        raise UsageError(
+            "--coverage requires many seeds of one protocol, so it cannot be combined with "
+            "--seed, --scenario, --adversary, --all, --mutants or --trace"
+        )
     if mutants:
         return _mutants(protocol, seeds, scheduler, executor_for(jobs, dask, watch), json)
     if scenario == LIST and protocol is not None:
@@ -174,7 +195,9 @@ def _walks(
 
     if not mutants:
         return simulate_spec_file(target, seeds, steps_max, shrinking, trace, json)
-    refuse_options({"--mutant": target.mutant, "--trace": trace}, "is for one mutant, not for all")
+    refuse_options(
+        {"--mutant": target.mutant, "--trace": trace}, "cannot be combined with --mutants"
+    )
     return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)
 
 
@@ -254,7 +277,7 @@ def _parse_adversaries(pairs: list[str]) -> tuple[tuple[str, str], ...]:
     for pair in pairs:
         name, equals, node = pair.partition("=")
         if not (name and equals and node):
-            raise UsageError(f"--adversary takes NAME=NODE, such as silent=n1, not {pair!r}")
+            raise UsageError(f"--adversary must be NAME=NODE, such as silent=n1, got {pair!r}")
         found.append((node, name))
     return tuple(found)
 

@@ -43,8 +43,8 @@ class SpecTarget:
         }
         if not found:
             raise UsageError(
-                f"{self.spec.__name__} has no mutants: in {self.path}, put @mutant(breaks=…) "
-                "above a subclass that lacks one of its checks"
+                f"{self.spec.__name__} has no mutants; in {self.path}, decorate a "
+                "deliberately broken subclass with @mutant(breaks=…)"
             )
         return found
 
@@ -77,9 +77,9 @@ class SpecTarget:
 
 
 def refuse_options(
-    given: Mapping[str, object], why: str = "is for actors, not for specifications"
+    given: Mapping[str, object], why: str = "applies only to actors, not to specifications"
 ) -> None:
     """Raise UsageError if any of these options, by name, was given."""
     for name, value in given.items():
         if value:
-            raise UsageError(f"{name} {why}: leave it out")
+            raise UsageError(f"{name} {why}; remove it")

@@ -82,7 +82,7 @@ def read_edn(text: str) -> Iterator[tuple[int, Any]]:
         try:
             if token in ("]", ")", "}"):
                 if not opened or _CLOSING[opened[-1][0]] != token:
-                    raise ValueError(f"{token!r} has no opening bracket")
+                    raise ValueError(f"unmatched {token!r}")
                 bracket, outer, _ = opened.pop()
                 value = _collection(bracket, items)
                 items = outer
@@ -113,13 +113,13 @@ def _add(items: list[Any], value: Any) -> None:
 
 def _collection(bracket: str, items: list[Any]) -> Any:
     if items and type(items[-1]) is _Prefix:
-        raise ValueError(f"nothing follows #{items[-1]}")
+        raise ValueError(f"expected a value after the tag #{items[-1]}")
     if bracket == "#{":
         return frozenset(items)
     if bracket != "{":
         return tuple(items)
     if len(items) % 2:
-        raise ValueError("a map has a key without a value")
+        raise ValueError("a map must have a value for each key")
     return frozenset(zip(items[::2], items[1::2], strict=True))
 
 
@@ -129,7 +129,7 @@ def _atom(token: str) -> Any:
         return _CONSTANTS[token]
     if token[0] == '"':
         if len(token) == 1:
-            raise ValueError("a string does not end")
+            raise ValueError("unterminated string")
         return _ESCAPE.sub(_unescaped, token[1:-1])
     number = _NUMBER.fullmatch(token)
     if number is None:

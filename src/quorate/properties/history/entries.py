@@ -68,9 +68,9 @@ def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
         if entry.type == "invoke":
             if begun is not None:
                 raise UsageError(
-                    f"entry {at}: process {entry.process} calls {entry.f} while its "
-                    f"{entries[begun - 1].f} is open; concurrent callers need a process each, "
-                    "and a call whose client crashed ends with info"
+                    f"entry {at}: process {entry.process} invokes {entry.f} while its "
+                    f"{entries[begun - 1].f} is still pending; use one process for each "
+                    "concurrent caller, and complete the call of a crashed client with info"
                 )
             open_at[entry.process] = at
             ends[at] = None
@@ -79,8 +79,8 @@ def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
             ends[begun] = at
         elif entry.type != "info":  # an info may be about a fault instead
             raise UsageError(
-                f"entry {at}: process {entry.process} ends an operation ({entry.type}) "
-                "that it did not begin"
+                f"entry {at}: process {entry.process} completes an operation ({entry.type}) "
+                "that it did not invoke"
             )
     return ends.items()
 
@@ -90,7 +90,7 @@ def _require_same_operation(call: Entry, end: Entry, at: int) -> None:
     for began, ended in ((call.f, end.f), (call.key, end.key)):
         if ended not in ("", None, began) and end.type != "info":
             raise UsageError(
-                f"entry {at}: process {end.process} ends {ended!r}, but it had begun {began!r}"
+                f"entry {at}: process {end.process} completes {ended!r}, but it invoked {began!r}"
             )
 
 

@@ -102,7 +102,9 @@ def check_history(
     except BudgetExceeded as spent:
         reason = str(spent)
     if fields_of(model) != before:
-        raise UsageError(f"{model.name}.step changes the model: it must return the new state")
+        raise UsageError(
+            f"{model.name}.step must return the new state and must not modify the model"
+        )
     return LinearizabilityResult(
         verdict="violated" if counterexample else "unknown" if reason else "holds",
         model=model.name,

@@ -193,7 +193,7 @@ def validate_model(model: Model) -> None:
     except (AttributeError, TypeError) as error:
         raise UsageError(f"{type(model).__name__}.initial: {error}") from error
     if first is None or getattr(type(first), "__hash__", None) is object.__hash__:
-        raise UsageError(f"{model.name}.initial must be a value, such as () or 0, not {first!r}")
+        raise UsageError(f"{model.name}.initial must be a value, such as () or 0, got {first!r}")
 
 
 def fields_of(model: Model) -> str:
@@ -243,7 +243,7 @@ class CasRegister(Register):
         if name != "cas":
             return super().step(state, name, argument, result)
         if type(argument) is not tuple:
-            raise TypeError("it takes (old, new)")
+            raise TypeError("the argument must be (old, new)")
         old, new = argument
         done = state == with_type(old)
         if result is not UNKNOWN and done == (result is False):
@@ -426,13 +426,18 @@ class Lock(Model):
 
     def specialized(self, operations: Sequence[Operation]) -> Model:
         if any(op.name == "release" and op.argument is None for op in operations):
-            raise UsageError("release of a lock takes the token; without tokens, it is a mutex")
+            raise UsageError(
+                "release must have the token as its argument; for a lock without tokens, use "
+                "the model mutex"
+            )
         return self
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
         holder, highest = state
         if name == "acquire" and isinstance(result, bool):
-            raise TypeError("a token is a number; is it a mutex?")
+            raise TypeError(
+                "a token must be a number; for a lock without tokens, use the model mutex"
+            )
         if name == "release":
             releases = holder == argument
             if result not in (UNKNOWN, None) and bool(result) != releases:
@@ -572,7 +577,7 @@ class UnorderedQueue(Model):
         if result is UNKNOWN:
             return values, late, lost + (1 if name == "dequeue" else math.inf)
         if name == "drain":
-            raise TypeError("it returns a list")
+            raise TypeError("the result must be a list")
         if result is None:
             left = sum(values.items.values())
             return (EMPTY if left else values, late, lost - left) if left <= lost else None
@@ -655,7 +660,7 @@ class Set(Model):
         if result is UNKNOWN:
             return state
         if type(result) not in COLLECTIONS:
-            raise TypeError("it returns all values")
+            raise TypeError("the result must be a collection of all values")
         # The revision is the number of values. Reading the map of an old state would copy it.
         if not len(set(result)) - len(late) <= values.revision <= len(result):
             return None

@@ -62,7 +62,7 @@ def read_entries(path: Path | str, independent: bool | None = None) -> list[Entr
         if each.process not in _NO_CLIENTS and (each.process, each.type) != (None, "info")
     ]
     if not entries:
-        raise UsageError(f"{path} holds no history")
+        raise UsageError(f"{path} contains no history entries")
     _check_field_names(path, text, entries)
     entries = _by_client(entries)
     if _looks_independent(entries) if independent is None else independent:
@@ -119,7 +119,7 @@ def _text(path: Path | str) -> str:
     except (OSError, EOFError, zlib.error) as error:
         raise UsageError(f"cannot read {path}: {getattr(error, 'strerror', 0) or error}") from error
     except UnicodeDecodeError as error:
-        raise UsageError(f"{path} is not text: {error.reason}") from error
+        raise UsageError(f"{path} must be UTF-8 text: {error.reason}") from error
 
 
 _MAPS = re.compile(r"(?:\s|;[^\n]*\n)*(?:[\[(]\s*)?(?:\{\s*:|#\w)")
@@ -155,7 +155,7 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
     except ValueError as error:  # including those of msgspec
         at = error.at if isinstance(error, NotEdn) else at
         number = text.count("\n", 0, at) + 1
-        raise UsageError(f"{path}, line {number}: not an entry of a history ({error})") from error
+        raise UsageError(f"{path}, line {number}: invalid history entry ({error})") from error
 
 
 _entry_of = msgspec.json.Decoder(Entry).decode
@@ -182,7 +182,9 @@ def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
     if found is None:
         if in_log:
             return
-        raise ValueError("neither a JSON object nor process, type, function and value with tabs")
+        raise ValueError(
+            "expected a JSON object, or process, type, function and value separated by tabs"
+        )
     process, kind, name, rest = found.groups()
     if process == NEMESIS:
         return
@@ -193,7 +195,7 @@ def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
         except NotEdn as error:
             raise ValueError(str(error)) from None
         if len(values) != 1:
-            raise ValueError(f"{len(values)} values where there should be one")
+            raise ValueError(f"expected one value, got {len(values)}")
         value = values[0]
     yield _entry({"process": process, "type": kind, "f": name, "value": value})
 
@@ -204,7 +206,7 @@ def _of_map(form: Any) -> Iterator[Entry]:
     try:
         fields = {str(key).removeprefix(":"): value for key, value in form}
     except (TypeError, ValueError):
-        raise ValueError(f"{form!r} is not a map") from None
+        raise ValueError(f"expected a map, got {form!r}") from None
     if fields.get("process") != Symbol(NEMESIS):
         yield _entry(fields)
 
@@ -240,6 +242,8 @@ def _split_key(entry: Entry, at: int) -> Entry:
     if entry.type not in ("invoke", "ok") or (entry.type == "ok" and entry.value is None):
         return entry
     if not _is_pair(entry.value):
-        raise UsageError(f"entry {at}: {entry.value!r} is not [key value]; try --no-independent")
+        raise UsageError(
+            f"entry {at}: expected [key value], got {entry.value!r}; try --no-independent"
+        )
     key, value = entry.value
     return msgspec.structs.replace(entry, key=key, value=value)

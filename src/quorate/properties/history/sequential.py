@@ -57,7 +57,7 @@ def check_sequential(
     """
     strange = {op.name for op in history} - set(Register.operations)
     if strange:
-        raise UsageError(f"a register has no operation {min(strange)!r}")
+        raise UsageError(f"unsupported register operation {min(strange)!r}")
     budget = Budget(steps_max, timeout_s)
     reason = ""
     # A linearizable history is sequentially consistent, which is usually faster to find out.

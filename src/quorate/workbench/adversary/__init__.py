@@ -70,7 +70,7 @@ def strategy_of(name: str) -> type[Strategy]:
     """
     kind, _, kinds = name.partition(":")
     if kind not in STRATEGIES or (kinds and kind != "selfish"):
-        raise UsageError(f"there is no adversary {name!r}. There is: {', '.join(STRATEGIES)}")
+        raise UsageError(f"unknown adversary {name!r}. Choose from: {', '.join(STRATEGIES)}")
     return omitting(frozenset(kinds.split("+"))) if kinds else STRATEGIES[kind]
 
 
@@ -100,7 +100,9 @@ def with_adversaries(world: World, strategies: Iterable[tuple[NodeId, str]]) -> 
     for node, name in strategies:
         if node not in processes:
             known = ", ".join(processes)
-            raise UsageError(f"there is no node {node!r} for {name}. There is: {known}")
+            raise UsageError(
+                f"unknown node {node!r} for the adversary {name}. Choose from: {known}"
+            )
         alike = [each for each in world.processes if _parts(each) == _parts(processes[node])]
         same = tuple(sorted(role.me for each in alike for role in roles_of(each)))
         processes[node] = with_strategy(processes[node], strategy_of(name), names, alike=same)

@@ -57,10 +57,13 @@ def with_traitors(world: World) -> World:
     for name, universe in world.byzantine.items():
         for role in (name, *(to for to, _ in universe)):
             if role not in hosts:
-                raise UsageError(f"byzantine: there is no node {role!r}")
+                raise UsageError(f"World.byzantine names the unknown node {role!r}")
         for whose in sorted(proof.author for _, msg in universe for proof in proofs_in(msg)):
             if whose not in shared:
-                raise UsageError(f"byzantine: {name} cannot use the key of {whose}")
+                raise UsageError(
+                    f"World.byzantine gives {name} a message that requires the key of "
+                    f"{whose}; a Byzantine node cannot forge the signatures of correct nodes"
+                )
     traitors = {hosts[name] for name in world.byzantine}
     processes = (
         _traitor(process, world.byzantine) if index in traitors else process

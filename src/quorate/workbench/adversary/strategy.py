@@ -205,7 +205,7 @@ def _mixed(
         hidden = [name for name in (*MEMORY, *Strategy.__annotations__) if hasattr(base, name)]
         if hidden:
             raise UsageError(
-                f"a strategy would hide {base.__name__}.{hidden[0]}: call it otherwise"
+                f"{base.__name__}.{hidden[0]} clashes with a member of the strategy; rename it"
             )
         namespace |= {"__annotations__": MEMORY, **START}
     name = strategy.__name__ + base.__name__
@@ -228,12 +228,15 @@ def _refuse_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> 
     proofs = [proof for effect in effects for proof in proofs_in(effect)]
     for effect in effects:
         if type(effect) is By and effect.role not in mine:
-            raise UsageError(f"the strategy of {actor.me} speaks under the name of {effect.role}")
+            raise UsageError(
+                f"the strategy of {actor.me} must not act as another role, but it acted as "
+                f"{effect.role}"
+            )
     foreign = {proof for proof in proofs if proof.author not in mine}
     forged = foreign.difference(proofs_in(actor), proofs_in(event)) if foreign else ()
     if forged:
         whose = min(proof.author for proof in forged)
-        raise UsageError(f"the strategy of {actor.me} uses the key of {whose}")
+        raise UsageError(f"the strategy of {actor.me} must not use the key of {whose}")
 
 
 def envelope_of(me: NodeId, effect: Effect) -> Envelope | None:

@@ -109,7 +109,9 @@ class Playground:
         """Refuse files other than the user's own, and worlds that would fill the memory."""
         if header.protocol.endswith(".py"):
             if header.protocol not in self._protocols:
-                raise UsageError(f"a link cannot open a file: run quorate play {header.protocol}")
+                raise UsageError(
+                    f"a link is not allowed to open a file; run: quorate play {header.protocol}"
+                )
             return
         if header.protocol not in self._protocols:
             raise protocols.unknown("protocol", header.protocol, self._protocols)
@@ -118,7 +120,9 @@ class Playground:
             if type(defaults.get(name)) is int and not name.endswith(UNITS) and value is not None:
                 most = max(COUNT_MAX, defaults[name])
                 if typed(name, value, int) > most:
-                    raise UsageError(f"the playground takes at most {name}={most}")
+                    raise UsageError(
+                        f"{name} must be at most {most} in the playground, got {value}"
+                    )
 
     def _session(self, header: Header, moves: Sequence[Move]) -> Session:
         """The session after these moves. Most requests add one move to the latest session."""
@@ -132,7 +136,10 @@ class Playground:
         else:
             world = world_of(header)
             if len(world.processes) > NODES_MAX:
-                raise UsageError(f"the playground shows at most {NODES_MAX} nodes")
+                raise UsageError(
+                    f"the world must have at most {NODES_MAX} nodes in the playground, got "
+                    f"{len(world.processes)}"
+                )
             session = Session(world, liars)
         for move in moves[len(session.moves) :]:
             session.make(move)

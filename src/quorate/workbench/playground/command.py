@@ -29,10 +29,13 @@ def play_command(
         str | None,
         typer.Argument(
             metavar="PROTOCOL",
-            help="One of quorate protocols, your own FILE.py, or a TRACE.json. Default: paxos.",
+            help="A name from `quorate protocols`, your own FILE.py, or a TRACE.json. "
+            "Default: paxos.",
         ),
     ] = None,
-    world: Annotated[str | None, typer.Option(metavar="NAME", help="Default: main.")] = None,
+    world: Annotated[
+        str | None, typer.Option(metavar="NAME", help="The world to open. Default: main.")
+    ] = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     mutant: display.MutantName = None,
     claim: Annotated[
@@ -41,9 +44,16 @@ def play_command(
     ] = None,
     port: Annotated[
         int | None,
-        typer.Option(min=0, max=65535, metavar="N", help=f"Default: {PORT}, or a free one."),
+        typer.Option(
+            min=0,
+            max=65535,
+            metavar="N",
+            help=f"The port to listen on. Default: {PORT}, or a free one if that is in use.",
+        ),
     ] = None,
-    no_browser: Annotated[bool, typer.Option("--no-browser", help="Only print the URL.")] = False,
+    no_browser: Annotated[
+        bool, typer.Option("--no-browser", help="Print the URL without opening a browser.")
+    ] = False,
     json: terminal.Json = False,
 ) -> int:
     """Steer a run in the browser: deliver or drop messages, fire timers, crash nodes, tell lies.
@@ -52,9 +62,12 @@ def play_command(
     """
     is_trace = protocol is not None and protocol.endswith(".json")
     if claim and protocol:
-        raise UsageError("a claim has its own protocol: leave out PROTOCOL")
+        raise UsageError("--claim cannot be combined with PROTOCOL")
     if (claim or is_trace) and (world or settings or mutant):
-        raise UsageError("a recorded run has its own world: leave out --world, --set and --mutant")
+        raise UsageError(
+            "--world, --set and --mutant cannot be combined with a trace or --claim, which "
+            "determine the world"
+        )
     if claim:
         run = _run_of_claim(claim)
     elif is_trace:
@@ -92,9 +105,9 @@ def _run_of_claim(claim: str) -> Run:
     traced = [(each.trace, each.title) for each in find_claim(name).findings() if each.trace]
     runs = {str(index): run for index, run in enumerate(traced, start=1)}
     if not runs:
-        raise UsageError(f"{name} has no single run to show; see quorate lecture {name}")
+        raise UsageError(f"the claim {name} has no run to play; see: quorate lecture {name}")
     if (number or "1") not in runs:
-        raise UsageError(f"{name} has no run {number}; there is: {', '.join(runs)}")
+        raise UsageError(f"the claim {name} has no run {number}. Choose from: {', '.join(runs)}")
     return run_of(*runs[number or "1"])
 
 

@@ -51,4 +51,4 @@ def run_in(fragment: str) -> Run:
         text = zlib.decompressobj().decompress(packed, RUN_MAX_BYTES)
         return msgspec.json.decode(text, type=Run)
     except (ValueError, zlib.error, msgspec.DecodeError) as error:
-        raise UsageError(f"this link is damaged; was all of it copied? ({error})") from error
+        raise UsageError(f"invalid link ({error}); check that it was copied completely") from error

@@ -121,7 +121,7 @@ class Session:
     def make(self, move: Move) -> None:
         """Make a move. Raises UsageError if it is impossible; the session is then unusable."""
         if len(self.moves) >= MOVES_MAX:
-            raise UsageError(f"a run has at most {MOVES_MAX:,} moves: go back, or start again")
+            raise UsageError(f"a run is limited to {MOVES_MAX:,} moves; go back or reset")
         try:
             entry = self._carry_out(move)
         except Impossible as why:
@@ -242,7 +242,7 @@ class Session:
         forgeries = self.forgeries(move.message)
         sender = self.nodes[honest.source].initial.me
         if sender != move.node or not 0 <= move.forgery < len(forgeries):
-            raise Impossible(f"{move.node} cannot tell that lie")
+            raise Impossible(f"{move.node} cannot forge that message")
         lie = forgeries[move.forgery]
         self._assume(False, f"{sender} does not lie")
         number = self._launch(msgspec.structs.replace(honest, msg=lie))
@@ -311,12 +311,12 @@ class Session:
 
     def _node(self, name: NodeId) -> ExecutedNode:
         if name not in self.execution.processes:
-            raise Impossible(f"there is no node {name!r}")
+            raise Impossible(f"unknown node {name!r}")
         return self.execution.processes[name]
 
     def _host(self, role: NodeId) -> ExecutedNode:
         if role not in self.execution.hosts:
-            raise Impossible(f"there is no role {role!r}")
+            raise Impossible(f"unknown role {role!r}")
         return self.execution.hosts[role]
 
     def _described(self, number: int) -> str:

@@ -55,7 +55,10 @@ def find_violation(session: Session) -> Answer:
         if prop.kind in (Kind.ALWAYS, Kind.AT_REST) and prop.name not in monitor.broken
     )
     if not open_properties:
-        raise UsageError("no safety property is left to violate: go back to where one still holds")
+        raise UsageError(
+            "no safety property holds in this state, so there is nothing to search for; go "
+            "back to an earlier move"
+        )
     actors = monitor.view().actors.values()
     observers = tuple(each for each in actors if isinstance(each, Observer))
     world = msgspec.structs.replace(session.world, properties=open_properties, observers=observers)

@@ -136,13 +136,19 @@ WRONG_MAX = 10
 
 def cost_command(
     protocol: Annotated[
-        str | None, typer.Argument(metavar="[PROTOCOL]", help="Default: all of them.")
+        str | None,
+        typer.Argument(metavar="[PROTOCOL]", help="The protocols to measure. Default: all."),
     ] = None,
     participants: Annotated[
-        int, typer.Option(min=2, help="Size of the transactions that are shown.")
+        int,
+        typer.Option(min=2, help="The number of participants in the transactions that are shown."),
     ] = 5,
-    faults: Annotated[int, typer.Option(min=0, help="Number of acceptors that may stop.")] = 1,
-    every: Annotated[bool, typer.Option("--all", help="Show every size.")] = False,
+    faults: Annotated[
+        int, typer.Option(min=0, help="The number of acceptor failures to tolerate.")
+    ] = 1,
+    every: Annotated[
+        bool, typer.Option("--all", help="Show the costs for all measured sizes.")
+    ] = False,
     json: terminal.Json = False,
 ) -> int:
     """Compare the cost of failure-free runs, in many sizes, with the formula of each protocol."""

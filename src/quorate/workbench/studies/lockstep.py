@@ -114,7 +114,7 @@ class Lockstep:
             if kind == DELIVER or self._rings(seat, event, number):
                 self._step(at_ms, seat, event)
             if len(self.steps) > STEPS_MAX:
-                raise UsageError(f"a run in lock-step does not end within {STEPS_MAX:,} steps")
+                raise UsageError(f"the lock-step run did not terminate within {STEPS_MAX:,} steps")
         self.over = not self._heap
 
     def actor(self, seat: int) -> Actor:
@@ -133,7 +133,10 @@ class Lockstep:
         if local.failure:
             raise UsageError(f"{local.actor.me} raised {local.failure}")
         if local.offers:
-            raise UsageError(f"{local.actor.me} flips coins, so its steps cannot be predicted")
+            raise UsageError(
+                f"a lock-step run requires a deterministic protocol, but {local.actor.me} "
+                "calls ctx.choose"
+            )
         self._locals[seat] = local
         self._set_timers(at_ms, seat, effects)
         for src, to, msg in sent:

@@ -112,12 +112,14 @@ def _run(world: World, seed: int) -> Run:
 
 
 def timeouts_command(
-    seeds: Annotated[int, typer.Option(min=10, help="Runs of each timeout.")] = SEEDS,
+    seeds: Annotated[
+        int, typer.Option(min=10, help="The number of runs for each timeout.")
+    ] = SEEDS,
     plot: Annotated[
         Path | None,
         typer.Option(
             metavar="FILE",
-            help="Draw times against timeouts: .svg, .png, .pdf.",
+            help="Plot the time to a decision against the timeout, as .svg, .png or .pdf.",
             callback=check_can_plot,
         ),
     ] = None,

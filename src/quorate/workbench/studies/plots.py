@@ -15,7 +15,7 @@ def check_can_plot(path: Path | None) -> Path | None:
     """The callback of an option --plot. Without matplotlib, it raises UsageError before the
     measurement has begun."""
     if path is not None and find_spec("matplotlib") is None:
-        raise UsageError("this needs matplotlib: pip install 'quorate[lab]'")
+        raise UsageError("--plot requires matplotlib; run: pip install 'quorate[lab]'")
     return path
 
 

@@ -149,7 +149,7 @@ def _latencies(flavour: Flavour, seed: int) -> list[int]:
         if len(latencies) == (1 if flavour.protocol == "paxos" else MESSAGES):
             # The first message of a log waits for the election of a leader.
             return latencies[1:] if flavour.protocol == "multi_paxos" else latencies
-    raise AssertionError(f"{flavour.name}: seed {seed} left a message without a place")
+    raise AssertionError(f"{flavour.name}: with seed {seed}, a message was never ordered")
 
 
 def _answered(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
@@ -174,12 +174,14 @@ def _busiest(flavour: Flavour) -> int:
 
 
 def uniformity_command(
-    seeds: Annotated[int, typer.Option(min=1, help="Runs of each protocol.")] = SEEDS,
+    seeds: Annotated[
+        int, typer.Option(min=1, help="The number of runs for each protocol.")
+    ] = SEEDS,
     plot: Annotated[
         Path | None,
         typer.Option(
             metavar="FILE",
-            help="Draw the latency of a sender: .svg, .png, .pdf.",
+            help="Plot the latency of a sender, as .svg, .png or .pdf.",
             callback=check_can_plot,
         ),
     ] = None,

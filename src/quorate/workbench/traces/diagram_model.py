@@ -222,7 +222,7 @@ class _DiagramBuilder:
         for index, record in enumerate(self.trace.records):
             node = self.states.get(record.node)
             if node is None:
-                raise UsageError(f"step {index + 1}: there is no node {record.node}")
+                raise UsageError(f"step {index + 1}: unknown node {record.node}")
             try:
                 event = record.event
                 before = node.actor

@@ -52,7 +52,7 @@ def check_name(path: Path) -> Path:
     """Return the path. Raises UsageError if the end of its name does not give a known format."""
     if not is_replayable(path) and not any(path.name.endswith(end) for end in FORMATS):
         known = ", ".join((*REPLAYABLE_SUFFIXES[:-1], *FORMATS))
-        raise UsageError(f"{path}: the end of the name chooses the format; there is: {known}")
+        raise UsageError(f"unknown trace format for {path}; the name must end in one of: {known}")
     return path
 
 

@@ -134,7 +134,7 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
     Raises UsageError if two of them began at the same time.
     """
     if not recordings:
-        raise UsageError("there is no recording to merge")
+        raise UsageError("at least one recording is required")
     first_us = min(_began_us(trace) for _, trace in recordings)
     parts = [
         _Recording(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)

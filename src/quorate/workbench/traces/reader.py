@@ -48,7 +48,10 @@ def read_header(path: Path) -> Header:
     except (msgspec.DecodeError, UnicodeDecodeError) as error:
         raise UsageError(f"{path} is not a quorate trace: {error}") from error
     if header.format != FORMAT:
-        raise UsageError(f"{path} has trace format {header.format}; this version reads {FORMAT}")
+        raise UsageError(
+            f"unsupported trace format {header.format} in {path}; this version of Quorate "
+            f"reads format {FORMAT}"
+        )
     return header
 
 
@@ -58,7 +61,9 @@ def message_union(messages: tuple[type, ...]) -> Any:
     try:
         msgspec.json.Decoder(kinds, dec_hook=decode_hook)
     except TypeError as error:
-        raise UsageError(f"its messages cannot be read from a file: {error}") from error
+        raise UsageError(
+            f"the protocol's message types cannot be decoded from JSON: {error}"
+        ) from error
     return kinds
 
 
@@ -77,7 +82,7 @@ def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
                 continue
             records.append(Record(**{**raw, "event": _event(raw["event"], kinds)}))
         except (msgspec.DecodeError, UnicodeDecodeError, KeyError, TypeError) as error:
-            raise UsageError(f"{path}, line {number}: not a trace record ({error})") from error
+            raise UsageError(f"{path}, line {number}: invalid trace record ({error})") from error
     return Trace(header, tuple(records), tuple(notes))
 
 

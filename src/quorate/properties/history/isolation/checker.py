@@ -110,7 +110,9 @@ def check_transactions(
     elif initial is None:
         findings = list_append.infer(transactions)
     else:
-        raise UsageError("an initial value is for registers: lists begin empty")
+        raise UsageError(
+            "an initial value is supported only for registers; lists always start empty"
+        )
     has_dependencies = bool(findings.graph.edges)
     anomalies = [each for each in findings.anomalies.values() if each.name in required.forbids]
     _add_order(findings, transactions, required)
@@ -146,8 +148,8 @@ def _validate_accesses(transactions: Sequence[Transaction], model: str) -> None:
             fits = each.value is None or isinstance(each.value, tuple) or not is_list
             if each.verb == ("write" if is_list else "append") or (each.reads and not fits):
                 raise UsageError(
-                    f"{model} has no {each} (process {transaction.process}); "
-                    f"try --model {'rw-register' if is_list else 'list-append'}"
+                    f"{model} does not support {each} (process {transaction.process}); try "
+                    f"--model {'rw-register' if is_list else 'list-append'}"
                 )
 
 

@@ -119,8 +119,9 @@ def _accesses(value: Any, at: int, with_reads: bool) -> Iterable[Access]:
         name = str(each[0]).removeprefix(":") if isinstance(each, tuple) and each else None
         if name not in VERBS or len(each) not in (2, 3):
             raise UsageError(
-                f"entry {at}: {format_value(each)} is not an access such as [r key value], "
-                "[append key value] or [w key value]; if values are [key value], try --independent"
+                f"entry {at}: expected an access such as [r key value], [append key value] or "
+                f"[w key value], got {format_value(each)}; if values are [key value], try "
+                "--independent"
             )
         if with_reads or VERBS[name] != "read":
             yield Access(VERBS[name], each[1], each[2] if len(each) == 3 else None)

@@ -23,13 +23,14 @@ from quorate.workbench.studies.plots import check_can_plot, picture
 
 Live = Annotated[bool, typer.Option("--live", help="For cap: use real processes and disks.")]
 Runs = Annotated[
-    int | None, typer.Option(min=1, help="For cap: number of runs; 10, or 1 with --live.")
+    int | None,
+    typer.Option(min=1, help="For cap: the number of runs. Default: 10, or 1 with --live."),
 ]
 Plot = Annotated[
     Path | None,
     typer.Option(
         metavar="FILE",
-        help="For cap: draw the share of calls answered: .svg, .png, .pdf.",
+        help="For cap: plot the fraction of calls that got a response, as .svg, .png or .pdf.",
         callback=check_can_plot,
     ),
 ]

@@ -41,7 +41,8 @@ class DetectorFigures(msgspec.Struct, frozen=True):
 
 def detectors_command(
     seeds: Annotated[
-        int, typer.Option(min=1, help="For each detector and each kind of faults or model.")
+        int,
+        typer.Option(min=1, help="The number of seeds for each detector under each fault model."),
     ] = SEEDS,
     json: terminal.Json = False,
 ) -> int:

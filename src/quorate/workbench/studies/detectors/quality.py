@@ -162,7 +162,7 @@ def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[flo
             if each.node == failed.me and each.by != failed.me and each.until_us is None
         ]
     if len(times) < seeds * (NODES - 1):  # the mean would leave out the slowest
-        raise AssertionError(f"{detector.name}: a failure was not noticed within {AFTER_MS} ms")
+        raise AssertionError(f"{detector.name} did not detect a crash within {AFTER_MS} ms")
     return times
 
 

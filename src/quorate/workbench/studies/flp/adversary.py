@@ -135,7 +135,10 @@ class _Adversary:
         if key not in self._known:
             local, _, sent = self.model.apply(process, before, event)
             if local.offers:
-                raise UsageError(f"{local.actor.me} flips coins: a decision cannot be kept open")
+                raise UsageError(
+                    "the FLP adversary requires a deterministic protocol, but "
+                    f"{local.actor.me} calls ctx.choose"
+                )
             self._known[key] = local, tuple(sent)
         local, more = self._known[key]
         flight = list(state.flight)

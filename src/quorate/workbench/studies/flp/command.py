@@ -23,7 +23,10 @@ STAGES = 30
 
 WorldName = Annotated[
     str | None,
-    typer.Option(metavar="NAME", help="Default: the first of duel, small and main that exists."),
+    typer.Option(
+        metavar="NAME",
+        help="The world to analyze. Default: the first of duel, small and main that exists.",
+    ),
 ]
 Inputs = Annotated[
     str | None,
@@ -33,11 +36,16 @@ Inputs = Annotated[
 ]
 StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
 Stages = Annotated[
-    int, typer.Option(min=0, help="Instead, prevent a decision for this many stages.")
+    int,
+    typer.Option(
+        min=0, help="Run the FLP adversary, which prevents a decision for this many stages."
+    ),
 ]
 Point = Annotated[
     bool,
-    typer.Option("--point-of-no-return", help="Instead, show the step that settles the decision."),
+    typer.Option(
+        "--point-of-no-return", help="Show the step after which only one decision is possible."
+    ),
 ]
 
 
@@ -46,7 +54,9 @@ def flp_command(
     world: WorldName = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     inputs: Inputs = None,
-    network: Annotated[Network | None, typer.Option(help="Default: the world's.")] = None,
+    network: Annotated[
+        Network | None, typer.Option(help="The network model. Default: the world's.")
+    ] = None,
     states_max: StatesMax = STATES_MAX,
     stages: Stages = 0,
     point: Point = False,
@@ -105,7 +115,9 @@ def _point_of_no_return(
     json: bool,
 ) -> int:
     if ONE not in worlds:
-        raise UsageError("--point-of-no-return takes a single world: set its inputs with --set")
+        raise UsageError(
+            "--point-of-no-return requires a single world; use --set in place of --inputs"
+        )
     found = point_of_no_return.points_of_no_return(
         worlds[ONE], network=network, states_max=states_max, header=headers[ONE]
     )
@@ -141,7 +153,7 @@ def _headers(
     if inputs is not None:
         name, equals, values = inputs.partition("=")
         if not (name and equals and values):
-            raise UsageError(f"--inputs takes NAME=A,B,…, not {inputs!r}")
+            raise UsageError(f"--inputs must be NAME=A,B,…, got {inputs!r}")
         given = {value: {**base, name: value} for value in values.split(",")}
     return {
         name: Header(protocol=protocol, world=world, settings=dict(each), executor="check")

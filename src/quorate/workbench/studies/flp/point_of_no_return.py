@@ -76,7 +76,10 @@ def points_of_no_return(
     runs = explore(Model(world, links, 0), Limits(states_max), progress)
     graph = runs.graph
     if graph.stop_reason is not None:
-        raise UsageError(f"the world is too large to be explored to its end: {graph.stop_reason}")
+        raise UsageError(
+            f"the world is too large to explore completely (stopped at {graph.stop_reason}); "
+            "use a smaller one"
+        )
     where = graph.where
     decisions = set[Hashable]()
 

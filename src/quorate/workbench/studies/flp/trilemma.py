@@ -185,7 +185,10 @@ class _Search:
     def _refuse_coins(model: Model) -> None:
         for initial, locals in zip(model.initials, model.locals, strict=True):
             if any(local.offers for local in locals):
-                raise UsageError(f"{initial.me} flips coins: this is about deterministic protocols")
+                raise UsageError(
+                    f"the FLP analysis requires a deterministic protocol, but {initial.me} "
+                    "calls ctx.choose"
+                )
 
     def _decided(self, view: View) -> dict[NodeId, Hashable]:
         pairs = ((node, self._decision(output)) for node, output in view.emitted)

@@ -29,7 +29,9 @@ def lecture_command(
             "CAP experiment.",
         ),
     ] = None,
-    listed: Annotated[bool, typer.Option("--list", help="List the claims; run nothing.")] = False,
+    listed: Annotated[
+        bool, typer.Option("--list", help="List the claims without running them.")
+    ] = False,
     live: Live = False,
     runs: Runs = None,
     plot: Plot = None,
@@ -38,12 +40,12 @@ def lecture_command(
     """Check the claims of a university lecture on consensus and distributed commit by runs."""
     if listed:
         if claim is not None:
-            raise UsageError("--list shows all claims: leave out the claim")
+            raise UsageError("--list cannot be combined with CLAIM")
         return _list(json)
     if claim == "cap":
         return cap(runs, live, plot, json)
     if live or runs or plot:
-        raise UsageError("--live, --runs and --plot are for `quorate lecture cap`")
+        raise UsageError("--live, --runs and --plot apply only to `quorate lecture cap`")
     about = tuple(each for each in claims() if claim in (None, *each.protocols))
     chosen = about or (find_claim(claim or ""),)
     with terminal.ticker() as tick:

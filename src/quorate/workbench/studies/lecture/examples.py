@@ -96,4 +96,5 @@ def _shortened(trace: Trace, caption: str) -> Example:
         return Example(trace, caption)
     header = msgspec.structs.replace(trace.header, violated=None)  # the violation is cut off too
     first = Trace(header, trace.records[:STEPS_MAX], trace.notes)
-    return Example(first, f"{caption}, up to step {STEPS_MAX}")
+    early = ", before the violation" if trace.header.violated else ""
+    return Example(first, f"{caption}, up to step {STEPS_MAX}{early}")

@@ -216,7 +216,7 @@ def find_scenario(name: str, protocol: str, world: World) -> Scenario:
     fit = {each.name: each for each in scenarios_of(protocol, world)}
     if name not in fit:
         why = " for this protocol" if any(each.name == name for each in BUILTINS) else ""
-        raise UsageError(f"there is no scenario {name!r}{why}. There is: {', '.join(fit)}")
+        raise UsageError(f"unknown scenario {name!r}{why}. Choose from: {', '.join(fit)}")
     return fit[name].make(Scenario(name=name, shows=fit[name].shows), protocol, world)
 
 

@@ -79,7 +79,7 @@ def _run(
     mine = set(Faults.__struct_fields__)
     unknown = sorted(set(scenario.settings) - mine)
     if unknown:
-        raise UsageError(f"the scenario sets {unknown[0]!r}, which is no fault setting")
+        raise UsageError(f"unknown fault setting {unknown[0]!r} in the scenario")
     settings = {**scenario.settings, **task.fault_settings, **more}
     faults = Faults().with_settings(settings)
     return simulate(world, seed=seed, faults=faults, header=task.header(), acts=scenario.acts)

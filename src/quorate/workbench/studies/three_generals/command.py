@@ -27,12 +27,16 @@ def impossible_command(
     ] = None,
     world: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help=f"Default: {THREE} if it exists, otherwise main."),
+        typer.Option(
+            metavar="NAME", help=f"The world to use. Default: {THREE} if it exists, otherwise main."
+        ),
     ] = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     inputs: Annotated[
         str | None,
-        typer.Option(metavar="NAME=A,B", help=f"The two values of a setting; {INPUTS}."),
+        typer.Option(
+            metavar="NAME=A,B", help=f"The input setting and its two values. Default: {INPUTS}."
+        ),
     ] = None,
     trace: display.TraceFile = None,
     json: terminal.Json = False,
@@ -45,7 +49,7 @@ def impossible_command(
     """
     if protocol is None:
         if world or settings or inputs or trace:
-            raise UsageError("name a PROTOCOL to refute, or leave out all options but --json")
+            raise UsageError("options other than --json require a PROTOCOL")
         found = census()
         if json:
             terminal.print_json(found)
@@ -72,13 +76,13 @@ def _headers(
     name = world or (THREE if THREE in worlds else "main")
     if name in worlds and inputs is None and "order" not in settings_of(worlds[name]):
         raise UsageError(
-            f"say which setting is the input, and two values of it: --inputs NAME=A,B; "
+            "--inputs NAME=A,B is required, to name the input setting and two values for it; "
             f"world {name} has {', '.join(settings_of(worlds[name])) or 'no settings'}"
         )
     setting, equals, values = (inputs or INPUTS).partition("=")
     pair = values.split(",")
     if not (setting and equals and len(pair) == 2):
-        raise UsageError(f"--inputs takes NAME=A,B, not {inputs!r}")
+        raise UsageError(f"--inputs must be NAME=A,B, got {inputs!r}")
     one, two = (
         Header(
             protocol=protocol, world=name, settings={**settings, setting: value}, executor="check"

@@ -36,12 +36,10 @@ def hexagon(worlds: tuple[World, World], headers: tuple[Header, Header]) -> tupl
     """
     for world in worlds:
         if len(world.processes) != SIZE:
-            raise UsageError(
-                f"the hexagon is for {SIZE} processes, and this world has {len(world.processes)}"
-            )
+            raise UsageError(f"the world must have {SIZE} processes, got {len(world.processes)}")
     models = [Model(msgspec.structs.replace(w, byzantine={}), Network.FIFO, 0) for w in worlds]
     if worlds[0].hosts() != worlds[1].hosts():
-        raise UsageError("the two inputs must leave the names of nodes as they are")
+        raise UsageError("the worlds for the two inputs must have the same node names")
     hosts = worlds[0].hosts()
     seats = [Seat(model, process) for model in models for process in range(SIZE)]
 
