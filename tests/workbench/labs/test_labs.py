@@ -9,6 +9,7 @@ import pytest
 
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Kind
+from quorate.workbench.explanation.statement import documentation_of
 from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Simulated, all_labs, find_lab
 from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
 from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
@@ -87,6 +88,7 @@ def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Pat
     terms = {each.name for each in (*lab.stages, *judged)}
     handout = starter_files(lab)[HANDOUT]
     assert [term for term in terms if f"**{term}**" not in handout] == []
+    assert [prop.name for prop in judged if not documentation_of(prop)] == []
 
 
 @pytest.mark.parametrize("name", NAMES)

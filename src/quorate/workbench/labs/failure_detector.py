@@ -20,6 +20,7 @@ from quorate.kernel import (
     runner_of,
 )
 from quorate.properties import detection
+from quorate.workbench.explanation.statement import documentation_of
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped
 from quorate.workbench.labs.lab import Lab, Roles
@@ -152,6 +153,7 @@ def _as_reported(prop: Property) -> Property:
     def holds(view: View) -> bool:
         return prop.holds(View({each.me: each for each in view.roles(Application)}, view.emitted))
 
+    holds.__doc__ = documentation_of(prop)  # the sentence that explains a violation
     return msgspec.structs.replace(prop, holds=holds)
 
 
@@ -175,6 +177,7 @@ def prompt(roles: Roles) -> World:
     """n3 is down, and has to be suspected soon. The simulator must inject no faults."""
 
     def is_prompt(view: View) -> bool:
+        """A node that is down from the start is suspected within one second."""
         return all(
             each.suspects("n3") or each.quiet_ticks < PROMPT_TICKS
             for each in view.roles(Application)

@@ -108,6 +108,7 @@ def _world(roles: Roles, order: str, faulty: str, round_ms: int = ROUND_MS) -> W
     """All generals run the student's code, but nothing is required of `faulty`."""
 
     def all_decided(view: View) -> bool:
+        """Every loyal lieutenant decides."""
         return set(LIEUTENANTS) - {faulty} <= {node for node, _ in view.outputs(consensus.Decided)}
 
     obedience = with_inputs(consensus.obedience, [(COMMANDER, consensus.Commanded(order))])

@@ -22,6 +22,7 @@ from quorate.kernel import (
     core,
     plan_of,
 )
+from quorate.workbench.explanation.statement import documentation_of
 
 
 class Stopped(Actor):
@@ -53,6 +54,7 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
         others = (each for each in view.emitted if not isinstance(each[1], kinds))
         return prop.holds(View(view.actors, (*given, *others)))
 
+    holds.__doc__ = documentation_of(prop)  # the sentence that explains a violation
     return msgspec.structs.replace(prop, holds=holds)
 
 

@@ -116,6 +116,7 @@ CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
 
 
 def _are_genuine(view: View) -> bool:
+    """A client uses only tokens with its own name, and only used tokens are written."""
     # The other invariants compare tokens, and would hold if all clients used the same one.
     used = view.outputs(lease.Used)
     written = {output.token for _, output in view.outputs(lease.Written)}
@@ -130,6 +131,7 @@ def _world(
     lease_ms = lease.lease_ms(term_ms, drift_ppm)
 
     def all_wrote(view: View) -> bool:
+        """Once faults have ceased, the resource has performed a write of every client."""
         return {output.token.proposer for _, output in view.outputs(lease.Written)} >= set(names)
 
     return World(

@@ -96,6 +96,7 @@ def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
     running = {name: value for name, value in values.items() if name != down}
 
     def all_decided(view: View) -> bool:
+        """Once faults have ceased, every running proposer decides."""
         return running.keys() <= {node for node, _ in view.outputs(consensus.Decided)}
 
     proposals = [(name, consensus.Proposed(value)) for name, value in running.items()]

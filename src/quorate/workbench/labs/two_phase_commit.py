@@ -96,7 +96,8 @@ PARTICIPANTS = ("rm1", "rm2", "rm3")
 
 def _world(roles: Roles, names: tuple[NodeId, ...], votes_no: str) -> World:
     def is_unanimous(view: View) -> bool:
-        """A participant that cannot commit is not prepared, whatever it emits."""
+        """A transaction commits only if every participant could commit and was prepared."""
+        # A participant that cannot commit is not prepared, whatever it emits.
         emitted = tuple(each for each in view.emitted if each != (votes_no, commit.Prepared()))
         return commit.unanimity.holds(View(view.actors, emitted))
 
