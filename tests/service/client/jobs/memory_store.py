@@ -24,6 +24,7 @@ class MemoryStore:
 
     store_id = 1
     timeout = 5.0
+    namespace = ""
 
     def __init__(self, state: JobState) -> None:
         core: Any = self

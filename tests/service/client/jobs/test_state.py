@@ -199,3 +199,16 @@ def test_a_cron_expression_is_a_schedule_too() -> None:
     state = JobState("job", Definition(JobKind.SCHEDULE, cron="* * * * *"), 1, 0, 0)
     state.collect(61)
     assert queued(state) == [60]
+
+
+@pytest.mark.parametrize(
+    ("requested", "is_paused", "runs"),
+    [(0, False, 1), (5, False, 0), (999, False, 1), (0, True, 0)],
+)
+def test_workers_that_start_together_request_one_run(
+    requested: float, is_paused: bool, runs: int
+) -> None:
+    state = job()
+    state.start_requested, state.is_paused = requested, is_paused
+    state.request_at_start(worker_started=4, now=6)
+    assert (len(state.runs), state.start_requested) == (runs, 6 if runs else requested)

@@ -12,6 +12,7 @@ import pytest
 
 from quorate import JobKind, JobRun, LockLost, PermissionDenied, RunOutcome, Unavailable
 from quorate.service.client.jobs import worker as worker_module
+from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.scheduled_job import ScheduledJob
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, first_of
@@ -40,7 +41,14 @@ class Job:
         failures: The errors that `on_failure` was given.
     """
 
-    def __init__(self, *, run: Run | None = None, hook_s: float = 1, **options: Any) -> None:
+    def __init__(
+        self,
+        *,
+        run: Run | None = None,
+        hook_s: float = 1,
+        run_at_start: bool = False,
+        **options: Any,
+    ) -> None:
         self.duration_s, self.cleanup_s = 10.0, 0.0
         self.error: Exception | None = None
         self.events: list[str] = []
@@ -48,6 +56,7 @@ class Job:
         self.changed = asyncio.Event()
         self.is_active = mock.Mock(return_value=True)
         self.follow = mock.AsyncMock(side_effect=never)
+        self.wait_until = mock.AsyncMock()
         self._hook_s = hook_s
         now = time.time()
         definition = Definition(JobKind.SCHEDULE, interval_s=PERIOD_S, **options)
@@ -60,8 +69,10 @@ class Job:
         self.lock.lease.expired = asyncio.Event()
         self.clock = mock.Mock(now=time.time, synchronize=mock.AsyncMock())
         self.clock.sleep_until = lambda moment: asyncio.sleep(moment - time.time() + 0.001)
-        spec = JobSpec.checked(self.store, "job", definition, self._function, 5, self._on_failure)
-        self.worker: Any = Worker(spec, self.clock, [])
+        spec = JobSpec.checked(
+            self.store, "job", definition, self._function, 5, self._on_failure, run_at_start
+        )
+        self.worker: Any = Worker(spec, self.clock, Hooks())
         self.worker.versions = self
         self.run_once = ScheduledJob(self.worker).run_once
 
@@ -374,3 +385,14 @@ async def test_a_worker_carries_on_after_an_error_of_the_service(world: World) -
     await job.started()
     await asyncio.sleep(30)
     assert job.outcomes == [RunOutcome.DONE]
+
+
+@simulate(seeds=1)
+async def test_run_at_start_requests_one_run_once_the_job_has_a_state(world: World) -> None:
+    job = Job(run_at_start=True)
+    await job.store.repository.update(lambda state: state.runs.clear())
+    await job.started()
+    await job.store.repository.update(lambda state: setattr(state, "start_requested", 0.0))
+    await asyncio.sleep(30)
+    assert [record.triggered for record in job.store.records] == [True]
+    job.wait_until.assert_awaited_once()

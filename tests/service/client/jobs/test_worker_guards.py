@@ -14,6 +14,7 @@ import pytest
 from quorate import JobKind, RunOutcome
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import worker as worker_module
+from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.repository import JobRepository
 from quorate.service.client.jobs.state import Attempt, Definition, JobState
 from quorate.service.client.jobs.worker import JobSpec, Worker
@@ -84,8 +85,10 @@ def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
         may_end.wait(HANG_S)
 
     async def hold_and_call() -> None:
-        spec = JobSpec.checked(mock.Mock(), "job", Definition(JobKind.SINGLETON), job, TTL_S, None)
-        worker = Worker(spec, mock.Mock(), [])
+        spec = JobSpec.checked(
+            mock.Mock(namespace=""), "job", Definition(JobKind.SINGLETON), job, TTL_S, None, False
+        )
+        worker = Worker(spec, mock.Mock(), Hooks())
         async with worker.hold_lock() as hold:
             await worker.call(hold, mock.Mock())
 

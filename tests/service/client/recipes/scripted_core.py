@@ -65,7 +65,7 @@ class ScriptedCore:
             if self.grant_error is not None:
                 raise self.grant_error
             position = self.positions.pop(0) if self.positions else 0
-            return WriteResult(True, revision=1, lease=LEASE, position=position)
+            return WriteResult(True, revision=1, store_id=3, lease=LEASE, position=position)
 
         return asyncio.create_task(grant())
 

@@ -154,7 +154,7 @@ async def test_a_holder_watches_its_key_and_has_no_token_after_the_release(world
     await contender.release()  # has no effect
     await contender.acquire()
     await asyncio.sleep(1)
-    assert core.watches == 1
+    assert (core.watches, contender.store_id) == (1, 3)
     await contender.release()
     assert contender.token == 0
 

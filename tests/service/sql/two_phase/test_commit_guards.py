@@ -265,3 +265,12 @@ def test_a_transaction_without_a_key_claims_none() -> None:
     tx = Transaction(True)
     tx.run()
     tx.links[0].run.assert_not_called()
+
+
+def test_a_branch_that_is_not_listed_is_waited_for_but_not_taken_over() -> None:
+    """Its own connection may still be committing it."""
+    tx = after_a_failed_commit_of_one_branch(is_listed=False)
+    tx.recovery.delay_s = 60
+    tx.database.has_commit_marker.side_effect = [False, True]
+    tx.run()
+    assert (tx.commit.pending, tx.database.take_over.called) == ([], False)
