@@ -6,13 +6,14 @@ import textwrap
 from collections.abc import Iterable, Iterator
 
 from quorate.kernel import roles_of
-from quorate.workbench.traces.diagram_model import SpaceTime, Step
+from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.explanation import Fact
-from quorate.workbench.traces.handler_source import handler_source
+from quorate.workbench.traces.handler_source import Listing, handler_source
 from quorate.workbench.traces.notation import Slots
 from quorate.workbench.traces.text_diagram import DEPARTURE_MARK, FACT_MARK
 
 RAN_MARK = ">"
+METHODS_SHOWN = 2
 
 
 def explanation_text(diagram: SpaceTime, width: int, with_source: bool = True) -> str:
@@ -43,7 +44,11 @@ def explanation_text(diagram: SpaceTime, width: int, with_source: bool = True) -
             lines += _code(f"  {line[0]}", line[1:], width)
     elif with_source and why.fact_steps:
         index = max(why.fact_steps)
-        lines += _source(diagram.steps[index], index, width, methods_max=2)
+        step = diagram.steps[index]
+        listings = handler_source(step.before, step.event)
+        # Code in other files, such as the harness of a lab, is left to `replay --step`.
+        own = [each for each in listings if each.file == listings[0].file]
+        lines += _source(own[:METHODS_SHOWN], index, width)
     return "\n".join(lines)
 
 
@@ -57,7 +62,7 @@ def step_text(diagram: SpaceTime, index: int, width: int) -> str:
     logs = [row for role in roles_of(step.after) for row in notation.logs(role)] if notation else []
     if logs:
         lines += ["", *_logs(logs, width)]
-    return "\n".join((*lines, *_source(step, index, width)))
+    return "\n".join((*lines, *_source(handler_source(step.before, step.event), index, width)))
 
 
 def _wrap(text: str, width: int, indent: str) -> list[str]:
@@ -87,8 +92,8 @@ def _logs(rows: Iterable[Slots], width: int) -> Iterator[str]:
         yield line
 
 
-def _source(step: Step, index: int, width: int, methods_max: int | None = None) -> Iterator[str]:
-    for place, listing in enumerate(handler_source(step.before, step.event)[:methods_max]):
+def _source(listings: Iterable[Listing], index: int, width: int) -> Iterator[str]:
+    for place, listing in enumerate(listings):
         yield ""
         what = f"Step {index + 1} ran the lines marked {RAN_MARK} of" if place == 0 else "and of"
         yield from _wrap(f"{what} {listing.name} in {listing.file}:", width, "  ")
