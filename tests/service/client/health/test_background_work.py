@@ -86,7 +86,7 @@ WORK: dict[str, Work] = {
 @simulate(seeds=1)
 async def test_a_paused_store_is_reported_and_so_is_its_return(world: World, work: str) -> None:
     start_service(world, ["n1"])
-    client = AsyncClient(timeout=600 if work in ("nightly", "mirror") else 5)
+    client = AsyncClient(timeout=600 if work in ("nightly", "mirror", "lease") else 5)
     with logged_problems() as logged, logged_problems("health_recovery") as recovered:
         async with client, WORK[work](client):
             await asyncio.sleep(8)

@@ -173,14 +173,18 @@ class Renewal:
 
     async def _keep_alive(self) -> bool:
         """Renew the lease once. Returns False if it has expired or the user lacks permission."""
+        effect = "cannot renew the lease"
+        alarm = self._health.start_alarm(effect, lambda: self._store.timeout_message)
         try:
             is_live = await self._store.keep_alive(self._lease_id)
         except ServiceError as error:
             if not self._store.closed:
-                self._health.report_error(error, "cannot renew the lease")
+                self._health.report_error(error, effect)
             if isinstance(error, ACCESS_ERRORS):
                 return False
             raise
+        finally:
+            alarm.cancel()
         if is_live:
             self._health.recover()
         return is_live

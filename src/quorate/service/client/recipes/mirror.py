@@ -11,12 +11,11 @@ from weakref import WeakSet
 from quorate._util import clock
 from quorate._util.fork import this_process
 from quorate.errors import InvalidType, UsageError
-from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError, Unavailable
+from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.core import ClientCore, store_is_temporary
 from quorate.service.client.health.problems import HealthReason
-from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.rpc.watch import WatchSpec
 
 T = TypeVar("T")
@@ -320,21 +319,17 @@ class _Follower(Generic[T]):
             await asyncio.sleep(CONFIRM_S)
             if not self._is_decodable:
                 self._store.health.review()  # logs a reminder when one is due
-            # The client's timeout may be minutes, and an outage must be reported sooner.
-            alarm = self._loop.call_later(STALL_S, self._report_timeout)
+            effect = "may be out of date"
+            alarm = self._connection.start_alarm(effect, lambda: self._store.timeout_message)
             try:
                 await self.confirm()
             except RequestFailed as error:
                 if not self._store.closed:
-                    self._connection.report_error(error, "may be out of date")
+                    self._connection.report_error(error, effect)
             else:
                 self._connection.recover()
             finally:
                 alarm.cancel()
-
-    def _report_timeout(self) -> None:
-        error = Unavailable(self._store.timeout_message)
-        self._connection.report_error(error, "may be out of date")
 
     async def confirm(self) -> None:
         """Confirm with the store that the value is current, and reset its age."""
