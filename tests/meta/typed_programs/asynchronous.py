@@ -48,6 +48,7 @@ async def keys() -> None:
     assert_type(await client.get("colour"), quorate.Item | None)
     assert_type(await client.update("tags", lambda tags: [*tags, "new"], ["old"]), list[str])
     assert_type((await client.mirror("limits/", Limits)).value["uploads"], int)
+    assert_type(client.health().problems[0].reason, quorate.HealthReason)
     assert_type(await client.users.roles(), list[quorate.Role])
     async with client.lease(10) as lease:
         await client.txn(then=[quorate.Key("workers/1").put("busy", lease=lease)])

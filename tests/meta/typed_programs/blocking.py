@@ -67,6 +67,8 @@ def withdraw(t: quorate.Transaction, account: str, amount: int) -> int:
 def changes() -> None:
     assert_type(client.mirror("config/", Settings).value, Settings)
     assert_type(client.mirror("limits/", dict[str, int]).value, dict[str, int])
+    assert_type(client.health(), quorate.Health)
+    assert_type(client.health().problems[0], quorate.HealthProblem)
     with client.watch(start="a", end="n", previous=True) as stream:
         assert_type(stream.poll(1), quorate.Change | None)
         for change in stream:
