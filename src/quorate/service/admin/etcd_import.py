@@ -113,14 +113,17 @@ class EtcdImport:
             await self._write(kv.key, kv.value)
 
     async def _write(self, key: bytes, value: bytes) -> None:
-        expected = None
-        while not await self._target.compare_and_set(key, expected, value):
+        while not await self._target.compare_and_set(key, None, value):
             item = await self._target.get(key)
-            expected = None if item is None else item.value
-            if expected == value:
+            if item is None:
+                continue  # deleted in the meantime
+            if item.value == value:
                 self.report.unchanged += 1
                 return
-            if item is not None and not self._overwrite:
+            if not self._overwrite:
                 self.report.conflicts.append(key)
                 return
+            # `compare_and_set` would keep the old key's lease, and the imported value would expire.
+            await self._target.put(key, value)
+            break
         self.report.copied += 1

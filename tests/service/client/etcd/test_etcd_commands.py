@@ -52,7 +52,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
     command = ["import", etcd.url, "--endpoints", str(tmp_path)]
     with quorate.Client(tmp_path, timeout=60) as target:
         target.put("same", "1")
-        target.put("other", "2")
+        target.put("other", "2", ttl=600)
 
         assert cli.run(command) == 1
         out, err = capsys.readouterr()
@@ -69,7 +69,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         assert "--endpoints" in capsys.readouterr().err
 
         assert cli.run([*command, "ot", "--overwrite"]) == 0
-        assert [item.value for item in target.range()] == [b"1"] * 3
+        assert [(item.value, item.lease) for item in target.range()] == [(b"1", 0)] * 3
 
 
 @run
