@@ -10,7 +10,7 @@ import msgspec
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api import messages
 from quorate.service.api.errors import Compacted
-from quorate.service.api.values import prefix_end
+from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import Channel
@@ -63,6 +63,7 @@ class EtcdImport:
         self.report = ImportReport()
         self._source = source
         self._target = target
+        self._key_bytes_max = messages.KEY_BYTES_MAX - len(qualified_name(target.namespace, ""))
         self._overwrite = overwrite
         self._timeout_s = timeout_s
 
@@ -107,7 +108,7 @@ class EtcdImport:
             report.reserved += 1
         elif kv.lease:
             report.leased += 1
-        elif len(kv.key) > messages.KEY_BYTES_MAX or len(kv.value) > messages.VALUE_BYTES_MAX:
+        elif len(kv.key) > self._key_bytes_max or len(kv.value) > messages.VALUE_BYTES_MAX:
             report.too_large.append(kv.key)
         else:
             await self._write(kv.key, kv.value)

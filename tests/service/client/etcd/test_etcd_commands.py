@@ -11,7 +11,7 @@ import pytest
 import quorate
 from quorate import cli
 from quorate.service.admin import etcd_import
-from quorate.service.api.messages import VALUE_BYTES_MAX
+from quorate.service.api.messages import KEY_BYTES_MAX, VALUE_BYTES_MAX
 from quorate.service.etcd_url import EtcdUrl
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, run
@@ -71,6 +71,10 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         assert cli.run([*command, "ot", "--overwrite"]) == 0
         assert [(item.value, item.lease) for item in target.range()] == [(b"1", 0)] * 3
 
+        etcd.ctl("put", "n" * KEY_BYTES_MAX, "fits only without a namespace")
+        assert cli.run([*command, "n", "--namespace", "billing"]) == 1
+        assert [item.key for item in target.range(prefix="billing/")] == [b"billing/new"]
+
 
 @run
 async def test_an_import_reads_all_pages_at_one_revision(etcd: Etcd) -> None:
@@ -83,7 +87,7 @@ async def test_an_import_reads_all_pages_at_one_revision(etcd: Etcd) -> None:
             copied[key] = value
             return bool(await source.put("k/4", "new"))
 
-        target = mock.Mock(compare_and_set=write)
+        target = mock.Mock(compare_and_set=write, namespace="")
         copy = etcd_import.EtcdImport(
             EtcdUrl.parse(etcd.url), target, overwrite=False, timeout_s=60
         )
