@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import subprocess
 import sys
 from collections import Counter
@@ -16,17 +17,18 @@ from quorate import Code, InvalidArgument, Unsupported
 from quorate.errors import UsageError
 from quorate.kernel import Receive, core
 from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Executed, Group
+from quorate.protocols.pbft.messages import Executed, Group, Ordered
 from quorate.protocols.pbft.state import Operation
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
-from quorate.service.api.pbft.credentials import Responses, replica_group
+from quorate.service.api.pbft.credentials import Responses, agreed_clock, replica_group
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.config import Members, load_config, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
+from quorate.service.replication.pbft.ticker import time_of_day_ms
 from quorate.service.targets.pbft import PbftCluster
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
@@ -50,6 +52,20 @@ async def settled(cluster: Replicas, requests: int) -> None:
     """Wait until every replica has executed this number of requests."""
     while any(server.backend.machine.slot < requests for server in cluster.servers.values()):
         await asyncio.sleep(0.005)
+
+
+@pytest.mark.parametrize(("age_ms", "count"), [(0, 1), (3_600_000, 0)])
+def test_a_new_store_is_logged_once_and_not_when_its_log_is_replayed(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, age_ms: int, count: int
+) -> None:
+    caplog.set_level(logging.INFO, PbftReplicator.__module__)
+    backend = backend_in(tmp_path)
+    stamp = agreed_clock(backend.config).stamp(time_of_day_ms() - age_ms)
+    with mock.patch.object(backend, "status"), mock.patch.object(backend, "checkpoints"):
+        for seq in (1, 2):
+            backend.on_output("n1", Ordered(seq, seq, (), False, stamp))
+    assert backend.machine.store_id
+    assert [record.args for record in caplog.records].count((backend.config.cluster,)) == count
 
 
 @pytest.mark.parametrize("signed", [False, True])

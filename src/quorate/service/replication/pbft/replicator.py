@@ -6,6 +6,7 @@ and bypass the server's handler, because the response of a single replica proves
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable
 
 from msgspec.structs import replace
@@ -30,6 +31,8 @@ from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
 from quorate.service.replication.replicator import NodeSecurity, ProtocolStatus, Replicator
 
+log = logging.getLogger(__name__)
+
 CLIENTS_MAX = 1_000
 DIGEST_BYTES_SHOWN = 16
 
@@ -42,6 +45,7 @@ class PbftReplicator(Replicator):
     def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
         super().__init__(config, make_node)
         self._users_version = 0  # when `on_users_changed` was last called
+        self._started_ms = time_of_day_ms()
         self.access = AccessControl(config.cluster, _root_hash(config), self.machine)
         self.checkpoints = Checkpoints(
             config, self.node, self.machine, self.events, self._on_installed
@@ -128,6 +132,8 @@ class PbftReplicator(Replicator):
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
+            if self._creates_store(output):
+                log.info("created a new, empty store for the cluster %s", self.config.cluster)
             results = self.executor.execute_batch(output)
             if self.invariants is not None:
                 self.invariants.after_entry()
@@ -143,6 +149,13 @@ class PbftReplicator(Replicator):
             self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))
         elif type(output) is StateNeeded:
             self.checkpoints.restore(output)
+
+    def _creates_store(self, batch: Ordered) -> bool:
+        """Whether a batch is the store's first, and was proposed since this process started."""
+        # A replica that restarts before the first checkpoint executes the first batch again. If it
+        # logged a new store then, the operator would conclude that the data had been lost.
+        is_recent = batch.stamp is not None and batch.stamp.time_ms >= self._started_ms
+        return is_recent and not self.machine.store_id
 
     def _tick(self) -> None:
         """Request an empty operation, so that the agreed time advances."""
