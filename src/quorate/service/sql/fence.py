@@ -78,7 +78,7 @@ def fence(connection: Any, lock: Fenceable) -> Any:
     With an asynchronous connection, write `await fence(connection, lock)`. If a task forgets the
     `await`, it is cancelled before it can commit, and an error is logged.
 
-    The transaction locks one row for the lock, so successive holders of the same lock wait for each
+    The transaction locks the rows of the lock, so successive holders of the same lock wait for each
     other. If one hangs, the next waits until the database ends the hung transaction, as PostgreSQL
     does after `idle_in_transaction_session_timeout`.
 
