@@ -51,7 +51,7 @@ def test_all_namespaces_share_the_decisions_of_two_phase_commit() -> None:
     assert KeyMapping("billing").to_store(key) == key
 
 
-@pytest.mark.parametrize("namespace", ["a/b", "a b", "ä", "quorate", "x" * 65, "a\n"])
+@pytest.mark.parametrize("namespace", ["a/b", "a b", "ä", "quorate", "x" * 65, "a\n", "-a"])
 def test_an_invalid_namespace_is_rejected(namespace: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(InvalidValue, match="namespace"):
         AsyncClient("host", namespace=namespace)

@@ -48,8 +48,8 @@ def checked_namespace(namespace: str, source: str = "namespace") -> str:
     # A slash is not allowed, so that no namespace contains the keys of another.
     if as_str(namespace, source) and not re.fullmatch(r"\w[\w.-]{0,63}", namespace, re.ASCII):
         raise InvalidValue(
-            f"{source} must be 1 to 64 letters, digits or characters from '_.-', "
-            f"got {namespace[:80]!r}"
+            f"{source} must be 1 to 64 letters, digits or characters from '_.-', and must not "
+            f"start with '.' or '-', got {namespace[:80]!r}"
         )
     if namespace == "quorate":
         raise InvalidValue(f"{source} must not be 'quorate', which is reserved; choose another")
