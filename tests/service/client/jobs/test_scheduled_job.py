@@ -286,3 +286,21 @@ async def test_workers_that_start_together_share_one_run_at_start(world: World) 
     office.hire("w5", **options)
     await asyncio.sleep(4)
     assert len(office.started) == 2
+
+
+@simulate(seeds=1)
+async def test_runs_in_two_namespaces_have_different_ids(world: World) -> None:
+    Office(world)
+    ids: list[str] = []
+    clients = [AsyncClient(ENDPOINTS, namespace=name) for name in ("staging", "live")]
+    for client in clients:
+
+        @client.every(PERIOD_S)
+        async def report(run: JobRun) -> None:
+            ids.append(run.id)
+
+    async with clients[0].lifespan(), clients[1].lifespan():
+        await asyncio.sleep(2 * PERIOD_S)
+        oldest = [(await client.jobs.runs("report"))[-1].id for client in clients]
+    assert [each.partition("/")[0] for each in oldest] == ["staging", "live"]
+    assert set(oldest) <= set(ids)

@@ -14,6 +14,7 @@ import time
 from datetime import datetime
 
 from quorate.service.api.errors import LockLost, ServiceError
+from quorate.service.api.values import qualified_name
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.context import JobRun, StopReason
 from quorate.service.client.jobs.invocation import describe
@@ -56,7 +57,7 @@ class ScheduledJob:
             if run.attempt is not None and run.attempt.token == hold.token:
                 await self._attempt(hold, run)
             else:
-                log.error("job %r: run %s failed: %s", self._name, run.id(self._name), WORKER_LOST)
+                log.error("job %r: run %s failed: %s", self._name, self._id_of(run), WORKER_LOST)
                 await self._worker.report_failure(self._context(hold, run), LockLost(WORKER_LOST))
 
     async def _request_run_at_start(self, defined_at: float) -> None:
@@ -99,10 +100,13 @@ class ScheduledJob:
             state.finish(run, RunOutcome.FAILED, WORKER_LOST, now)
         return run
 
+    def _id_of(self, run: Run) -> str:
+        return run.id(qualified_name(self._worker.spec.lock.store.namespace, self._name))
+
     def _context(self, hold: LockHold, run: Run) -> JobRun:
         return JobRun(
             hold.signal,
-            id=run.id(self._name),
+            id=self._id_of(run),
             scheduled=datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone),
             attempt=run.attempts,
         )

@@ -19,6 +19,7 @@ import msgspec
 from quorate._util.backoff import Backoff
 from quorate.errors import InvalidValue
 from quorate.service.api.errors import LockLost
+from quorate.service.api.values import qualified_name
 from quorate.service.client.jobs.schedule import (
     DAY_S,
     IntervalSchedule,
@@ -132,7 +133,7 @@ class Run(msgspec.Struct, omit_defaults=True):
         return self.started is None and not self.trigger
 
     def id(self, job: str) -> str:
-        """The idempotency key of the run: the same for every attempt, and unique to the run."""
+        """The id of this run of `job`; see `JobState.id_of`."""
         time = as_datetime(self.scheduled).replace(tzinfo=None)
         precision = "milliseconds" if time.microsecond else "seconds" if time.second else "minutes"
         suffix = f"/{self.trigger}" if self.trigger else ""
@@ -158,6 +159,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         recorded: How many records have been written.
         new_records: The records that are to be written with this state. Never stored in it.
         start_requested: When a starting worker last requested a run; see `request_at_start`.
+        namespace: The namespace of the worker that created the job; "" if it had none.
     """
 
     name: str
@@ -175,6 +177,13 @@ class JobState(msgspec.Struct, omit_defaults=True):
     recorded: int = 0
     new_records: list[RunRecord] = []
     start_requested: float = 0.0
+    namespace: str = ""
+
+    def id_of(self, run: Run) -> str:
+        """The idempotency key of a run: the same for every attempt, and unique to the run."""
+        # Staging and production both run "invoices" at 03:00, and may share an inbox table or a
+        # payment account. With equal ids, the later run would be dropped as a duplicate.
+        return run.id(qualified_name(self.namespace, self.name))
 
     # Changes by operators and deployments.
 
@@ -273,7 +282,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def _skip(self, times: Iterable[float], last: float, reason: str, now: float) -> None:
         counted = list(islice(times, COUNT_MAX))
         record = RunRecord(
-            id=Run(counted[0]).id(self.name),
+            id=self.id_of(Run(counted[0])),
             scheduled=as_datetime(counted[0]),
             ended=as_datetime(now),
             outcome=RunOutcome.SKIPPED,
@@ -365,7 +374,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.runs.remove(run)
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         record = RunRecord(
-            id=run.id(self.name),
+            id=self.id_of(run),
             scheduled=as_datetime(run.scheduled),
             started=as_datetime(run.started),
             ended=as_datetime(now),

@@ -159,7 +159,14 @@ class JobVersions:
         if seen is None:
             now = self._clock.now()
             await self._repository.create(
-                JobState(self._job, mine.definition, mine.generation, now, now)
+                JobState(
+                    self._job,
+                    mine.definition,
+                    mine.generation,
+                    now,
+                    now,
+                    namespace=self._store.namespace,
+                )
             )
             return
 
