@@ -141,7 +141,7 @@ class HealthRegistry:
             # This is a warning because Python hides lower levels by default. The log's last word
             # would otherwise be that the work has stopped.
             log.warning(
-                "%s: recovered after %.0f s [%s]",
+                "%s: recovered, %.0f s after the problem was noticed [%s]",
                 topic[0],
                 max(time.time() - first.since.timestamp(), 0),
                 problem.reason,
