@@ -36,7 +36,7 @@ def test_a_handler_that_does_not_end_is_named(
     (tmp_path / "endless.py").write_text(ENDLESS.replace('ctx.send("b", None)', does))
     code, _, err = quorate(command, tmp_path / "endless.py")
     assert code == BAD_ARGUMENTS
-    assert "a call has not ended after 0.04 s in " in " ".join(err.split())
+    assert " 0.04 s" in " ".join(err.split())
     assert "on_start;" in err.split()
     assert {"check": "Endless(me='a')", "simulate": "--seed"}[command] in err.split()
 

@@ -114,7 +114,7 @@ def test_a_process_refuses_an_event_without_an_address() -> None:
 
 
 def test_roles_that_send_to_each_other_without_end_are_a_bug() -> None:
-    with pytest.raises(ProtocolBug, match=r"process n\b"):
+    with pytest.raises(ProtocolBug, match=r"\bn\b"):
         Process("n", (Restless("r"),)).step(For("r", Receive("x", Ask(1))))
 
 

@@ -46,7 +46,7 @@ def test_messages_of_other_protocols_come_last() -> None:
         (lambda: configured(lambda: None, {}), "World.*None"),  # type: ignore[arg-type, return-value]
         (lambda: configured(lambda: World(processes=(), properties=()), {}), "processes"),
         (lambda: build_world("paxos", mutant="none"), "mutant 'none'"),
-        (lambda: build_world("paxos", "small", mutant="forgets_vote"), "a world of its own"),
+        (lambda: build_world("paxos", "small", mutant="forgets_vote"), "forgets_vote .*'small'"),
     ],
 )
 def test_an_unknown_name_is_rejected_with_suggestions(call: Any, message: str) -> None:

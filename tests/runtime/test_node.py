@@ -539,7 +539,7 @@ def test_a_recording_that_begins_with_recovery_verifies_and_an_altered_one_does_
     assert merge([load_recording(path)]).departure == (
         0,
         2,
-        "its effects differ from those recorded",
+        "the step's effects differ from those recorded",
     )
 
 

@@ -227,7 +227,7 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
     other = re.sub(r'"slot":\d+', '"slot":99', lines[at])
     found = departure([*lines[:at], other, *lines[at + 1 :]])
     assert found[:2] == (follower, at)  # the header is line 0
-    assert found[2].startswith(f"nobody had sent that to {follower}")
+    assert found[2].startswith(f"the message to {follower} ")
     # Without the proposal, the follower can neither have accepted the value nor have reported it on
     # hearing that it was chosen. Either may come first.
     accept = json.loads(lines[at])["event"]

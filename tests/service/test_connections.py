@@ -179,7 +179,7 @@ def test_a_program_that_names_no_cluster_uses_the_simulated_one() -> None:
     async def scenario(world: World) -> None:
         start_service(world, ("one",))
         assert await world.host("app").run(program, None) == 1
-        with pytest.raises(Unavailable, match="Unix sockets"):
+        with pytest.raises(Unavailable, match="Unix"):
             await world.host("app").run(program, "./folder")  # no real process is started
 
     simulate(scenario, seeds=1)

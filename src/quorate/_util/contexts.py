@@ -27,4 +27,8 @@ def needs_with(function: Callable[P, T]) -> Callable[P, T]:
 
 def _warn_if_unused(name: str, block: Generator[None]) -> None:
     if inspect.getgeneratorstate(block) == inspect.GEN_CREATED:
-        warnings.warn(f"`{name}` does nothing without `with`", RuntimeWarning, stacklevel=3)
+        warnings.warn(
+            f"`{name}` has no effect unless it is used in a `with` statement",
+            RuntimeWarning,
+            stacklevel=3,
+        )

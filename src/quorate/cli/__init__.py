@@ -135,7 +135,7 @@ def _check_no_options_are_consumed(command: Any, arguments: list[str]) -> None:
     others = [word for word in arguments if word not in HELP_FLAGS]
     words = command.make_context("quorate", others, resilient_parsing=True).params["command"]
     if words and [*words] != arguments[-len(words) :]:
-        raise UsageError(f"Put -- before the command to pass options to it: -- {words[0]} …")
+        raise UsageError(f"options for the command must follow '--', as in: -- {words[0]} ...")
 
 
 def _with_advice(message: str, command: Any, has_separator: bool) -> str:
@@ -143,7 +143,9 @@ def _with_advice(message: str, command: Any, has_separator: bool) -> str:
     is_unknown_option = "No such option" in message
     if is_unknown_option and not has_separator:
         what = (
-            "the command that it belongs to" if _runs_a_program(command) else "it if it is a value"
+            "the command that it belongs to"
+            if _runs_a_program(command)
+            else "a value that starts with a hyphen"
         )
         message = f"{message.rstrip('.')}. Put -- before {what}."
     takes_settings = any("--set" in parameter.opts for parameter in command.params)

@@ -48,7 +48,7 @@ class _Sampler:
         if call is not None and all(call is earlier for earlier in self._last_calls):
             code = frames[0].f_code
             where = f"{code.co_filename}, line {frames[0].f_lineno}, in {code.co_name}"
-            raise _Hang(f"a call has not ended after {2 * INTERVAL_S:g} s in {where}")
+            raise _Hang(f"call timed out after {2 * INTERVAL_S:g} s in {where}")
         self._last_calls = (call, self._last_calls[0])
 
 

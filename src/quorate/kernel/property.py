@@ -146,7 +146,11 @@ def truth(name: str, answer: object) -> bool:
     if many or isinstance(answer, Iterator | Awaitable) or callable(answer):
         raise UsageError(
             f"property {name!r} must return a bool, got {type(answer).__name__} (always true): "
-            + ("call it" if callable(answer) else "use all(…) or any(…)")
+            + (
+                "add the parentheses to call the function"
+                if callable(answer)
+                else "use all(…) or any(…)"
+            )
         )
     return bool(answer)
 

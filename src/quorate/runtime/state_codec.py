@@ -155,7 +155,9 @@ class Image:
             name = (entry.role, entry.field)
             codec = self._codecs.get(name)
             if codec is None:
-                raise _other_version(f"{self._initial.me} has no {entry.field!r} of {entry.role!r}")
+                raise _other_version(
+                    f"unknown field {entry.field!r} of role {entry.role!r} in {self._initial.me}"
+                )
             value = codec.value.decode(entry.value)
             if codec.removed is None:
                 self._values[name] = value

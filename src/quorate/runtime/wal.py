@@ -459,9 +459,9 @@ class Wal:
     def _check_owner(self, header: wal_segment.SegmentHeader) -> None:
         if (header.node, header.cluster) != (self._node, self._cluster):
             raise UsageError(
-                f"{self._directory} belongs to node {header.node!r} of cluster {header.cluster!r}, "
-                f"not to node {self._node!r} of cluster {self._cluster!r}; use another directory, "
-                "or move this one and its .used file away"
+                f"{self._directory} belongs to node {header.node!r} of cluster "
+                f"{header.cluster!r}, not to node {self._node!r} of cluster {self._cluster!r}; "
+                "use another directory, or move this one and its .used file elsewhere"
             )
 
 

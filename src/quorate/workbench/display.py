@@ -58,8 +58,8 @@ TraceFile = Annotated[
         "--trace",
         metavar="FILE",
         callback=_trace_file,
-        help="Write the trace to this file. Its name sets the format: .html, .txt, .shiviz, .edn, "
-        ".history.jsonl, .chrome.json, .mmd, or .json, which can be replayed.",
+        help="Write the trace to this file. The extension selects the format: .html, .txt, "
+        ".shiviz, .edn, .history.jsonl, .chrome.json, .mmd, or .json, which can be replayed.",
     ),
 ]
 

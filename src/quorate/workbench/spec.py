@@ -307,8 +307,8 @@ class Property(Declaration):
     def __call__(self, /, *arguments: Any, **given: Any) -> Any:
         if self.source is not None:
             raise UsageError(
-                "a leads_to property cannot be called, because it is about whole runs: call one of "
-                "its two predicates"
+                "a leads_to property is not callable, because it applies to whole runs: call one "
+                "of its two predicates"
             )
         return super().__call__(*arguments, **given)
 

@@ -56,7 +56,7 @@ def test_a_worker_runs_jobs_logs_with_times_and_stops_in_order(kind: str, spawn:
         ("absent.jobs:q", "'absent.jobs' in"),
         ("broken:q", "'broken': No module named 'absent'"),
         ("jobless:client", "jobless:q"),
-        ("jobless:q", "jobless:q has no jobs"),
+        ("jobless:q", "cron()"),
     ],
 )
 def test_a_wrong_target_is_explained(quorate: Quorate, target: str, message: str) -> None:
@@ -69,7 +69,7 @@ def test_a_wrong_target_is_explained(quorate: Quorate, target: str, message: str
 
 
 @pytest.mark.parametrize(
-    ("argument", "message"), [("", "spaced:q has no jobs"), ("namespace='a'", "--namespace")]
+    ("argument", "message"), [("", "cron()"), ("namespace='a'", "--namespace")]
 )
 def test_the_namespace_reaches_the_client_or_is_rejected(
     quorate: Quorate, argument: str, message: str, monkeypatch: pytest.MonkeyPatch

@@ -425,7 +425,7 @@ def test_a_history_that_needs_the_ends_of_writes_is_not_called_violated(
         recorder.ok(1, 3)
     recorder.write(tmp_path / "late")
     assert run(["check-history", str(tmp_path / "late"), "--model", "register"]) == BAD_ARGUMENTS
-    assert 'the value of each write must be in its "invoke"' in refusal(capsys)
+    assert re.search('write .*"invoke"', refusal(capsys))
 
 
 def test_files_of_several_recorders_can_be_concatenated(tmp_path: Path) -> None:

@@ -53,7 +53,7 @@ def test_the_output_says_whether_times_or_lines_determine_the_order(
     timed = [json.dumps(line | {"time": at}) for line, at in zip(lines, times, strict=True)]
     (tmp_path / "h").write_text("\n".join(timed))
     run(["check-history", str(tmp_path / "h"), "--model", "register"])
-    assert f"the order of {counts} counts" in capsys.readouterr().err
+    assert f"operations by {counts[:-1]}" in capsys.readouterr().err
 
 
 def test_no_advice_is_searched_for_after_the_time_limit(

@@ -143,7 +143,7 @@ def test_a_list_in_a_message_is_also_refused_by_the_simulator(tmp_path: Path) ->
     text = PROTOCOL.replace("PEERS", "NAMES").replace("    pass", "    hops: tuple[int, ...]")
     path.write_text(text.replace("Tell()", "Tell([1, 2])"))
     with (
-        pytest.raises(UsageError, match=r"root Tell.*\[1, 2\].*use tuple, frozenset or Map"),
+        pytest.raises(UsageError, match=r"root Tell.*\[1, 2\].*frozenset"),
         comparing_processes(Task(protocol=str(path))),
     ):
         pass

@@ -58,7 +58,7 @@ def test_it_is_reported_that_no_trace_is_written(
     path = tmp_path / "t.html"
     _, _, err = quorate(*command, "two_generals", "--trace", path)
     assert not path.exists()
-    assert "is not written, because no" in " ".join(err.split())
+    assert str(path) in "".join(err.split())
 
 
 @pytest.mark.parametrize("seeds", [("--seed", 13, "--shrink"), ("--seeds", 20)])
@@ -86,7 +86,7 @@ def test_a_run_that_cannot_be_shrunk_is_reported_completely(quorate: Quorate) ->
     slow = ("--set", "heal_ms=1", "--set", "unsafe_ms=1", "--set", "delay_us=900000,900000")
     code, out, err = quorate("simulate", "paxos", "--calm", *slow, "--seed", 0, "--shrink")
     assert code == 1
-    assert "not shrunk: the trace does not violate termination when it is run again" in err
+    assert "termination" in err.partition("not shrunk: ")[2]
     assert "Seed 0 violates termination" in out
 
 

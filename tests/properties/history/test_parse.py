@@ -193,7 +193,7 @@ def test_an_invalid_history_is_refused_with_the_line(
 def test_the_end_of_an_operation_must_match_its_beginning(tmp_path: Path) -> None:
     begin = '{"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}\n'
     for end in ('"f": "read"', '"f": "write", "key": "y"'):
-        with pytest.raises(UsageError, match=r"entry 2: process 0 .*'.*'.*'(write|x)'"):
+        with pytest.raises(UsageError, match=r"entry 2: .*'.*'.* process 0 .*'(write|x)'"):
             read(tmp_path, f'{begin}{{"process": 0, "type": "ok", {end}}}')
     [operation] = read(tmp_path, f'{begin}{{"process": 0, "type": "ok"}}')
     assert operation.returned == 2
@@ -313,12 +313,12 @@ def test_values_of_independent_keys_are_split_into_key_and_value(tmp_path: Path)
 @pytest.mark.parametrize(
     ("call", "end", "said"),
     [
-        ('"arg": 1', '"result": null', 'no invoke has a "value": rename "arg" to that'),
-        ('"value": 1', '"result": 2', 'no ok has a "value": rename "result" to that'),
+        ('"arg": 1', '"result": null', 'invoke .*"arg" .*"value"'),
+        ('"value": 1', '"result": 2', 'ok .*"result" .*"value"'),
         (
             '"value": 1, "object": "x"',
             '"object": "x"',
-            'no invoke has a "key": rename "object" to that',
+            'invoke .*"object" .*"key"',
         ),
         ('"value": 1, "result": null', '"value": 2, "key": null', ""),
         ('"value": 1, "key": "x"', '"value": 2', ""),

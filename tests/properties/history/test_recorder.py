@@ -94,7 +94,7 @@ def test_in_a_report_different_values_look_different(written: object, seen: obje
         ('{"process": 0, "f": "read"}', "line 1: .*`type`"),
         ("0\t:invoke\t:cas\t[1 2", "line 1: "),
         ("0\t:invoke\t:cas\t1]", r"line 1: .*'\]'"),
-        ('{"process": 0, "type": "ok", "f": "read"}', r"entry 1: process 0 .*\(ok\)"),
+        ('{"process": 0, "type": "ok", "f": "read"}', r"entry 1: .*\(ok\).* process 0 "),
         (
             '{"process": 0, "type": "invoke", "f": "read"}\n'
             '{"process": 0, "type": "invoke", "f": "write"}',

@@ -68,7 +68,7 @@ def test_a_full_disk_leaves_neither_a_part_of_a_backup_nor_a_part_of_a_folder(
     file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with mock.patch.object(Disk, "sync", side_effect=OSError(errno.ENOSPC, "No space left")):
-        with pytest.raises(UsageError, match=f"the backup to {file.parent}: No space left"):
+        with pytest.raises(UsageError, match=f"{file.parent}: No space left"):
             save_store(StateMachine(), "orders", file.with_name("another"))
         assert run(["restore", str(file), str(file.with_name("folder"))]) == BAD_ARGUMENTS
     assert "folder: No space left" in " ".join(capsys.readouterr().err.split())

@@ -238,7 +238,7 @@ async def test_a_watch_that_falls_behind_the_history_says_so_or_resynchronizes()
         leader.apply(put)
     client.catch_up()
     assert (await strict.next()).revision == 1
-    with pytest.raises(Compacted, match="after revision 1 "):
+    with pytest.raises(Compacted, match="revision 1 "):
         await strict.next()
     snapshot = lenient.changes[-1]
     assert (snapshot.is_snapshot, snapshot.revision, len(snapshot.events)) == (True, 20, 20)

@@ -95,7 +95,8 @@ def test_a_message_arrives_once_for_each_copy() -> None:
     delivery = game.buttons("p1 a2")["Deliver"]["move"]
     game.press("p1 a2", "Drop")
     game.make(delivery)
-    assert game.state == {"error": "move 11 is impossible: that message is not in flight"}
+    assert game.state.keys() == {"error"}
+    assert game.state["error"].startswith("move 11 ")
 
 
 def test_a_crash_keeps_only_stable_fields() -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import msgspec
 import pytest
 
@@ -120,7 +122,7 @@ def test_a_late_message_is_overtaken_unless_the_link_is_ordered() -> None:
     ],
 )
 def test_a_fault_that_never_happens_is_refused(fault: Fault) -> None:
-    with pytest.raises(UsageError, match="this fault never happened"):
+    with pytest.raises(UsageError, match=re.escape(str(fault))):
         ran(fault)
 
 

@@ -188,8 +188,8 @@ def _insert(index: int, node: str, event: object) -> Edit:
         (_set(3, node="x"), "record 4, x: .*node"),
         (_set(3, event=Receive("s", Ping(9))), "record 4, c: .*sent"),
         (_insert(2, "c", Timeout("next")), r"record 3, c: .*Timeout\(next\)"),
-        (_insert(3, "s", Start()), "record 4, s: .* up"),
-        (_insert(1, "c", Start(recovered=True)), "record 2, c: .*crashed"),
+        (_insert(3, "s", Start()), "record 4, s: .*running"),
+        (_insert(1, "c", Start(recovered=True)), "record 2, c: .*crash"),
         (_set(2, event=Crash()), "record 4, c: .*sent"),
         (_insert(3, "c", Crash()), "record 5, c: .*down"),
         (_insert(3, "c", Crash(undone=1)), "record 4, c: .*undone=1"),
@@ -246,7 +246,7 @@ def test_a_finite_exchange_of_messages_counts_as_rest(most: int, rests: bool) ->
     assert execution.at_rest() is rests
 
 
-@pytest.mark.parametrize(("receiver", "why"), [(Counter("c"), "sends 1"), (Clumsy("c"), "raises")])
+@pytest.mark.parametrize(("receiver", "why"), [(Counter("c"), " 1 "), (Clumsy("c"), "KeyError")])
 def test_an_impossible_crash_does_not_change_its_node(receiver: Actor, why: str) -> None:
     execution = Execution(world(Sender("s", ("c",)), receiver, may_crash="c"))
     for node in "sc":

@@ -130,7 +130,7 @@ def test_the_same_recording_twice_is_rejected() -> None:
     trace = run(of).trace
     assert trace is not None
     parts = apart(of.processes, trace, {})
-    with pytest.raises(UsageError, match="of s "):
+    with pytest.raises(UsageError, match=r"\bs:"):
         merge([parts[0], parts[0]])
     with pytest.raises(UsageError, match="recording"):
         merge([])
@@ -169,7 +169,7 @@ def test_a_changed_or_missing_step_is_found() -> None:
         at = sum(where == number for where, _ in places)
         places.append((number, at))
         found = departure(number, at, msgspec.structs.replace(record, digest="other"))
-        assert found == (number, at, "its effects differ from those recorded")
+        assert found == (number, at, "the step's effects differ from those recorded")
     messages = build_diagram(trace, processes).messages
     last = {record.node: at for at, record in enumerate(trace.records)}
     missed = 0

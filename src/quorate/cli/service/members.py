@@ -135,7 +135,8 @@ def replace_command(
         credentials = target.connection_string().credentials
         if config.tls is not None and not credentials.uses_tls:
             raise UsageError(
-                "this cluster uses TLS: set QUORATE to its connection string. Nothing was changed"
+                "cluster uses TLS, so QUORATE must be set to its connection string; nothing was "
+                "changed"
             )
     with exit_on_service_error(endpoints or str(file)):
         survivor = _check_replaceable(node, config, more_endpoints, credentials)
@@ -193,15 +194,19 @@ def _check_replaceable(
     reports = asyncio.run(reports_by_node(target))
     own = reports.pop(node, None)
     if own is not None and own.leads:
-        raise UsageError(f"{node} is the running leader: stop it first. Nothing was changed")
+        raise UsageError(
+            f"cannot replace {node} while it is running as the leader; stop it first. Nothing was "
+            "changed"
+        )
     survivor = _leader(reports)
     if survivor is None and _all_wait_for(node, reports):
         survivor = next(iter(reports.values()), None)
     if survivor is None:
         raise UsageError(
-            f"the members other than {node} have no leader, so they may lack data that {node} has: "
-            "start them first, or specify others with --endpoints. If a majority of the disks is "
-            "permanently lost, see --survivor in `quorate backup --help`. Nothing was changed"
+            f"cannot replace {node}: the other members have no leader, and may lack data that "
+            f"{node} has; start them first, or specify others with --endpoints. If a majority of "
+            "the disks is permanently lost, see --survivor in `quorate backup --help`. Nothing "
+            "was changed"
         )
     if node not in survivor.members:
         raise UsageError(f"{node} is no longer a member: add it again with `quorate member add`")

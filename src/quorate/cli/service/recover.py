@@ -44,7 +44,7 @@ def recover_command(
     try:
         checkpoint, unaware = asyncio.run(_recover(steps, node, directory, timeout))
     except RequestFailed as error:
-        return fail(f"{error}. The recovery is not complete: run it again", UNAVAILABLE)
+        return fail(f"recovery is incomplete: {error}; run the command again", UNAVAILABLE)
     epoch = files.members.epoch
     if json:
         terminal.print_json({"epoch": epoch, "checkpoint": checkpoint, "unaware": unaware})

@@ -52,13 +52,13 @@ def worker_command(
     client = _import_client(target)
     if namespace not in (None, client.namespace):
         raise UsageError(
-            f"{target} has the namespace {client.namespace!r}, not {namespace!r}: remove either "
-            "--namespace or the client's own setting"
+            f"--namespace {namespace!r} conflicts with the namespace {client.namespace!r} of "
+            f"{target}; remove one of the two settings"
         )
     if runner_of(async_client_of(client)).is_empty:
         raise UsageError(
-            f"{target} has no jobs: decorate a function with its `singleton`, `cron` or `every`, "
-            "or specify the module that does"
+            f"no jobs found in {target}; register one with its singleton(), cron() or every() "
+            "decorator, or specify the module that does"
         )
     logging.basicConfig(level=log_level.upper(), format=LOG_FORMAT)
     try:
@@ -105,6 +105,6 @@ def _import_client(target: str) -> Client | AsyncClient:
     if name not in clients:
         found = " or ".join(f"{module_name}:{each}" for each in clients)
         advice = f"try {found}" if found else "create one at the top level of the module"
-        raise UsageError(f"{target} is not a quorate.Client or AsyncClient: {advice}")
+        raise UsageError(f"{target} must be a quorate.Client or AsyncClient; {advice}")
     client: Client | AsyncClient = clients[name]
     return client

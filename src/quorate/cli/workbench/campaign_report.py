@@ -56,7 +56,8 @@ def run_and_report(
             print_shrunk(shrunk, path)
     if path is not None and not any(result.failures for _, result in results):
         terminal.warn(
-            f"{path} is not written, because no seed fails; --seed N writes the trace of any seed"
+            f"{path} was not written, because no seed failed; use --seed N to write the trace of "
+            "any seed"
         )
     return _exit_code(results)
 

@@ -44,14 +44,15 @@ MemoryMax = Annotated[
 Reduce = Annotated[
     bool,
     typer.Option(
-        "--reduce", help="Merge states that no property can tell apart, which leaves far fewer."
+        "--reduce",
+        help="Reduce the state space by merging states that no property can distinguish.",
     ),
 ]
 Engine = Annotated[
     str,
     typer.Option(
         metavar="NAME",
-        help="The search engine: numpy is faster, plain is simpler, and auto chooses.",
+        help="The search engine: numpy is faster, plain is simpler, and auto selects one.",
     ),
 ]
 
@@ -67,7 +68,10 @@ def check_command(
         int | None, typer.Option(min=0, help="The maximum number of crashes. Default: the world's.")
     ] = None,
     symmetry: Annotated[
-        bool, typer.Option("--symmetry", help="Treat interchangeable nodes as the same.")
+        bool,
+        typer.Option(
+            "--symmetry", help="Use symmetry reduction: treat interchangeable nodes as identical."
+        ),
     ] = False,
     reduce: Reduce = False,
     mutant: display.MutantName = None,
@@ -82,10 +86,11 @@ def check_command(
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
-    """Explore every schedule of a protocol. A violation is shown with a shortest trace.
+    """Model-check a protocol: explore every schedule, and show a shortest trace of a violation.
 
-    With --mutants, the exit code is 0 if each is caught by the expected property, 1 if one survives
-    or breaks another property first, and 2 if a limit leaves one unknown.
+    With --mutants, the exit code is 0 if every mutant violates the expected property, 1 if a mutant
+    survives or violates another property first, and 2 if a search limit was reached before a
+    verdict.
     """
     limits = {
         "states_max": states_max,

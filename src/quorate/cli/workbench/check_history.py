@@ -68,14 +68,18 @@ ModelName = Annotated[
 Isolation = Annotated[
     str | None,
     typer.Option(
-        metavar="LEVEL", help=f"For transactions: {', '.join(LEVELS)}. Default: {STRICTEST}."
+        metavar="LEVEL",
+        help=f"The isolation level to check: {', '.join(LEVELS)}. Default: {STRICTEST}.",
     ),
 ]
 Initial = Annotated[
-    str | None, typer.Option(metavar="VALUE", help="The initial value of registers; default: nil.")
+    str | None, typer.Option(metavar="VALUE", help="The initial value of registers. Default: nil.")
 ]
 Independent = Annotated[
-    bool | None, typer.Option(help="Whether each value is [key value]; default: detected.")
+    bool | None,
+    typer.Option(
+        help="Treat each value as a pair [key value]. Default: detected from the history."
+    ),
 ]
 
 
@@ -96,15 +100,19 @@ def history_command(
     ] = False,
     sequential: Annotated[
         bool,
-        typer.Option("--sequential", help="Check only sequential consistency, of a register."),
+        typer.Option(
+            "--sequential",
+            help="Check a register for sequential consistency instead of linearizability.",
+        ),
     ] = False,
     json: terminal.Json = False,
 ) -> int:
-    """Check whether a history of concurrent clients is linearizable, or its transactions isolated.
+    """Check a history of concurrent operations for linearizability or transaction isolation.
 
-    FILE comes from Jepsen, or has a line for the start and the end of each operation: {"process":
-    0, "type": "invoke", "f": "write", "value": 3}, and then the same with "type" ok, fail or info
-    (unknown), and the result as "value". If there are several objects, "key" names one.
+    FILE is a Jepsen history, or JSON lines with two entries for each operation. The invocation
+    looks like {"process": 0, "type": "invoke", "f": "write", "value": 3}. The completion has the
+    "type" ok, fail or info (outcome unknown), and the result as its "value". In a history of
+    several objects, "key" names the object.
     """
     began = time.perf_counter()
     if model in TRANSACTION_MODELS:
@@ -150,10 +158,10 @@ def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
     entries = read_entries(history, independent)
     timed = [(entry.process, entry.time) for entry in entries]
     if why := why_times_are_ignored(timed):
-        terminal.warn(f"quorate: the order of lines counts, not that of their times, because {why}")
+        terminal.warn(f"quorate: ordering operations by line, not by timestamp, because {why}")
     elif not isinstance(positions(timed), range):
         terminal.warn(
-            "quorate: the order of times counts, not that of lines: if clients ran on several "
+            "quorate: ordering operations by timestamp, not by line: if clients ran on several "
             "hosts, the verdict is only as reliable as their clocks"
         )
     return entries
@@ -202,7 +210,8 @@ def _require_arguments(operations: Sequence[Operation]) -> None:
         ends = {type(op.result) for op in some} - {NoneType, bool, type(UNKNOWN)}
         if ends and all(op.argument is None for op in some):
             raise UsageError(
-                f'the value of each {name} must be in its "invoke", not only in its "ok"'
+                f'the value of each {name} operation must be in its "invoke" entry, not only in '
+                'its "ok" entry'
             )
 
 
@@ -287,7 +296,7 @@ def _load_model(file: str, name: str) -> Model:
     if not isinstance(found, Model):
         models = [key for key, value in vars(module).items() if _is_model_class(value)]
         raise UsageError(
-            f"no model {name} in {file}; a model is a subclass of "
+            f"model {name} not found in {file}; a model must be a subclass of "
             f"quorate.workbench.history.Model. Choose from: {', '.join(models) or 'none'}"
         )
     return found
@@ -309,11 +318,13 @@ def _wrong_model_error(model: Model | None, operations: Sequence[Operation]) -> 
         fitting += TRANSACTION_MODELS
     hint = " or ".join(fitting) or "FILE.py:Name, a model of your own"
     if model is None:
-        return UsageError(f"--model is missing; try --model {hint}")
+        return UsageError(f"--model is required; try --model {hint}")
     lacking = min({op.name for op in _translated(model, operations)} - set(model.operations))
     if not lacking:
-        return UsageError(f'a call has no "f", which names the operation; try --model {hint}')
-    return UsageError(f"{model.name} has no operation {lacking!r}; try --model {hint}")
+        return UsageError(f'each entry must name its operation in "f"; try --model {hint}')
+    return UsageError(
+        f"model {model.name} does not support the operation {lacking!r}; try --model {hint}"
+    )
 
 
 def _advise(

@@ -34,7 +34,7 @@ def spec_in(target: str) -> type[Spec] | None:
     if colon:
         if not known:
             raise UsageError(
-                f"{path}.py contains no specification; to check its worlds, remove :{name}"
+                f"no specification found in {path}.py; to check its worlds, omit :{name}"
             )
         if name not in known:
             raise unknown("specification", name, known)

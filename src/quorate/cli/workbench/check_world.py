@@ -49,7 +49,7 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
     if path is not None and violation is not None and violation.trace is not None:
         display.write_trace(violation.trace, path)
     elif path is not None:
-        terminal.warn(f"{path} is not written, because no run was found that violates anything")
+        terminal.warn(f"{path} was not written, because no violation was found")
     if json:
         terminal.print_json(result.to_json())
     else:

@@ -25,13 +25,14 @@ STAGE_TIMEOUT_S = 300.0
 IMPORT = "import"
 """The name under which a solution that cannot be imported fails."""
 
-LAB_HELP = "One of quorate lab, or a lecturer's FILE.py."
+LAB_HELP = "A name from `quorate lab`, or the FILE.py of a custom lab."
 
 
 def list_command(json: terminal.Json = False) -> None:
     """List the graded labs, in the order of the lecture.
 
-    quorate lab start writes the handout and a skeleton of one, and quorate lab grade grades it.
+    Use `quorate lab start` to create the handout and the skeleton of a lab, and `quorate lab grade`
+    to grade a solution.
     """
     labs = all_labs()
     if json:
@@ -58,7 +59,7 @@ def start_command(
     ] = None,
     json: terminal.Json = False,
 ) -> None:
-    """Write the handout of a lab, and a skeleton of its solution. No file is overwritten."""
+    """Create the handout of a lab and a skeleton solution. Existing files are not overwritten."""
     lab = find_lab(name)
     folder = directory or Path(lab.name)
     files = {folder / file: text for file, text in starter_files(lab).items()}
@@ -66,7 +67,9 @@ def start_command(
         files[folder / Path(name).name] = Path(name).read_text("utf-8")  # the skeleton imports it
     for path in files:
         if path.exists():
-            raise UsageError(f"{path} exists already; move it away, or choose a folder with --dir")
+            raise UsageError(
+                f"{path} already exists; move it, or choose another directory with --dir"
+            )
     try:
         folder.mkdir(parents=True, exist_ok=True)
         for path, text in files.items():
@@ -86,7 +89,7 @@ def grade_command(
         Path,
         typer.Argument(
             metavar="[SOLUTION]",
-            help=f"A solution, or the folder with {SOLUTION}. [default: this folder]",
+            help=f"A solution file, or the folder that contains {SOLUTION}. [default: this folder]",
             show_default=False,
         ),
     ] = Path(),
@@ -94,11 +97,12 @@ def grade_command(
         str | None, typer.Option(metavar="NAME", help="Grade only this stage.")
     ] = None,
     keep_going: Annotated[
-        bool, typer.Option("--keep-going", help="Grade the stages after a failed one, too.")
+        bool,
+        typer.Option("--keep-going", help="Continue with the remaining stages after one fails."),
     ] = False,
     lab: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help=f"Fail unless it solves this lab. {LAB_HELP}"),
+        typer.Option(metavar="NAME", help=f"Fail unless the solution is for this lab. {LAB_HELP}"),
     ] = None,
     timeout: Annotated[
         float, time_option("Fail a stage that takes longer.", least_s=1)
@@ -108,10 +112,10 @@ def grade_command(
     ] = None,
     json: terminal.Json = False,
 ) -> int:
-    """Grade a solution, stage by stage. A failed stage shows a short run that breaks a property.
+    """Grade a solution stage by stage, and show a short counterexample for a failed stage.
 
-    The exit code is 0 if all stages count as passed, and 1 if one fails. A search that is cut
-    short without finding a violation counts as passed, and is marked as such.
+    The exit code is 0 if all stages pass, and 1 if a stage fails. A search that reaches its limit
+    without finding a violation passes, and is marked "cut short".
     """
     if find_spec("numpy") is None:  # the checker's stage would fail, as if by the student's fault
         raise ModuleNotFoundError(name="numpy")
@@ -145,10 +149,12 @@ def _solution_file(path: Path) -> Path:
         return file
     nearby = sorted(str(each.parent) for each in Path().glob(f"*/{SOLUTION}"))
     if nearby:
-        advice = f"name the folder of your lab, as in: quorate lab grade {shlex.quote(nearby[0])}"
+        advice = (
+            f"pass the directory of your lab, as in: quorate lab grade {shlex.quote(nearby[0])}"
+        )
     else:
         advice = "create one with: quorate lab start LAB"
-    raise UsageError(f"there is no solution at {file}; {advice}")
+    raise UsageError(f"solution file not found: {file}; {advice}")
 
 
 def _load(

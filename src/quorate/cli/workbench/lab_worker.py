@@ -97,7 +97,8 @@ class LabWorker:
             process.join(1)
             self.close()
             raise SolutionError(
-                f"the process that ran {self._file} ended with exit code {process.exitcode}"
+                f"the process that ran {self._file} exited unexpectedly with code "
+                f"{process.exitcode}"
             ) from None
         if isinstance(result, SolutionError):
             raise result

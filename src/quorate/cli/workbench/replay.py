@@ -35,7 +35,7 @@ Model = Annotated[
 ]
 Unlogged = Annotated[
     list[str],
-    typer.Option(metavar="ACTION", help="An action that may be missing in the log; repeatable."),
+    typer.Option(metavar="ACTION", help="An action that may be missing from the log; repeatable."),
 ]
 
 
@@ -57,15 +57,16 @@ def replay_command(
     unlogged: Unlogged = [],  # noqa: B006
     json: terminal.Json = False,
 ) -> int:
-    """Run a recorded trace again, and find the first step that differs, if any.
+    """Replay a recorded trace, and report the first step that differs, if any.
 
-    A trace of the simulator or the checker runs again, and every effect is compared. Recordings of
-    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too; give
-    one for each start of a node. The trace of a specification is judged by the specification as it
-    is now.
+    A trace from the simulator or the model checker is executed again, and every effect is compared
+    with the recorded one. Recordings of live nodes, from quorate.runtime or `quorate serve
+    --record`, are merged first; pass one file for each start of a node. The trace of a
+    specification is checked against the current version of that specification.
 
-    With --model, the log of any system, as JSON lines, is checked against a specification. The exit
-    code is 0 if it allows every line, 1 if not, 2 if that is unknown.
+    With --model, a log of any system, in JSON lines, is validated against a specification. The exit
+    code is 0 if the specification allows every line, 1 if it does not, and 2 if the result is
+    unknown.
     """
     if step is not None and (model or json or len(traces) > 1 or not _is_of_world(traces[0])):
         raise UsageError(

@@ -50,6 +50,7 @@ def _target_of(trace: SpecTrace, path: Path) -> SpecTarget:
     spec = spec_in(f"{file}:{name}") if file.is_file() else None
     if spec is None:
         raise UsageError(
-            f"cannot find {recorded}, from which {path} was recorded; copy it next to the trace"
+            f"cannot find {recorded}, from which {path} was recorded; copy that file to the "
+            "directory of the trace"
         )
     return SpecTarget(str(file), spec, trace.settings, trace.mutant)

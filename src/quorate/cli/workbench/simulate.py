@@ -37,7 +37,7 @@ MUTANT_SEEDS = 1_000
 Protocol = Annotated[str | None, typer.Argument(metavar="[PROTOCOL]", help=display.PROTOCOL_HELP)]
 Everything = Annotated[bool, typer.Option("--all", help="Divide the seeds over all protocols.")]
 WorldName = Annotated[str, typer.Option(metavar="NAME", help="The world to run.")]
-Seed = Annotated[int | None, typer.Option(help="Run this one seed.")]
+Seed = Annotated[int | None, typer.Option(help="Run only this seed.")]
 Seeds = Annotated[int | None, typer.Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
 Calm = Annotated[bool, typer.Option("--calm", help="Inject only the faults given with --set.")]
 Jobs = Annotated[int, typer.Option(min=1, help="The number of worker processes.")]
@@ -76,7 +76,8 @@ Shrinking = Annotated[
     bool | None,
     typer.Option(
         "--shrink/--no-shrink",
-        help="Look for a small trace that fails in the same way. [default: with --seeds]",
+        help="Shrink a failing trace to a small one with the same violation. [default: with "
+        "--seeds]",
     ),
 ]
 StepsMax = Annotated[
@@ -108,11 +109,12 @@ def simulate_command(
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
-    """Run a protocol in virtual time under seeded faults, then heal and require progress.
+    """Simulate a protocol in virtual time under seeded faults, then heal and check liveness.
 
-    --set takes settings of the faults and of the world, which may be in a file of your own.
+    --set accepts both fault settings and settings of the world. PROTOCOL may be a built-in protocol
+    or your own FILE.py.
 
-    For a file with a specification, each seed is a random walk through its states.
+    If the file contains a specification, each seed is a random walk through its states.
     """
     if seeds is not None and not (seed is None and scenario is None):
         raise UsageError("--seeds cannot be combined with --seed or --scenario")

@@ -64,7 +64,9 @@ class SpecTarget:
 
         steps = violation.steps if violation else run
         if not steps:
-            return terminal.warn(f"quorate: there is no counterexample, so {path} is not written")
+            return terminal.warn(
+                f"quorate: {path} was not written, because no counterexample was found"
+            )
         trace = SpecTrace(
             specification=f"{Path(self.path).resolve()}:{self.spec.__name__}",
             mutant=self.mutant,

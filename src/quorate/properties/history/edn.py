@@ -99,7 +99,7 @@ def read_edn(text: str) -> Iterator[tuple[int, Any]]:
         if items and not opened and type(items[-1]) is not _Prefix:
             yield begin, items.pop()
     if opened:
-        raise NotEdn(f"{opened[-1][0]!r} is not closed", opened[-1][2])
+        raise NotEdn(f"{opened[-1][0]!r} was never closed", opened[-1][2])
 
 
 def _add(items: list[Any], value: Any) -> None:

@@ -68,8 +68,8 @@ def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
         if entry.type == "invoke":
             if begun is not None:
                 raise UsageError(
-                    f"entry {at}: process {entry.process} invokes {entry.f} while its "
-                    f"{entries[begun - 1].f} is still pending; use one process for each "
+                    f"entry {at}: process {entry.process} invoked {entry.f} while its "
+                    f"{entries[begun - 1].f} was still pending; use one process for each "
                     "concurrent caller, and complete the call of a crashed client with info"
                 )
             open_at[entry.process] = at
@@ -79,8 +79,8 @@ def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
             ends[begun] = at
         elif entry.type != "info":  # an info may be about a fault instead
             raise UsageError(
-                f"entry {at}: process {entry.process} completes an operation ({entry.type}) "
-                "that it did not invoke"
+                f"entry {at}: completion ({entry.type}) of process {entry.process} has no "
+                "matching invoke"
             )
     return ends.items()
 
@@ -90,7 +90,8 @@ def _require_same_operation(call: Entry, end: Entry, at: int) -> None:
     for began, ended in ((call.f, end.f), (call.key, end.key)):
         if ended not in ("", None, began) and end.type != "info":
             raise UsageError(
-                f"entry {at}: process {end.process} completes {ended!r}, but it invoked {began!r}"
+                f"entry {at}: completion {ended!r} of process {end.process} does not match its "
+                f"invoke {began!r}"
             )
 
 

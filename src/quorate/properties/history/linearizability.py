@@ -86,8 +86,8 @@ def check_history(
     for operation in history:
         if operation.name not in model.operations:
             raise UsageError(
-                f"{model.name} has no operation {operation.name!r}; it has: "
-                + ", ".join(model.operations)
+                f"model {model.name} does not support the operation {operation.name!r}; choose "
+                "from: " + ", ".join(model.operations)
             )
     validate_model(model)
     before = fields_of(model)

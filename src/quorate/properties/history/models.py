@@ -243,7 +243,7 @@ class CasRegister(Register):
         if name != "cas":
             return super().step(state, name, argument, result)
         if type(argument) is not tuple:
-            raise TypeError("the argument must be (old, new)")
+            raise TypeError("argument must be a pair (old, new)")
         old, new = argument
         done = state == with_type(old)
         if result is not UNKNOWN and done == (result is False):
@@ -359,7 +359,10 @@ class KeyValue(Model):
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
         key, *given = argument if isinstance(argument, tuple) else (argument,)
         if result is not UNKNOWN and type(result) not in self._results[name]:
-            raise TypeError(f"{name} never returns {brief(result)}; is each key a register?")
+            raise TypeError(
+                f"invalid result {brief(result)} for {name}; if each key is a register, use a "
+                "register model"
+            )
         held = state.items.get(key)
         if name == "get":
             return state if result is UNKNOWN or result == held else None

@@ -88,7 +88,10 @@ def _check_field_names(path: Path | str, text: str, entries: Sequence[Entry]) ->
         if not any(getattr(each, name) is not None for each in entries if each.type == kind):
             other = re.search(rf'"({others})"\s*:\s*{_MEANINGFUL}', text, re.IGNORECASE)
             if other and repr(other[1]) not in repr([each.value for each in entries]):
-                raise UsageError(f'{path}: no {kind} has a "{name}": rename "{other[1]}" to that')
+                raise UsageError(
+                    f'{path}: {kind} entries must have the field "{name}"; rename "{other[1]}" to '
+                    f'"{name}"'
+                )
 
 
 def _by_client(entries: list[Entry]) -> list[Entry]:

@@ -275,7 +275,7 @@ class Search:
     def _step_error(self, op: Operation, state: Any, error: Exception) -> UsageError:
         result = "an unknown result" if op.result is UNKNOWN else f"result {brief(op.result)}"
         return UsageError(
-            f"{self._model.name} cannot take {op.name} {brief(op.argument)} of process "
+            f"model {self._model.name} failed on {op.name} {brief(op.argument)} of process "
             f"{op.process} with {result}, in state {self._model.format_state(state)}: "
             f"{type(error).__name__}: {error}"
         )

@@ -208,7 +208,9 @@ def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
     if len(replicas) < len(hosts):
         raise UsageError(f"replica names must be unique, got {' '.join(hosts)}")
     if len(set(used)) < len(used):
-        raise UsageError("replicas on one host must use different ports: host1:7001 host1:7002")
+        raise UsageError(
+            "replicas on one host must use different ports, such as host1:7001 and host1:7002"
+        )
     return replicas
 
 

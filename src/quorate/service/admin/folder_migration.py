@@ -68,11 +68,13 @@ async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) ->
 def _check_folder(folder: Path) -> None:
     if (folder / CLUSTER_FILE).exists():
         raise UsageError(
-            f"{folder} is already a cluster; see {folder / CLUSTER_FILE}. If its hosts are "
-            "wrong and no replica has run yet, move the TOML files away and run this again"
+            f"{folder} is already a cluster; see {folder / CLUSTER_FILE}. If its hosts are wrong "
+            "and no replica has run yet, remove the TOML files from the folder and retry"
         )
     if folder.is_file():
-        raise UsageError(f"{folder} is a file. If it is a backup, use `quorate restore`")
+        raise UsageError(
+            f"{folder} must be a directory, got a file; to restore a backup, use `quorate restore`"
+        )
     folder_config(folder)  # raises UsageError if it has lost its data
     names = {path.name for path in folder.iterdir()} if folder.exists() else set()
     if LOCK_FILE not in names and names - {"lost+found"}:  # a new disk has that

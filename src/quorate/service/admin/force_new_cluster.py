@@ -109,7 +109,9 @@ def _read_directory(directory: Path, copy: Path) -> _Survivor:
     except StorageError as error:
         raise UsageError(describe(error.__cause__ or error)) from error
     except DECODE_ERRORS as error:
-        raise UsageError(f"another version of Quorate wrote {directory} ({error})") from error
+        raise UsageError(
+            f"cannot read {directory}: written by another version of Quorate ({error})"
+        ) from error
     except OSError as error:
         raise UsageError(f"cannot copy {error.filename or directory}: {error.strerror}") from error
     is_empty = not (snapshot.slot or replica.votes)

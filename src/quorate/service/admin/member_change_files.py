@@ -48,7 +48,7 @@ def check_data_directory(file: Path, directory: Path) -> None:
     if not is_root() or not directory.exists():
         return
     if file.stat().st_uid not in (0, directory.stat().st_uid):
-        raise PermissionError(errno.EACCES, f"the directory is not owned by the owner of {file}")
+        raise PermissionError(errno.EACCES, f"directory must have the same owner as {file}")
 
 
 def find_config_file(node: str, directory: Path) -> Path:
@@ -111,7 +111,10 @@ def move_data_aside(node: str, directory: Path) -> Path:
     try:
         lock = open_directory(directory, Disk())
     except StorageError as error:
-        raise UsageError(f"{node} is running, or its disk is missing: {error}") from error
+        raise UsageError(
+            f"cannot open the data directory of {node}: {error}; check that the replica is "
+            "stopped and its disk is mounted"
+        ) from error
     try:
         candidates = (directory / f"old-{number}" for number in itertools.count(1))
         aside = next(path for path in candidates if not path.exists())

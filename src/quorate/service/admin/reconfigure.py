@@ -50,8 +50,8 @@ async def _survey_one_cluster(target: ConnectionString) -> list[ReplicaStatus]:
     names = sorted({report.cluster for report in reports_in(statuses)})
     if len(names) > 1:
         raise UsageError(
-            f"these addresses belong to different clusters, {' and '.join(names)}; correct them, "
-            f"or name the one you mean, as in {names[0]}@{target.endpoints[0]}"
+            f"addresses must belong to one cluster, got {' and '.join(names)}; correct them, or "
+            f"select a cluster, as in {names[0]}@{target.endpoints[0]}"
         )
     for each in statuses:
         if not names and isinstance(each.error, WrongCluster | TlsError | Unauthenticated):
@@ -121,7 +121,7 @@ class _MemberChange:
             if time.monotonic() > deadline:
                 break
             await asyncio.sleep(0.1)
-        raise Unavailable(f"there is no leader at {','.join(self._target.endpoints)}")
+        raise Unavailable(f"no leader found at {','.join(self._target.endpoints)}")
 
     def _handle_error(self, response: ErrorResponse, is_late: bool) -> None:
         """Raise the error in a response, unless the change should be retried."""

@@ -89,7 +89,7 @@ async def _run_unless_watcher(lifecycle: GracefulShutdown) -> None:
     async def stop_in_watcher() -> None:
         while not reloaders.is_watcher():
             await asyncio.sleep(reloaders.POLL_S)
-        log.info("this process only restarts the development server; jobs run in the server")
+        log.info("not starting jobs in the autoreloader process; they run in the server")
         lifecycle.stop()
 
     # Wait before the first run, because a thread that has started cannot be stopped by force. The

@@ -39,7 +39,7 @@ class BackupStreams:
             Overloaded: If the client requests a part without reading the earlier ones.
         """
         if requester.congested:
-            raise Overloaded("earlier parts of the snapshot have not been read")
+            raise Overloaded("cannot send more of the snapshot until earlier parts are read")
         if requester not in self._streams:
             self._streams[requester] = snapshot_parts(self._machine)
         part = next(self._streams[requester])

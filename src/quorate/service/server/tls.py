@@ -57,7 +57,9 @@ class _Contexts:
         try:
             context.load_cert_chain(files.cert, files.key or None, password="")
         except ssl.SSLError as error:
-            raise ValueError("its private key is missing, encrypted or does not match") from error
+            raise ValueError(
+                "private key is missing, encrypted or does not match the certificate"
+            ) from error
         return context
 
     def _test_handshake(self, host: str) -> None:

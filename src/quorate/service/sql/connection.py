@@ -107,7 +107,9 @@ class SqlConnection(abc.ABC):
         except StopIteration as stop:
             return stop.value
         work.close()
-        raise InvalidType(f"{self._connection!r} is asynchronous, but its driver is a blocking one")
+        raise InvalidType(
+            f"cannot use the asynchronous connection {self._connection!r} with a blocking driver"
+        )
 
     # Access that bypasses the framework. These members do not support cursors and sessions.
 

@@ -61,8 +61,8 @@ def with_traitors(world: World) -> World:
         for whose in sorted(proof.author for _, msg in universe for proof in proofs_in(msg)):
             if whose not in shared:
                 raise UsageError(
-                    f"World.byzantine gives {name} a message that requires the key of "
-                    f"{whose}; a Byzantine node cannot forge the signatures of correct nodes"
+                    "a Byzantine node cannot forge the signatures of correct nodes, but "
+                    f"World.byzantine gives {name} a message that requires the key of {whose}"
                 )
     traitors = {hosts[name] for name in world.byzantine}
     processes = (

@@ -205,7 +205,8 @@ def _mixed(
         hidden = [name for name in (*MEMORY, *Strategy.__annotations__) if hasattr(base, name)]
         if hidden:
             raise UsageError(
-                f"{base.__name__}.{hidden[0]} clashes with a member of the strategy; rename it"
+                f"{base.__name__}.{hidden[0]} conflicts with an attribute of the strategy; rename "
+                "it"
             )
         namespace |= {"__annotations__": MEMORY, **START}
     name = strategy.__name__ + base.__name__

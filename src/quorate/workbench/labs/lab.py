@@ -110,8 +110,8 @@ class Lab(msgspec.Struct, frozen=True, kw_only=True):
         """
         if set(roles) != set(self.roles):
             raise UsageError(
-                f"LAB.solution() must get the roles {', '.join(self.roles)}, "
-                f"got {', '.join(roles) or 'none'}"
+                f"LAB.solution() requires the roles {', '.join(self.roles)}, got "
+                f"{', '.join(roles) or 'none'}"
             )
         return _Solution(self, Roles(roles))
 

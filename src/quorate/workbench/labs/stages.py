@@ -127,8 +127,8 @@ class Simulated(Stage, frozen=True, kw_only=True):
         run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)), header)
         if run.violated != shortest.violated:
             raise ProtocolBug(
-                f"a run violated {shortest.violated}, but not when it was repeated: handlers must "
-                "not use random, time or global variables"
+                f"handlers must be deterministic, but a violation of {shortest.violated} could "
+                "not be reproduced: do not use random, time or global variables"
             )
         return violation(run.violated, run.trace)
 

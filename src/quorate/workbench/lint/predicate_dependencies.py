@@ -49,7 +49,7 @@ class LiveActors(dict[NodeId, Actor | Observer]):
     """The actors that a property sees; a KeyError explains why another one is missing."""
 
     def __missing__(self, name: NodeId) -> NoReturn:
-        raise KeyError(f"{name}: there is no such node, or it has stopped for good")
+        raise KeyError(f"node {name} does not exist, or has stopped permanently")
 
 
 def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
@@ -60,7 +60,7 @@ def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
     for prop in properties:
         if returns_nothing(getattr(prop.holds, "__code__", None)):
             raise UsageError(
-                f"property {prop.name!r} must return whether it holds, but has no return statement"
+                f"property {prop.name!r} must return a bool, but has no return statement"
             )
         if returns_nothing(getattr(prop.per, "__code__", None)):
             raise UsageError(

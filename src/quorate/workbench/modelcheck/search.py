@@ -295,7 +295,7 @@ class Search(ABC):
             if successor == after:
                 process, transition = self.views.taken[number]
                 return process, transition.trace_events
-        raise AssertionError("a state does not follow from the one it was reached from")
+        raise AssertionError("no transition leads from a state's parent to the state")
 
 
 def resident_bytes() -> int:

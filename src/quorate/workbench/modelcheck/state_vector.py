@@ -173,7 +173,7 @@ class Views:
 
     def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
         """The events on a shortest path of invisible transitions between two views of a process."""
-        raise AssertionError("nothing is invisible here")
+        raise AssertionError("an unreduced search has no invisible transitions")
 
     def _to_take(self, process: int, view: int) -> Iterable[Transition]:
         return self.local_transitions(process, view)

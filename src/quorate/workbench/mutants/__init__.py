@@ -211,7 +211,9 @@ def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -
     if mutant is None:
         return protocols.world_maker(protocol, world)
     if world != "main":
-        raise UsageError(f"mutant {mutant} has a world of its own: leave out world {world!r}")
+        raise UsageError(
+            f"mutant {mutant} defines its own world, and cannot be combined with world {world!r}"
+        )
     mutants = {each.name: each.world for each in find_mutants(with_mutants(protocol))}
     if mutant not in mutants:
         raise protocols.unknown("mutant", mutant, mutants)

@@ -40,7 +40,10 @@ def play_command(
     mutant: display.MutantName = None,
     claim: Annotated[
         str | None,
-        typer.Option(metavar="NAME[:N]", help="Open the first, or Nth, run of a lecture's claim."),
+        typer.Option(
+            metavar="NAME[:N]",
+            help="Open the first (or Nth) run of a claim from `quorate lecture`.",
+        ),
     ] = None,
     port: Annotated[
         int | None,
@@ -56,9 +59,9 @@ def play_command(
     ] = False,
     json: terminal.Json = False,
 ) -> int:
-    """Steer a run in the browser: deliver or drop messages, fire timers, crash nodes, tell lies.
+    """Control a run in the browser: deliver, drop or forge messages, fire timers, crash nodes.
 
-    The page is served to this machine only, until Ctrl-C.
+    The page is served on the loopback interface until you press Ctrl-C.
     """
     is_trace = protocol is not None and protocol.endswith(".json")
     if claim and protocol:
@@ -89,7 +92,7 @@ def play_command(
             terminal.print_json({"url": server.url})
         else:
             print(server.url)
-            terminal.warn("The playground is open at this address. Ctrl-C ends it.")
+            terminal.warn("The playground is running at this URL. Press Ctrl-C to stop it.")
         sys.stdout.flush()
         if not no_browser:
             local_page.open_in_browser(server.url)
@@ -105,9 +108,9 @@ def _run_of_claim(claim: str) -> Run:
     traced = [(each.trace, each.title) for each in find_claim(name).findings() if each.trace]
     runs = {str(index): run for index, run in enumerate(traced, start=1)}
     if not runs:
-        raise UsageError(f"the claim {name} has no run to play; see: quorate lecture {name}")
+        raise UsageError(f"claim {name} has no run to play; see `quorate lecture {name}`")
     if (number or "1") not in runs:
-        raise UsageError(f"the claim {name} has no run {number}. Choose from: {', '.join(runs)}")
+        raise UsageError(f"unknown run {number} of claim {name}. Choose from: {', '.join(runs)}")
     return run_of(*runs[number or "1"])
 
 

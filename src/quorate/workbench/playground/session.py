@@ -193,7 +193,7 @@ class Session:
                 return self._note(f"lost: {self._described(number)}")
             case Duplicate(number):
                 if not 0 <= number < len(self.messages):
-                    raise Impossible("that message has not been sent")
+                    raise Impossible(f"message {number} has not been sent")
                 self._assume(self.world.network is Network.SET, "no message is duplicated")
                 self._launch(msgspec.structs.replace(self.messages[number], again=True))
                 return self._note(f"duplicated: {self._described(number)}")
@@ -242,7 +242,7 @@ class Session:
         forgeries = self.forgeries(move.message)
         sender = self.nodes[honest.source].initial.me
         if sender != move.node or not 0 <= move.forgery < len(forgeries):
-            raise Impossible(f"{move.node} cannot forge that message")
+            raise Impossible(f"{move.node} cannot forge the requested message")
         lie = forgeries[move.forgery]
         self._assume(False, f"{sender} does not lie")
         number = self._launch(msgspec.structs.replace(honest, msg=lie))
@@ -306,7 +306,7 @@ class Session:
 
     def _take(self, number: int) -> Pending:
         if number not in self.in_flight:
-            raise Impossible("that message is not in flight")
+            raise Impossible(f"message {number} is not in flight")
         return self.in_flight.pop(number)
 
     def _node(self, name: NodeId) -> ExecutedNode:

@@ -56,8 +56,8 @@ def find_violation(session: Session) -> Answer:
     )
     if not open_properties:
         raise UsageError(
-            "no safety property holds in this state, so there is nothing to search for; go "
-            "back to an earlier move"
+            "cannot search for a violation: no safety property holds in this state; go back to an "
+            "earlier move"
         )
     actors = monitor.view().actors.values()
     observers = tuple(each for each in actors if isinstance(each, Observer))

@@ -196,7 +196,7 @@ def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
     Otherwise, it is the first that has not arrived yet, or the latest if all have.
     """
     if latest is None:
-        raise Impossible("that message had not been sent")
+        raise Impossible("the received message was never sent")
     named = next((ref for ref in waiting if ref[0] == record.cause), None)
     found = named or (waiting[0] if waiting else latest)
     if found in waiting:

@@ -448,7 +448,9 @@ class Simulation:
             self.fault_budget.lose(node)
             return image
         if self.faults.checksums and found != image:
-            self.monitor.fail(node.me, ProtocolBug("its log does not read as it was written"))
+            self.monitor.fail(
+                node.me, ProtocolBug("the recovered log differs from the log that was written")
+            )
         return found
 
     def restart(self, node: SimNode) -> None:

@@ -159,7 +159,7 @@ def run_scripted(
     run.run(until_ms)
     idle = [fault for fault in run.faults if fault not in run.struck]
     if idle:
-        raise UsageError(f"this fault never happened: {idle[0]}")
+        raise UsageError(f"fault was never triggered: {idle[0]}")
     trace = Trace(header, tuple(run.records))
     return ScriptedRun(
         trace, run.execution.monitor, run.changed_ms, tuple(run.steps), tuple(run.messages)
@@ -243,7 +243,7 @@ class _Run:
         try:
             self._happen(node, crash, cause)
         except Impossible as error:
-            raise UsageError(f"this fault never happened ({error}): {fault}") from None
+            raise UsageError(f"cannot inject fault ({error}): {fault}") from None
         process = self.execution.processes[node]
         self._due = {timer: entry for timer, entry in self._due.items() if timer[0] != node}
         if fault.loses_disk:

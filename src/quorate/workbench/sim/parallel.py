@@ -102,9 +102,7 @@ def _cluster(address: str) -> Iterator[Executor]:
     try:
         distributed: Any = importlib.import_module("distributed")
     except ImportError:
-        raise UsageError(
-            "a Dask cluster needs the package dask: pip install 'quorate[dask]'"
-        ) from None
+        raise UsageError("a Dask cluster requires dask: pip install 'quorate[dask]'") from None
     try:
         client = distributed.Client(address, timeout=CONNECT_S)
     except (OSError, ValueError) as error:

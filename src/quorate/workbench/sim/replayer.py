@@ -47,7 +47,7 @@ def _again(execution: Execution, record: Record, heard: bool) -> str:
     again = step.record(record.at_us, record.cause)
     has_effects = step.error is None and not isinstance(record.event, Crash)
     if has_effects and again.digest != record.digest:
-        raise Impossible("its effects differ from those recorded")
+        raise Impossible("the step's effects differ from those recorded")
     return again.line
 
 

@@ -122,18 +122,16 @@ class _Search:
     ) -> None:
         name = trace.header.violated
         if name is None:
-            raise UsageError(
-                "only a trace that violates a property can be shrunk, and this one violates none"
-            )
+            raise UsageError("cannot shrink a trace that violates no property")
         if name.startswith(NO_DEADLOCK):
             raise UsageError(
-                "a deadlock of links cannot be shrunk, because a trace does not record what "
-                "happens in the network"
+                "cannot shrink a deadlock of links: a trace does not record the state of the "
+                "network"
             )
         if trace.header.loop is not None:
             raise UsageError(
-                "a trace that ends in a loop cannot be shrunk: use `quorate replay` to see all "
-                "of it"
+                "cannot shrink a trace that ends in a loop; use `quorate replay` to see the whole "
+                "trace"
             )
         self._build = build
         self._trace = trace
@@ -154,7 +152,7 @@ class _Search:
         try:
             entries = causal_trace_of(self._world, self._trace)
         except Impossible as problem:
-            raise UsageError(f"the trace does not replay: {problem}") from None
+            raise UsageError(f"cannot replay the trace: {problem}") from None
         arrived = {entry.cause for entry in entries}
         whole = perform(self._world, entries, self._name)
         is_own = has_user_roles(self._world) or self._trace.header.protocol.endswith(".py")
@@ -165,7 +163,7 @@ class _Search:
             frozenset(each.initial.me for each in processes if each.started and not each.up),
         )
         if not self._try_whole_trace(entries):
-            raise UsageError(f"the trace does not violate {self._name} when it is run again")
+            raise UsageError(f"cannot reproduce the violation of {self._name} from the trace")
         if self._world.synchronous:
             return self._result()
         with suppress(KeyboardInterrupt):  # the best result so far counts

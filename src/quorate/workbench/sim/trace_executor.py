@@ -75,15 +75,19 @@ class ExecutedNode(NodeState):
         """Raise Impossible unless `event` may happen now. Uses up its timer or choice."""
         if isinstance(event, Start):
             if self.up:
-                raise Impossible("it is up already")
+                raise Impossible("the node is already running")
             if event.recovered != self.started:
-                raise Impossible("it has crashed" if self.started else "it has never crashed")
+                raise Impossible(
+                    "the node must recover from its crash"
+                    if self.started
+                    else "the node cannot recover without a crash"
+                )
             self.started = True
             self.up = True
         elif not self.up:
-            raise Impossible("it is down" if self.started else "it has not started")
+            raise Impossible("the node is down" if self.started else "the node has not started")
         if not self.use(role, event):
-            raise Impossible(f"it was not waiting for {brief(event)}")
+            raise Impossible(f"the node was not waiting for {brief(event)}")
 
     def crash(self, event: Crash) -> None:
         super().crash(event)
@@ -130,7 +134,7 @@ class Execution:
         """
         process = self.processes.get(node)
         if process is None:
-            raise Impossible("there is no such node")
+            raise Impossible("unknown node")
         before = process.actor
         if isinstance(event, Crash):
             effects = self._crash(process, event)
@@ -162,12 +166,12 @@ class Execution:
         if event.during is not None:
             sends = _sends(process.actor, event.during)  # before the step changes the actor
             if event.sent >= sends:
-                raise Impossible(f"it sends {sends} messages there, not more")
+                raise Impossible(f"the step sends only {sends} message(s)")
             left = until_send(self._step(process, event.during), event.sent)
             self.monitor.cut_short(process.initial.me, left)
             self._apply(process, left)
         elif not process.up:
-            raise Impossible("it is down" if process.started else "it has not started")
+            raise Impossible("the node is down" if process.started else "the node has not started")
         process.crash(event)
         if process.initial.me in self.gone:
             self.monitor.unsettled.discard(process.initial.me)
@@ -177,7 +181,7 @@ class Execution:
         me = process.initial.me
         envelope = arrival_of(event, me)
         if envelope is not None and envelope not in self.sent:
-            raise Impossible("that message had not been sent")
+            raise Impossible("the received message was never sent")
         process.check(role_of(event, me), core(event))
         if envelope is not None:
             self.waiting.pop(envelope, None)
@@ -215,5 +219,5 @@ def _sends(actor: Actor, event: Event) -> int:
     except UsageError:
         raise
     except Exception as error:
-        raise Impossible(f"it raises {error!r}") from error
+        raise Impossible(f"the handler raised {error!r}") from error
     return sum(isinstance(unwrapped(effect), Send) for effect in effects)

@@ -151,7 +151,7 @@ def cost_command(
     ] = False,
     json: terminal.Json = False,
 ) -> int:
-    """Compare the cost of failure-free runs, in many sizes, with the formula of each protocol."""
+    """Measure the cost of failure-free runs at several sizes, and compare it with the formulas."""
     chosen = all_protocols() if protocol is None else (find(protocol),)
     rows = [
         row

@@ -125,9 +125,9 @@ def timeouts_command(
     ] = None,
     json: terminal.Json = False,
 ) -> int:
-    """How long three rivals in Paxos take to decide, by how long each waits before a new round.
+    """Measure how the retry timeout affects the time to a decision for three Paxos proposers.
 
-    Time is virtual, so that the same seeds give the same figures on any machine.
+    Time is virtual, so the same seeds give the same results on any machine.
     """
     rows = list(terminal.progress(sweep(seeds), lambda row: f"{row.timeout_ms} ms"))
     if plot is not None:

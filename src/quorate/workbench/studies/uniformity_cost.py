@@ -187,9 +187,10 @@ def uniformity_command(
     ] = None,
     json: terminal.Json = False,
 ) -> int:
-    """What ABCAST costs, uniform or not, and consensus on each message, under the same faults.
+    """Compare the cost of uniform and non-uniform atomic broadcast, and of consensus per message.
 
-    Time is virtual, so that the same seeds give the same figures on any machine.
+    All protocols run under the same seeded faults. Time is virtual, so the same seeds give the same
+    results on any machine.
     """
     rows = list(terminal.progress(compare(seeds), lambda row: row.flavour))
     figures = UniformityFigures(NODES, seeds, MESSAGES, HANDLE_US, rows)

@@ -263,7 +263,7 @@ class _DiagramBuilder:
                 raise
             return None
         if digest(effects) != digested:
-            raise UsageError("its effects differ from those recorded")
+            raise UsageError("the step's effects differ from those recorded")
         return effects
 
     def _keep(

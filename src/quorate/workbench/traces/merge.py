@@ -104,15 +104,15 @@ class _Recording:
         event = core(record.event)
         role = role_of(record.event, record.node)
         if isinstance(event, Start) != (self.next == 0) or isinstance(event, Crash):
-            raise _Impossible("a recording must begin with a start, and have only one")
+            raise _Impossible("a recording must contain exactly one start, as its first event")
         if not self.node.use(role, event):
-            raise _Impossible(f"it was not waiting for {brief(event)}")
+            raise _Impossible(f"the node was not waiting for {brief(event)}")
         try:
             effects = self.node.step(record.event)  # type: ignore[arg-type]
         except Exception as error:
-            raise _Impossible(f"it raises {error!r}") from error
+            raise _Impossible(f"the handler raised {error!r}") from error
         if digest(effects) != record.digest:
-            raise _Impossible("its effects differ from those recorded")
+            raise _Impossible("the step's effects differ from those recorded")
         self.next += 1
         sent = []
         for src, effect in by_role(role, effects):
@@ -153,7 +153,7 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         at_us = part.at_us
         record = part.records[part.next]
         if not ready:
-            why = f"nobody had sent that to {part.node.actor.me}"
+            why = f"the message to {part.node.actor.me} was never sent"
             departure = Departure(part.number, part.next, why)
             break
         try:
@@ -185,8 +185,8 @@ def _chain_restarts(parts: list[_Recording]) -> None:
             continue
         if earlier.offset_us == later.offset_us:
             raise UsageError(
-                f"recordings of one node must be of different starts, but two of {name} began at "
-                "the same time: give each file only once"
+                f"duplicate recording of {name}: two files have the same start time; pass each "
+                "file only once"
             )
         later.previous = earlier
         later.begins = False  # even without durable state, the node has run before

@@ -63,7 +63,7 @@ async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() 
             # The last member has no majority, and a write that was never sent is not in doubt.
             etcd.leader().kill()
             async with quorate.AsyncClient(etcd.url, timeout=1) as late:
-                with pytest.raises(quorate.Unavailable, match="etcd at"):
+                with pytest.raises(quorate.Unavailable, match=r"etcd .*127\.0\.0\.1:\d+"):
                     await late.put("k/4", "")
 
 

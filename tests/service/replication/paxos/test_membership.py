@@ -168,7 +168,7 @@ def test_impossible_changes_of_members_are_refused(
             assert re.search("'n9'.*n1, n2, n3", refused(action, "n9", *there))
         leader = cluster.leader()
         one, other = sorted(cluster.processes.keys() - {leader})
-        assert f"{one} is running" in refused("replace", one, "--dir", str(tmp_path))
+        assert f"directory of {one}:" in refused("replace", one, "--dir", str(tmp_path))
         cluster.crash(leader)
         cluster.crash(other)
         assert "have no leader" in refused("replace", other, "--dir", str(tmp_path))

@@ -74,9 +74,8 @@ def writers_of(transactions: Iterable[Transaction]) -> Writers:
             known = found.get((access.key, access.value))
             if known and "fail" not in (known.transaction.end, each.end):
                 raise UsageError(
-                    f"{format_value(access.value)} is written to "
-                    f"{format_value(access.key)} twice, so reads do "
-                    "not show which write they saw; each value must be written once"
+                    f"values written to a key must be unique, but {format_value(access.value)} is "
+                    f"written to {format_value(access.key)} twice"
                 )
             if known is None or each.end != "fail":
                 found[access.key, access.value] = Writer(each, last[access.key] is access)

@@ -47,8 +47,8 @@ def infer(transactions: Sequence[Transaction], level: Level, initial: Version) -
     for key, value in writers:
         if value == initial:
             raise UsageError(
-                f"{format_value(value)} is written to {format_value(key)}, but is also its initial "
-                "value, so reads do not show which of the two they saw"
+                f"written values must differ from the initial value, but {format_value(value)} is "
+                f"written to {format_value(key)} and is also its initial value"
             )
     committed = [each for each in transactions if each.end == "ok"]
     for each in committed:

@@ -84,7 +84,10 @@ class ResponseStream:
         if (status := headers.get(b"grpc-status")) is not None:
             message = unquote(headers.get(b"grpc-message", b"").decode(errors="replace"))
             self.fail(
-                GrpcError(_STATUSES.get(status, StatusCode.UNKNOWN), message or "the call ended")
+                GrpcError(
+                    _STATUSES.get(status, StatusCode.UNKNOWN),
+                    message or "call ended without a message",
+                )
             )
         elif not headers.get(b"content-type", b"").startswith(b"application/grpc"):
             self.fail(GrpcError(StatusCode.UNAVAILABLE, "the response is not gRPC"))
@@ -265,7 +268,9 @@ class GrpcConnection(asyncio.Protocol):
                 stream.on_headers(dict(event.headers))
             case h2.events.StreamEnded() | h2.events.StreamReset():
                 self._uploads.pop(stream.id, None)
-                stream.fail(GrpcError(StatusCode.UNAVAILABLE, "the member ended the call"))
+                stream.fail(
+                    GrpcError(StatusCode.UNAVAILABLE, "stream was closed by the etcd member")
+                )
 
     def _flush(self) -> None:
         for stream in list(self._uploads.values()):

@@ -120,7 +120,11 @@ class Singleton:
             await self._worker.report_failure(context, error)
             return
         self._has_returned = reason is None
-        log.info("singleton %r stopped: %s", self._name, reason.value if reason else "it returned")
+        log.info(
+            "singleton %r stopped: %s",
+            self._name,
+            reason.value if reason else "the function returned",
+        )
         await self._record_end(hold, RunOutcome.DONE, reason.value if reason else "")
 
     async def _record_end(self, hold: LockHold, outcome: RunOutcome, reason: str) -> None:

@@ -208,8 +208,10 @@ def writable_key(store: ClientCore, key: str | bytes) -> bytes:
     raw = as_bytes(key)
     for attempt, _ in _enclosing.get():
         if attempt.is_open_on(store) and raw in attempt.revisions:
-            advice = "must change it through its transaction, as in t.put(…)"
-            raise UsageError(f"an atomic function that has read {key!r:.99} {advice}")
+            advice = "must be modified through that transaction, as in t.put(…)"
+            raise UsageError(
+                f"key {key!r:.99} was read by an enclosing atomic function, and {advice}"
+            )
     return raw
 
 

@@ -136,7 +136,7 @@ class ReplicaConnection(asyncio.Protocol):
         """
         endpoint = members.replicas[self.hello.node].client
         if client_address(endpoint) != self._address:
-            raise BadMessage(f"it identifies as {self.hello.node}, whose address is {endpoint}")
+            raise BadMessage(f"server identified as {self.hello.node}, whose address is {endpoint}")
 
     def secured(self, address: Address) -> asyncio.Protocol:
         """Return the asyncio protocol for a socket to `address`: self, wrapped in TLS if needed."""

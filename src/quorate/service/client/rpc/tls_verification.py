@@ -90,5 +90,8 @@ def failure(error: ssl.SSLError, endpoint: str) -> TlsError:
     """Return the error for a failed handshake."""
     why = tls.describe(error)
     if tls.REPLICA_NAME in why:  # `operator` is missing for a Byzantine cluster, or the reverse
-        why = f"it belongs to another kind of cluster; {USE_CONNECTION_STRING}, with all options"
+        why = (
+            f"the server belongs to another kind of cluster; {USE_CONNECTION_STRING}, with all "
+            "options"
+        )
     return TlsError(f"the TLS handshake with the replica at {endpoint} failed: {why}")

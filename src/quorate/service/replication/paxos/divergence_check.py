@@ -53,7 +53,9 @@ class CorruptionDetector:
             self._last_mismatch = max(self._last_mismatch, slot)
             if self.warning is None:
                 self.warning = f"the state of {replica} differs from other replicas at slot {slot}"
-                log.critical("%s: run `quorate member replace` on the diverged one", self.warning)
+                log.critical(
+                    "%s: run `quorate member replace` on the replica that diverged", self.warning
+                )
         elif slot > self._last_mismatch and len(digests) > len(self._node.transport.peers):
             self.warning = None  # all agree: the replica has been replaced
         while len(self._digests) > COMPARISONS_KEPT:

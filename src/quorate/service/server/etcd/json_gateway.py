@@ -178,7 +178,11 @@ class JsonSession:
         if (call := self._call) is None:
             self._proceed()
         elif self._splitter.buffered:
-            call.fail(GrpcError(StatusCode.INVALID_ARGUMENT, "the body ends within a JSON object"))
+            call.fail(
+                GrpcError(
+                    StatusCode.INVALID_ARGUMENT, "request body ends with an incomplete JSON object"
+                )
+            )
         else:
             if not self._has_request and not call.method.is_stream:
                 call.deliver(b"{}")

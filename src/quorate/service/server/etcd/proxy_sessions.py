@@ -37,7 +37,7 @@ class ResponseMemory:
     def holding(self, size_bytes: int) -> Iterator[None]:
         """Account for a partial response during a `with` block. Raises Overloaded."""
         if self._held_bytes + size_bytes > HELD_BYTES_MAX:
-            raise Overloaded("too many large ranges are being read at once")
+            raise Overloaded("too many concurrent reads of large ranges")
         self._held_bytes += size_bytes
         try:
             yield

@@ -191,10 +191,10 @@ class Relay:
         mine = zlib.crc32(self._run.namespace.encode())
         if await claim(connection.sql, row, mine) != mine:
             raise UsageError(
-                f"outbox {self._spec.name!r} in this database is relayed in another namespace than "
-                f"{self._run.namespace!r}; give the outboxes different names. If you have changed "
-                "the namespace on purpose, stop the old workers, and execute "
-                f"`DELETE FROM {TABLE} WHERE name = '{row}'`"
+                f"outbox {self._spec.name!r} in this database is already relayed by a namespace "
+                f"other than {self._run.namespace!r}; give the outboxes different names. If you "
+                "have changed the namespace on purpose, stop the old workers, and execute `DELETE "
+                f"FROM {TABLE} WHERE name = '{row}'`"
             )
 
     async def _count(self, table: MessageTable, batch: list[OutboxMessage]) -> None:

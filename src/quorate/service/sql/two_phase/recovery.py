@@ -163,9 +163,9 @@ class Recovery:
         if decision is Decision.FOREIGN:
             if not adopt:
                 raise DatabaseUnsuitable(
-                    f"transaction {id} began with another store; let a program that uses that "
-                    "store finish it. If that store is permanently lost, stop all of its programs "
-                    "and pass adopt=True (--adopt on the command line)"
+                    f"transaction {id} belongs to another store, and must be resolved by a "
+                    "program that uses that store. If that store is permanently lost, stop all of "
+                    "its programs and pass adopt=True (--adopt on the command line)"
                 )
             # Without the store, commit markers are the only evidence. Rolling back is safe only if
             # no database has committed, so an unreachable one must raise here, not count as no.

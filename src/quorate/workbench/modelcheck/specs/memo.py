@@ -425,4 +425,4 @@ def require_answer(name: str, holds: Callable[..., Any]) -> None:
     """Raise UsageError if a predicate lacks a return statement."""
     function = getattr(holds, "func", holds)  # of a partial
     if returns_nothing(getattr(function, "__code__", None)) and not isgeneratorfunction(function):
-        raise UsageError(f"{name!r} must return whether it holds, but has no return statement")
+        raise UsageError(f"{name!r} must return a bool, but has no return statement")

@@ -190,7 +190,7 @@ class Judge:
         for label, found in self._search.views.actions.after(before):
             if trimmed(found) == trimmed(after):
                 return str(label.name)
-        raise AssertionError("a state does not follow from the one it was reached from")
+        raise AssertionError("no transition leads from a state's parent to the state")
 
 
 def location_of(error: BaseException | None) -> str:

@@ -39,7 +39,7 @@ ENVELOPE = -1
 OBSERVERS = -2
 SYMMETRY_ADVICE = (
     "nodes cannot be permuted if an actor compares their names, or if their order is visible; "
-    "leave them out of World.symmetry, or check without symmetry"
+    "remove them from World.symmetry, or check without symmetry"
 )
 
 

@@ -98,7 +98,7 @@ class Orbits:
             found, element = self.fold(successor)
             if found == after:
                 return element
-        raise AssertionError("a state does not follow from the one it was reached from")
+        raise AssertionError("no transition leads from a state's parent to the state")
 
     def _image_of(self, element: Element, column: int, number: int) -> int:
         permutation = self.symmetry.at(element)

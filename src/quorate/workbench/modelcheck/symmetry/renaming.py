@@ -137,8 +137,8 @@ class Renaming:
             return value
         if renamed in declared:
             raise UsageError(
-                f"{value!r} is an order that arose in a run, but renamed it is {renamed!r}, a list "
-                "in an initial state: make one of them a frozenset to use symmetry"
+                f"cannot apply symmetry to the computed sequence {value!r}: it is renamed to "
+                f"{renamed!r}, which also occurs in an initial state; make one of them a frozenset"
             )
         return renamed
 

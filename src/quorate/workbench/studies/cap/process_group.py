@@ -131,7 +131,7 @@ class ProcessGroup:
         self.emitted.sort(key=lambda each: each[0])
         if kind is asyncio.CancelledError and self._ended is not None and self._user is not None:
             self._user.uncancel()
-            raise StorageError(f"the process of {self._ended} exited unexpectedly")
+            raise StorageError(f"process of {self._ended} exited unexpectedly")
 
 
 def play(pipe: Connection) -> None:

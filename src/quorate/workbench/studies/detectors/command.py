@@ -46,9 +46,10 @@ def detectors_command(
     ] = SEEDS,
     json: terminal.Json = False,
 ) -> int:
-    """Detection time, mistakes and class of every failure detector, under the same seeded faults.
+    """Compare the detection time, false suspicions and class of the failure detectors.
 
-    Time is virtual, so that the same seeds give the same figures on any machine.
+    All detectors run under the same seeded faults. Time is virtual, so the same seeds give the same
+    results on any machine.
     """
     figures = measure(seeds)
     if json:

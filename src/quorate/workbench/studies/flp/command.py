@@ -31,7 +31,8 @@ WorldName = Annotated[
 Inputs = Annotated[
     str | None,
     typer.Option(
-        metavar="NAME=A,B,…", help="One initial configuration for each value of a setting."
+        metavar="NAME=A,B,…",
+        help="Analyze one initial configuration for each value of this setting.",
     ),
 ]
 StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
@@ -63,14 +64,16 @@ def flp_command(
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
-    """Find out what a consensus protocol gives up: safety, fault tolerance or termination.
+    """Show which property a consensus protocol sacrifices: safety, fault tolerance or termination.
 
-    After Fischer, Lynch and Paterson, a deterministic protocol has a run in which nodes disagree,
-    or a live node waits forever once another has stopped, or no node ever decides although none
-    stops and every message arrives. The exit code is 2 if no such run was found.
+    Fischer, Lynch and Paterson proved that every deterministic consensus protocol has one of three
+    kinds of run: nodes disagree; a live node waits forever after another has crashed; or no node
+    ever decides, although none crashes and every message is delivered. This command searches for
+    such a run. The exit code is 2 if none is found.
 
-    --stages plays the adversary of their proof: in each stage one node, in turn, takes its oldest
-    pending message, after such other steps as keep the decision open.
+    --stages runs the adversary from the proof. Each stage delivers the oldest pending message of
+    the next node in round-robin order, after any other steps needed to keep the configuration
+    bivalent.
     """
     if world is None:
         # A duel has no end, which the point of no return needs, and few settings.
@@ -116,7 +119,7 @@ def _point_of_no_return(
 ) -> int:
     if ONE not in worlds:
         raise UsageError(
-            "--point-of-no-return requires a single world; use --set in place of --inputs"
+            "--point-of-no-return requires a single world; use --set instead of --inputs"
         )
     found = point_of_no_return.points_of_no_return(
         worlds[ONE], network=network, states_max=states_max, header=headers[ONE]

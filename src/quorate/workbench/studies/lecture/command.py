@@ -25,8 +25,8 @@ def lecture_command(
         str | None,
         typer.Argument(
             metavar="CLAIM",
-            help="A claim, to see its runs; a protocol, for the claims about it; or cap, for the "
-            "CAP experiment.",
+            help="A claim, to show its runs; a protocol, to check the claims about it; or cap, to "
+            "run the CAP experiment.",
         ),
     ] = None,
     listed: Annotated[
@@ -37,7 +37,7 @@ def lecture_command(
     plot: Plot = None,
     json: terminal.Json = False,
 ) -> int:
-    """Check the claims of a university lecture on consensus and distributed commit by runs."""
+    """Check the claims of a university lecture on consensus and atomic commit by running them."""
     if listed:
         if claim is not None:
             raise UsageError("--list cannot be combined with CLAIM")

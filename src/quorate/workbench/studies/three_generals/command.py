@@ -41,11 +41,12 @@ def impossible_command(
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
-    """Refute a protocol by which three generals are to agree although one may be a traitor.
+    """Find a counterexample to a protocol for Byzantine agreement among three nodes.
 
-    After Fischer, Lynch and Merritt: finds lies of one traitor that make the protocol break a
-    promise, and shows the run. The exit code is 2 if there are none. Without PROTOCOL, checks every
-    deterministic protocol of two rounds, and counts those that withstand a traitor.
+    Uses the construction of Fischer, Lynch and Merritt to find messages with which one traitor
+    makes the protocol violate a property, and shows the run. The exit code is 2 if no such run is
+    found. Without PROTOCOL, checks every deterministic two-round protocol, and counts those that
+    tolerate a traitor.
     """
     if protocol is None:
         if world or settings or inputs or trace:
