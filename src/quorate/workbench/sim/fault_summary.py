@@ -125,16 +125,17 @@ def _dropped(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
 
 
 def _delayed(sent: list[Sent]) -> Iterable[str]:
-    for each in sent:
-        overtaken = any(
-            other.arrivals
-            and each.arrivals
-            and (other.source, other.target) == (each.source, each.target)
-            and other.step > each.step
-            and other.arrivals[0] < each.arrivals[0]
-            for other in sent
-        )
-        if overtaken:
+    """Messages that were overtaken by one that a later step sent on the same link."""
+    newest: dict[tuple[NodeId, NodeId], int] = {}  # for each link, the latest step heard of so far
+    late: set[Ref] = set()
+    arrived = [each for each in sent if each.arrivals]
+    for each in sorted(arrived, key=lambda each: (each.arrivals[0], each.step)):
+        link = each.source, each.target
+        newest[link] = max(newest.get(link, 0), each.step)
+        if newest[link] > each.step:
+            late.add(each.ref)
+    for each in arrived:
+        if each.ref in late:
             what = f"{each.kind} from {each.source} to {each.target}"
             yield f"step {each.step}: {what} is late: it arrives at step {each.arrivals[0]}"
 
