@@ -10,7 +10,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Trace
+from quorate.kernel import Kind, Trace
 from quorate.workbench import display
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim import Shrunk, faults_in, shrink
@@ -50,16 +50,26 @@ def shrunk_as_data(shrunk: Shrunk) -> dict[str, Any]:
     }
 
 
+def _headline(shrunk: Shrunk) -> str:
+    header = shrunk.trace.header
+    kinds = {prop.name: prop.kind for prop in world_of(header).properties}
+    settings = ", ".join(f"{name}={value}" for name, value in header.settings.items())
+    ending = f", with {settings}:" if settings else ":"
+    if kinds.get(str(header.violated)) is Kind.EVENTUALLY:
+        # No particular step violates a liveness property, so a number of steps would mislead.
+        return f"{header.violated} is violated: it does not come to hold in this run{ending}"
+    is_exception = str(header.violated).startswith("no step fails")
+    what = "a handler raises an exception" if is_exception else f"{header.violated} is violated"
+    steps = "1 step" if shrunk.after == 1 else f"{shrunk.after} steps"
+    origin = f" (shrunk from {shrunk.before:,})" if shrunk.after < shrunk.before else ""
+    return f"{what} in {steps}{origin}{ending}"
+
+
 def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     """Print the small trace, and the faults that are left in it."""
     trace = shrunk.trace
     header = shrunk.trace.header
-    steps = "1 step" if shrunk.after == 1 else f"{shrunk.after} steps"
-    terminal.say(
-        f"{header.violated} is violated in {steps} instead of {shrunk.before:,} "
-        f"(found in {shrunk.runs:,} runs)"
-        + "".join(f"; {name}={value}" for name, value in header.settings.items())
-    )
+    terminal.say(_headline(shrunk))
     print()
     diagram = explained_diagram(trace)
     shown = msgspec.structs.replace(diagram, steps=diagram.steps[: shrunk.after + STEPS_SHOWN])
@@ -69,11 +79,13 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     marks = step_marks(diagram)
     display.print_steps(lines[: shrunk.after], None, "", marks=marks)
     if len(lines) > shrunk.after:
-        print("      From here on, there are no faults:")
+        if shrunk.after:
+            print("      From here on, there are no faults:")
         for number, line in enumerate(lines[shrunk.after :], start=shrunk.after + 1):
             display.print_step(number, line, marks.get(number - 1, " "))
         if later := len(trace.records) - len(lines):
-            print(f"      … {later:,} later steps; --trace FILE keeps them")
+            kept = "--trace FILE keeps them" if path is None else "the saved trace has them"
+            print(f"      … {later:,} later steps; {kept}")
     display.print_explanation(diagram)
     print()
     faults = faults_in(world_of(header), trace)
