@@ -12,10 +12,12 @@ from quorate.kernel import Kind
 from quorate.workbench.explanation.statement import documentation_of
 from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Simulated, all_labs, find_lab
 from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
-from quorate.workbench.labs.stages import Grade, Mark, Stage, world_for
+from quorate.workbench.labs.stages import Case, Grade, Mark, Stage, world_for
+from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.studies.lecture.outline import CHAPTERS
 from workbench.labs.catalogue import write_solution
+from workbench.labs.timer_lease import solve_lease_with_timers
 
 RAFT = str(Path(__file__).with_name("raft.py"))
 
@@ -34,10 +36,9 @@ CORRECT_IN_THE_LAB = {
     "causal_multicast.delivers_what_is_left",  # members do not crash, so views never change
     "failure_detector.forgets_incarnation",  # incarnations need not be reported
     "failure_detector.says_it_once",  # likewise
-    "paxos.counts_whenever",  # needs a proposer that may not start another round
-    "paxos.gives_up_on_duplicates",  # likewise
+    "paxos.counts_whenever",  # a restarted proposer has a new ballot before any response arrives
+    "paxos.gives_up_on_duplicates",  # the retry timer starts another round
     "replicated_store.promises_truncated",  # the log is not truncated
-    "lease.keeps_grants",  # grants expire after 200 ms, so keeping them delays nobody for long
 }
 """The mutants whose missing check does not matter for the lab's task."""
 
@@ -92,6 +93,16 @@ def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Pat
 
 
 @pytest.mark.parametrize("name", NAMES)
+def test_every_property_is_explained_in_words(name: str, tmp_path: Path) -> None:
+    """Without documentation, a failure would show the source of the lab's predicate."""
+    file = skeleton(tmp_path, name)
+    cases = {case.world: case for stage in find_lab(name).stages for case in stage.cases}
+    props = [prop for case in cases.values() for prop in world_for(file, case).properties]
+    judged = [prop for prop in props if prop.kind is not Kind.SOMETIMES]
+    assert [prop.name for prop in judged if not documentation_of(prop)] == []
+
+
+@pytest.mark.parametrize("name", NAMES)
 def test_the_skeleton_fails_the_first_stage(name: str, tmp_path: Path) -> None:
     grade = shortened(find_lab(name).stages[0]).grade(skeleton(tmp_path, name))
     assert grade.mark is Mark.FAILED
@@ -130,7 +141,6 @@ def test_raft_passes_a_short_form() -> None:
         ("replicated_store.accepts_late", "split-brain"),
         ("lease.without_fencing", "loss"),
         ("generals.listens_too_long", "all-schedules"),
-        ("two_phase_commit.changes_its_mind", "sockets"),
     ],
 )
 def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> None:
@@ -146,13 +156,11 @@ def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Pat
     assert msgspec.structs.replace(stage, states_max=10).grade(file).mark is Mark.CUT_SHORT
 
 
-def test_a_search_that_runs_out_of_time_is_cut_short(tmp_path: Path) -> None:
-    endless = Exhaustive(
-        name="all", summary="", states_max=10**9, cpu_s=0.2
-    )  # ballots keep growing
+def test_a_search_of_infinitely_many_states_is_cut_short(tmp_path: Path) -> None:
+    endless = Exhaustive(name="all", summary="", states_max=1_234)  # ballots keep growing
     grade = endless.grade(write_solution(tmp_path, "paxos"))
     assert grade.mark is Mark.CUT_SHORT
-    assert "0.2 s" in grade.detail
+    assert "1,234" in grade.detail
 
 
 def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:
@@ -163,6 +171,22 @@ def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:
     grade = stage_of("paxos", "all-schedules").grade(file)
     assert grade.mark is Mark.CUT_SHORT
     assert "decision is reachable" in grade.detail
+
+
+@pytest.mark.parametrize(("share", "violated"), [(1.0, None), (0.0, "no two holders")])
+def test_an_acceptor_may_end_a_lease_with_a_timer(
+    share: float, violated: str | None, tmp_path: Path
+) -> None:
+    file = tmp_path / SOLUTION
+    file.write_text(
+        f"from {solve_lease_with_timers.__module__} import solve_lease_with_timers\n"
+        f"WORLDS = solve_lease_with_timers({share})\n"
+    )
+    world = world_for(str(file), Case("small"))
+    invariants = tuple(prop for prop in world.properties if prop.kind is Kind.ALWAYS)
+    result = check(msgspec.structs.replace(world, properties=invariants), crashes=0)
+    assert (result.violation and result.violation.name) == violated
+    assert violated or not result.stop_reason
 
 
 def test_the_limit_on_messages_is_exact(tmp_path: Path) -> None:
@@ -177,6 +201,12 @@ def test_a_solution_that_makes_no_progress_on_sockets_fails(tmp_path: Path) -> N
 
 
 PROPOSES = "pass  # Get a value chosen, and emit it with ctx.output(Decided(value))."
+
+
+def test_invariants_are_checked_on_sockets(tmp_path: Path) -> None:
+    """Each proposer decides its own value, so the violation does not depend on any timing."""
+    file = skeleton(tmp_path, "paxos", (PROPOSES, "ctx.output(Decided(self.value))"))
+    assert stage_of("paxos", "sockets").grade(file).violated == "agreement"
 
 
 def test_a_solution_cannot_propose_its_own_constant(tmp_path: Path) -> None:

@@ -306,6 +306,17 @@ def test_the_reason_is_given_if_a_trace_cannot_be_shrunk() -> None:
         shrink_in(lambda changed: of, Trace(other, trace.records[1:]))
 
 
+def test_a_limit_on_steps_ends_the_search_with_a_failing_trace() -> None:
+    world = next(m for m in find_mutants("paxos") if m.name == "quorum_too_small").world()
+    header = Header(protocol="paxos", mutant="quorum_too_small", executor="check")
+    violation = check(world, header=header).violation
+    assert violation is not None
+    assert violation.trace is not None
+    shrunk = shrink(violation.trace, steps_max=1)
+    assert shrunk.runs < shrink(violation.trace).runs
+    assert replay(world, shrunk.trace).violated == violation.name
+
+
 def test_the_shortest_trace_of_the_checker_hardly_shrinks() -> None:
     mutant = next(m for m in find_mutants("paxos") if m.name == "quorum_too_small")
     header = Header(protocol="paxos", mutant=mutant.name, executor="check")

@@ -199,8 +199,6 @@ def _print_ending(report: LabReport) -> None:
     for stage in report.stages:
         if stage.explanation:
             print(f"\nStage {stage.stage}:\n{stage.explanation}")
-        if stage.trace:
-            print(f"Open it in the playground: quorate play {shlex.quote(stage.trace)}")
     cut_short = [stage.stage for stage in report.stages if stage.mark is Mark.CUT_SHORT]
     caveat = f" ({', '.join(cut_short)} was cut short)" if cut_short else ""
     print()

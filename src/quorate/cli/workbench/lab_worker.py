@@ -11,6 +11,7 @@ import io
 import logging
 import multiprocessing
 import os
+import shlex
 import signal
 import sys
 import time
@@ -26,7 +27,6 @@ from quorate.cli.workbench.shrink_report import print_shrunk
 from quorate.errors import QuorateError, UsageError
 from quorate.kernel import Kind, Trace, forget, noted
 from quorate.workbench import display
-from quorate.workbench.labs.cpu_limit import CpuLimitReached, cpu_limit
 from quorate.workbench.labs.lab import lab_of
 from quorate.workbench.labs.report import StageReport
 from quorate.workbench.labs.stages import Grade, Mark
@@ -37,7 +37,7 @@ from quorate.workbench.trace_world import world_of
 
 IMPORT_TIMEOUT_S = 30.0
 POLL_S = 0.5
-SHRINK_CPU_S = 10.0
+SHRINK_STEPS_MAX = 150_000
 MEMORY_MAX_BYTES = 4 << 30
 LINES_DRAWN = 40
 STEPS_SHOWN = 20
@@ -90,7 +90,8 @@ class LabWorker:
             if not _wait(connection, timeout_s):
                 self.close()
                 raise SolutionError(
-                    f"timed out after {timeout_s:g} s: look for an endless loop in {self._file}"
+                    f"timed out after {timeout_s:g} s: look for an endless loop in {self._file}, "
+                    "or raise --timeout on a slow machine"
                 )
             result = connection.recv()
         except (EOFError, OSError):
@@ -194,9 +195,8 @@ def _shrink(trace: Trace) -> Shrunk | None:
     if trace.header.executor != "sim" or trace.header.violated is None:
         return None
     try:
-        with cpu_limit(SHRINK_CPU_S):
-            return shrink(trace)
-    except (UsageError, CpuLimitReached):  # for example, if the failure needs long delays
+        return shrink(trace, steps_max=SHRINK_STEPS_MAX)
+    except UsageError:  # for example, if the failure needs long delays
         return None
 
 
@@ -213,4 +213,6 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
         print_counterexample(verdict, trace, path, reduced=True)
     else:
         display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")
+    if path is not None:
+        print(f"Open it in the playground: quorate play {shlex.quote(str(path))}")
     display.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))

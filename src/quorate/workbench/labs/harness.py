@@ -10,14 +10,18 @@ import msgspec
 
 from quorate.kernel import (
     Actor,
+    At,
+    CancelTimer,
     Effect,
     Event,
+    Map,
     NodeId,
     Output,
     Property,
     Send,
     SetTimer,
     Timeout,
+    Timer,
     View,
     core,
     plan_of,
@@ -77,6 +81,44 @@ def limited(actor: Actor, timeouts: int | None, unreachable: Iterable[NodeId] = 
     subclass = _limited_class(type(actor), frozenset(unreachable))
     made: Actor = subclass(**fields, timeouts_left=timeouts)
     return made
+
+
+def never_early(actor: Actor) -> Actor:
+    """Keep the timers of an actor from expiring before their time has passed on its clock.
+
+    The model checker lets any timer expire at any moment. An acceptor that ends a lease with a
+    timer would grant c1 a term of 200 ms at time 0, see the timer expire at time 0, and grant the
+    lease to c2 while c1 rightly believes that it holds it. No real timer does that, so a correct
+    solution would fail. An actor that is not `Timed` has no clock, and its timers never expire.
+    """
+    made: Actor = _never_early_class(type(actor))(**msgspec.structs.asdict(actor))
+    return made
+
+
+@functools.cache
+def _never_early_class(base: type[Actor]) -> Any:
+    def step(self: Any, event: Event) -> tuple[Actor, tuple[Effect, ...]]:
+        now_ms = event.at_ms if type(event) is At else 0
+        due_ms = self.timers_due_ms
+        if type(inner := core(event)) is Timeout:
+            if (left_ms := due_ms.get(inner.timer, 0) - now_ms) > 0:
+                return self, (SetTimer(inner.timer, (left_ms, left_ms)),)
+            due_ms = due_ms.drop([inner.timer])
+        after, effects = base.step(self, event)
+        for effect in effects:
+            if type(effect) is SetTimer:
+                due_ms = due_ms.put(effect.timer, now_ms + effect.after_ms[0])
+            elif type(effect) is CancelTimer:
+                due_ms = due_ms.drop([effect.timer])
+        return msgspec.structs.replace(after, timers_due_ms=due_ms), effects
+
+    return msgspec.defstruct(
+        base.__name__,
+        [("timers_due_ms", Map[Timer, int], Map())],
+        bases=(base,),
+        module=base.__module__,
+        namespace={"step": step},
+    )
 
 
 @functools.cache

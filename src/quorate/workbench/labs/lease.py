@@ -9,7 +9,7 @@ import msgspec
 from quorate.kernel import Clocks, NodeId, View, World, always
 from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, limited
+from quorate.workbench.labs.harness import Stopped, limited, never_early
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
@@ -30,11 +30,14 @@ HANDOUT = """
     - `Client.acceptors` has the names of all acceptors, and `Client.resource` the
       name of the resource.
     - `Acceptor.term_ms` is how long a grant should last, by the acceptor's clock.
+      It is 200 ms in most runs, and 3 s in some.
     - `Client.lease_ms` is a little shorter: while that much time passes on a
       client's clock, less than `term_ms` passes on any acceptor's.
-    - Clients and acceptors are `Timed` actors: `ctx.at_ms` is the node's own clock.
+    - Clients and acceptors are `Timed` actors: `ctx.at_ms` is the node's own clock,
+      in whole milliseconds.
     - A token is a `Ballot(round, self.me)`, which compares by round and then by
-      name. A later holder must have a higher token. `Ballot()` is the lowest.
+      name. A later holder must have a higher token. `Ballot()` is the lowest. Its
+      fields are `round` and `proposer`, and a run shows `Ballot(2, "c1")` as `2c1`.
     - A client that holds the lease writes by emitting `ctx.output(Used(token))`,
       and then sending a message of yours to the resource.
     - The resource emits `ctx.output(Written(token))` for each write that it accepts.
@@ -50,6 +53,10 @@ HANDOUT = """
     Clocks run at slightly different speeds, and show unrelated times. A clock may
     start again after a crash, so do not keep a time in a `Stable` field.
 
+    In the model checker, all clocks stand at 0 and, at some point, jump to
+    `term_ms`. An acceptor's timer never expires early, so an acceptor may measure
+    a term with a timer or with `ctx.at_ms`. A client's timer may expire at any time.
+
     ## Properties
 
     - **no two holders** (invariant): no `Used` follows a `Used` with a higher token.
@@ -63,8 +70,10 @@ HANDOUT = """
 
     An acceptor grants the lease to one client at a time. A client cannot know when
     a grant was made, only that this was after it sent the request. A restarted
-    acceptor may have made a grant that has not expired yet. Clients that split the
-    acceptors between them should retry after a random time.
+    acceptor may have made a grant that has not expired yet. A client's timer may
+    be late, so check the clock before each write. Clients that split the acceptors
+    between them should release their grants, or else retry after a random time
+    that is long enough for all grants to expire.
 """
 
 SKELETON = """
@@ -96,6 +105,9 @@ SKELETON = """
     class Acceptor(Timed):
         term_ms: int
 
+        def on_start(self, ctx: Context, recovered: bool) -> None:
+            pass
+
         def on_acquire(self, ctx: Context, src: NodeId, m: Acquire) -> None:
             pass
 
@@ -110,6 +122,7 @@ SKELETON = """
 
 ACCEPTORS = ("a1", "a2", "a3")
 TERM_MS = 200
+LONG_TERM_MS = 3_000
 DRIFT_PPM = 20_000
 CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
 """Time in the checker: one term passes at some point. Only the simulator lets clocks drift."""
@@ -154,13 +167,15 @@ def _world(
     )
 
 
-def world(roles: Roles, clients: int = 3, down: str = "", crashing: str = "") -> World:
+def world(
+    roles: Roles, clients: int = 3, down: str = "", crashing: str = "", long_terms: bool = False
+) -> World:
     """Clients c1…, three acceptors and r.
 
     `down`: an acceptor that has crashed before the start. `crashing`: only the nodes whose names
-    begin with this may crash or pause.
+    begin with this may crash or pause. `long_terms`: a grant lasts 3 s instead of 200 ms.
     """
-    base = _world(roles, clients, ACCEPTORS, TERM_MS, DRIFT_PPM)
+    base = _world(roles, clients, ACCEPTORS, LONG_TERM_MS if long_terms else TERM_MS, DRIFT_PPM)
     actors = tuple(Stopped(down) if actor.me == down else actor for actor in base.processes)
     crashable = frozenset(actor.me for actor in actors if actor.me.startswith(crashing))
     return msgspec.structs.replace(base, processes=actors, crashable=crashable)
@@ -169,9 +184,10 @@ def world(roles: Roles, clients: int = 3, down: str = "", crashing: str = "") ->
 def small(roles: Roles, crashes: str = "a1") -> World:
     """Two clients and one acceptor, for the checker. `crashes`: the node that may crash once."""
     base = _world(roles, 2, ACCEPTORS[:1], TERM_MS, DRIFT_PPM)
+    actors = (limited(actor, timeouts=3) for actor in base.processes)
     return msgspec.structs.replace(
         base,
-        processes=tuple(limited(actor, timeouts=3) for actor in base.processes),
+        processes=tuple(never_early(each) if each.me in ACCEPTORS else each for each in actors),
         properties=(*base.properties[:-1], lease.held),
         crashable=frozenset({crashes}),
         clocks=CLOCKS,
@@ -221,6 +237,13 @@ LAB = Lab(
             ),
             faults=_with_clocks(crashing),
             runs=150,
+        ),
+        Simulated(
+            name="long-terms",
+            summary="The faults of the stage loss, with grants that last 3 s.",
+            cases=(Case(settings={"long_terms": True}),),
+            faults=_with_clocks(lossy),
+            runs=40,
         ),
         Exhaustive(
             name="all-schedules",

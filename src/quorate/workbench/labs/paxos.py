@@ -49,7 +49,8 @@ HANDOUT = """
     acceptors to accept that value, which is decided once a majority has done so. A
     proposer that gets no majority retries with a higher ballot.
 
-    `Ballot(round, self.me)` is unique, and compares by round and then by name.
+    `Ballot(round, self.me)` is unique, and compares by round and then by name. Its
+    fields are `round` and `proposer`, and a run shows `Ballot(2, "p1")` as `2p1`.
     `Ballot()` is lower than all others. Count distinct senders, and only replies to
     the current ballot. Random timeouts keep proposers from preempting each other
     forever. Decide what each role must remember across a crash.

@@ -12,7 +12,6 @@ import msgspec
 from quorate.errors import ProtocolBug
 from quorate.kernel import Header, Kind, NodeId, Output, Trace, World
 from quorate.protocols import build_world
-from quorate.workbench.labs.cpu_limit import CpuLimitReached, cpu_limit
 from quorate.workbench.labs.fault_models import FaultModel, no_faults
 from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
 from quorate.workbench.sim import Faults, Run, simulate
@@ -24,6 +23,9 @@ STEPS_MAX = 100_000
 
 FURTHER_SEEDS = 8
 """How many more seeds are tried after a failure, in the hope of a shorter failing run."""
+
+FURTHER_STEPS = 10_000
+"""No more seeds are tried once the failing runs have taken this many steps in all."""
 
 COST_SEEDS = 5
 
@@ -114,6 +116,8 @@ class Simulated(Stage, frozen=True, kw_only=True):
         for seed in range(self.runs):
             if failures and seed > failures[0].seed + FURTHER_SEEDS:
                 break
+            if sum(run.steps for run in failures) >= FURTHER_STEPS:
+                break
             run = _simulate(worlds[seed % len(worlds)], seed, self.faults(random.Random(seed)))
             if run.violated:
                 failures.append(run)
@@ -149,14 +153,12 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         name: The name of the stage in reports, and for `--stage`.
         summary: What happens in the stage, for the handout.
         cases: The configurations, each of which is searched.
-        states_max: The most states to explore in each configuration.
-        cpu_s: The most seconds of processor time for each configuration. A design with expensive
-            states would otherwise fail by the stage's timeout although it is correct.
+        states_max: The most states to explore in each configuration. The limit is a count and not
+            a time, so that a solution gets the same grade on every machine.
         reduce: Whether to skip the steps that no property can observe, as `check` does.
     """
 
     states_max: int = 100_000
-    cpu_s: float = 15.0
     reduce: bool = False
 
     def grade(self, file: str) -> Grade:
@@ -173,17 +175,12 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         for case in self.cases:
             world = world_for(file, case)
             checked = (prop for prop in world.properties if prop.kind is not Kind.EVENTUALLY)
-            try:
-                with cpu_limit(self.cpu_s):
-                    result = check(
-                        msgspec.structs.replace(world, properties=tuple(checked)),
-                        header=header_for(file, case, "check"),
-                        states_max=self.states_max,
-                        reduce=self.reduce,
-                    )
-            except CpuLimitReached:
-                gaps.append(f"stopped after {self.cpu_s:g} s of processor time")
-                continue
+            result = check(
+                msgspec.structs.replace(world, properties=tuple(checked)),
+                header=header_for(file, case, "check"),
+                states_max=self.states_max,
+                reduce=self.reduce,
+            )
             for verdict in result.verdicts:
                 if verdict.trace is not None:
                     return violation(verdict.name, verdict.trace)
@@ -192,7 +189,7 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
             if result.violation is not None:  # a Sometimes property, which has no counterexample
                 gaps.append(f"never got to {result.violation.name!r} within the bounds")
             elif result.exit_code:
-                gaps.append(f"stopped after {result.distinct:,} states")
+                gaps.append(f"reached the limit of {self.states_max:,} states")
         if gaps:
             return Grade(
                 Mark.CUT_SHORT,

@@ -39,11 +39,13 @@ FAULTS = Faults()
 STEPS_MAX = 100_000
 
 
-def comes_to_hold(world: World, performed: CausalRun, lost: Lost, prop: Property) -> bool:
+def comes_to_hold(
+    world: World, performed: CausalRun, lost: Lost, prop: Property
+) -> tuple[bool, int]:
     """Whether an Eventually property comes to hold for good once faults cease after this run.
 
     Nodes that are down or have not started do start, timers go on, and pending messages arrive,
-    except for what is `lost`.
+    except for what is `lost`. Also returns the number of steps that it took to find out.
     """
     simulation = _continue(world, performed, lost, tracing=False)
 
@@ -51,7 +53,7 @@ def comes_to_hold(world: World, performed: CausalRun, lost: Lost, prop: Property
         return None if prop.holds_in(simulation.monitor.view()) else prop.name
 
     waiting = settle(simulation, unmet, 0, FAULTS.heal_ms * 1000, STEPS_MAX)
-    return waiting is None and simulation.steps < STEPS_MAX
+    return waiting is None and simulation.steps < STEPS_MAX, simulation.steps
 
 
 def fair_suffix(

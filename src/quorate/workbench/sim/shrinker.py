@@ -68,7 +68,7 @@ class Shrunk(msgspec.Struct, frozen=True, kw_only=True):
     runs: int
 
 
-def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
+def shrink(trace: Trace, progress: Progress | None = None, steps_max: int = 0) -> Shrunk:
     """Find a small trace that violates the same property in the same world.
 
     An interruption (Ctrl-C) ends the search early, with the best result so far.
@@ -76,6 +76,8 @@ def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
     Args:
         trace: A failing trace of any executor. Its header names the world.
         progress: Called after each improvement, with the numbers of runs and of remaining steps.
+        steps_max: End the search early once its candidates have taken this many steps in all; 0
+            for no limit. Unlike a time limit, this gives the same result on every machine.
 
     Returns:
         The small trace, with the figures of the search.
@@ -96,7 +98,7 @@ def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
         world = build_world(header.protocol, header.world, settings, header.mutant)
         return with_adversaries(world, header.adversaries)
 
-    return shrink_in(build, trace, numbers, progress)
+    return _Search(build, trace, numbers, progress, steps_max).run()
 
 
 def shrink_in(
@@ -112,6 +114,10 @@ def shrink_in(
     return _Search(build, trace, numbers, progress).run()
 
 
+class _OutOfSteps(Exception):
+    """The candidates have taken as many steps as the search may use."""
+
+
 class _Search:
     def __init__(
         self,
@@ -119,6 +125,7 @@ class _Search:
         trace: Trace,
         numbers: Mapping[str, int],
         progress: Progress | None,
+        steps_max: int = 0,
     ) -> None:
         name = trace.header.violated
         if name is None:
@@ -144,6 +151,9 @@ class _Search:
         self._kind = of_kind.get(name, Kind.ALWAYS)
         self._timed = is_timed(self._world)
         self._runs = 0
+        self._steps = 0
+        self._steps_max = steps_max
+        self._is_shrinking = False  # the whole trace is tried regardless of `steps_max`
         self._best: CausalRun
         self._lost = Lost()
         self._fifo = False
@@ -166,7 +176,8 @@ class _Search:
             raise UsageError(f"cannot reproduce the violation of {self._name} from the trace")
         if self._world.synchronous:
             return self._result()
-        with suppress(KeyboardInterrupt):  # the best result so far counts
+        self._is_shrinking = True
+        with suppress(KeyboardInterrupt, _OutOfSteps):  # the best result so far counts
             self._nodes()
             self._chunks()
             while self._singles() or self._crashes() or self._numbers() or self._pairs():
@@ -213,10 +224,13 @@ class _Search:
 
         `world` and `changed`: a world with other numbers, and these numbers.
         """
+        if self._is_shrinking and 0 < self._steps_max <= self._steps:
+            raise _OutOfSteps
         self._runs += 1
         world = world or self._world
         changed = changed or self._changed
         performed = perform(world, tuple(entries), self._name)
+        self._steps += len(performed.entries)
         if (self._fifo and not performed.is_fifo()) or not self._fails(performed, world):
             return False
         self._best = performed
@@ -241,7 +255,9 @@ class _Search:
     def _fails(self, performed: CausalRun, world: World) -> bool:
         execution = performed.execution
         if self._kind is Kind.EVENTUALLY:
-            return not comes_to_hold(world, performed, self._lost, self._awaited(world))
+            holds, steps = comes_to_hold(world, performed, self._lost, self._awaited(world))
+            self._steps += steps
+            return not holds
         if self._kind is Kind.AT_REST and execution.at_rest():
             execution.monitor.check_at_rest()
         else:

@@ -20,7 +20,7 @@ from quorate.kernel import Actor, Crash, TraceEvent
 from quorate.workbench.traces.step_descriptions import handled
 
 METHODS_MAX = 6
-_FRAMEWORK = ("quorate.kernel.", "quorate.workbench.adversary.")
+_FRAMEWORK = ("quorate.kernel.", "quorate.workbench.adversary.", "quorate.workbench.labs.harness")
 
 
 class Listing(msgspec.Struct, frozen=True):
