@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from quorate import ForeignToken
 from quorate.service.api.errors import Fenced
 from quorate.service.sql.fence import create_fence, fence
 from service.client.helpers import Held
@@ -99,3 +100,11 @@ def test_transactions_of_two_holders_wait_for_each_other(
     assert seen == [(1,)]
     with pytest.raises(Fenced):
         fence(database, Held(5))
+
+
+def test_a_fence_keeps_the_lineage_that_came_first(database: sqlite3.Connection) -> None:
+    for token in 5, 6:
+        fence(database, Held(token, lineage=20))
+    for lineage in 10, 30:
+        with pytest.raises(ForeignToken):
+            fence(database, Held(7, lineage=lineage))

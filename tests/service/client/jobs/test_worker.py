@@ -396,3 +396,12 @@ async def test_run_at_start_requests_one_run_once_the_job_has_a_state(world: Wor
     await asyncio.sleep(30)
     assert [record.triggered for record in job.store.records] == [True]
     job.wait_until.assert_awaited_once()
+
+
+@simulate(seeds=1)
+async def test_a_run_can_fail_without_an_on_failure_callback(world: World) -> None:
+    job = Job()
+    job.error = ValueError()
+    job.worker.spec = job.worker.spec._replace(on_failure=None)
+    await job.run_once()
+    assert job.outcomes == [RunOutcome.FAILED]

@@ -261,10 +261,10 @@ def test_a_lost_one_phase_commit_whose_key_is_found_has_committed() -> None:
     assert (tx.commit.outcome, tx.commit.id) == (Outcome.COMMITTED, "k1")
 
 
-def test_a_transaction_without_a_key_claims_none() -> None:
+def test_a_transaction_without_a_key_owns_none() -> None:
     tx = Transaction(True)
     tx.run()
-    tx.links[0].run.assert_not_called()
+    assert not tx.commit.owns_key
 
 
 def test_a_branch_that_is_not_listed_is_waited_for_but_not_taken_over() -> None:
