@@ -34,7 +34,7 @@ check: $(READY)
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-campaigns nightly-seeds nightly-live nightly-soak nightly-commit nightly-etcd \
-	nightly-byzantine nightly-package first-hour
+	nightly-byzantine nightly-mutation nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
@@ -64,6 +64,8 @@ nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
 	$(PY) -m benchmarks.campaigns liars
+nightly-mutation: $(READY) # ARGS="--resume lease.py" continues a run, for one file
+	PYTHONPATH=tests $(PY) -m mutation $(ARGS)
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 nightly-commit: $(READY)
