@@ -53,3 +53,11 @@ def test_no_test_sees_another_or_the_configured_store(start_method: str, tmp_pat
         output = manage(tmp_path, "test", "--parallel=2", env=environment)
     assert "Ran 6 tests" in output
     assert not (tmp_path / "store").exists()
+
+
+@pytest.mark.slow
+def test_tests_run_without_the_connection_file_of_production(tmp_path: Path) -> None:
+    write_project(
+        tmp_path, 'QUORATE = {"ENDPOINTS": "./secrets/connection"}', jobs=JOBS, tests=TESTS
+    )
+    assert "Ran 1 test" in manage(tmp_path, "test", "shop.tests.A.test_one")

@@ -11,7 +11,6 @@ from django.apps import AppConfig
 from django.db import connections
 from django.utils.module_loading import autodiscover_modules
 
-from quorate.contrib.django import client
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import runner_of
 from quorate.service.client.sync_client import async_client_of
@@ -33,6 +32,11 @@ class QuorateConfig(AppConfig):
             isolate_unittests()
 
     def ready(self) -> None:
+        # Django looks for this class by inspecting every global of this module, which would
+        # evaluate a lazy `client` before `__init__` has isolated the tests. `manage.py test` would
+        # then fail on each machine that lacks production's connection file.
+        from quorate.contrib.django import client
+
         hold_locks_until_commit()
         runner_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         autodiscover_modules("jobs")
