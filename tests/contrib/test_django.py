@@ -11,6 +11,8 @@ from types import SimpleNamespace
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 
+from contrib.django_project import manage, write_project
+from quorate import Client
 from quorate.contrib.django import conf
 
 SETUP = """
@@ -53,6 +55,43 @@ def test_a_wrong_setting_is_explained(
     monkeypatch.setattr(conf, "settings", SimpleNamespace(QUORATE=setting))
     with pytest.raises(ImproperlyConfigured, match=message):
         conf.create_client()
+
+
+def test_an_option_that_is_written_as_a_setting_of_its_own_is_rejected(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    settings = SimpleNamespace(QUORATE={"ENDPOINTS": "host1"}, QUORATE_NAMESPACE="staging")
+    monkeypatch.setattr(conf, "settings", settings)
+    with pytest.raises(ImproperlyConfigured, match=r'QUORATE_NAMESPACE.*"NAMESPACE"'):
+        conf.create_client()
+    settings.QUORATE["NAMESPACE"] = settings.QUORATE_NAMESPACE
+    assert conf.create_client().namespace == "staging"
+
+
+@pytest.mark.parametrize(
+    ("setting", "expected"),
+    [
+        ({}, ("from-shell", "shell")),
+        ({"ENDPOINTS": Path("/srv/store"), "NAMESPACE": "staging"}, ("/srv/store", "staging")),
+        ({"ENDPOINTS": ["host1", "host2"], "NAMESPACE": ""}, ("host1,host2", None)),
+    ],
+)
+def test_the_setting_overrides_the_environment_of_commands(
+    setting: object, expected: object, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORATE", "from-shell")
+    monkeypatch.setenv("QUORATE_NAMESPACE", "shell")
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(QUORATE=setting))
+    conf.export_settings()
+    assert (os.environ["QUORATE"], os.environ.get("QUORATE_NAMESPACE")) == expected
+
+
+@pytest.mark.slow
+def test_a_command_uses_the_store_and_the_namespace_of_the_project(tmp_path: Path) -> None:
+    write_project(tmp_path, 'QUORATE["NAMESPACE"] = "staging"', urls="raise RuntimeError")
+    manage(tmp_path, "quorate", "put", "colour", "green", "--timeout", "60")
+    with Client(tmp_path / "store", timeout=60) as client:
+        assert [item.key for item in client.range()] == [b"staging/colour"]
 
 
 MIGRATIONS = """

@@ -29,7 +29,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "__main__": {"cli"},
     "_util": set(),
     "_version": set(),
-    "contrib": {"service.api", "service.client", "service.sql", "testing.isolation"},
+    "contrib": {"cli", "service.api", "service.client", "service.sql", "testing.isolation"},
     "errors": set(),
     "kernel": set(),
     "properties": {"kernel"},

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import inspect
+import os
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -11,6 +12,7 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from quorate.errors import InvalidValue, UsageError
+from quorate.service.client.namespaces import NAMESPACE_VARIABLE
 from quorate.service.client.sync_client import Client
 
 if TYPE_CHECKING:
@@ -22,6 +24,20 @@ T = TypeVar("T")
 def create_client() -> Client:
     """Return the client that the settings describe. Raises ImproperlyConfigured."""
     return _create("QUORATE", Client, '{"ENDPOINTS": "./.quorate"}')
+
+
+def export_settings() -> None:
+    """Put the project's store and namespace into the environment variables that commands read."""
+    options = getattr(settings, "QUORATE", {})
+    endpoints, namespace = options.get("ENDPOINTS"), options.get("NAMESPACE")
+    if isinstance(endpoints, str | os.PathLike):
+        os.environ["QUORATE"] = os.fspath(endpoints)
+    elif endpoints is not None:
+        os.environ["QUORATE"] = ",".join(endpoints)
+    if namespace:
+        os.environ[NAMESPACE_VARIABLE] = namespace
+    elif namespace is not None:
+        os.environ.pop(NAMESPACE_VARIABLE, None)
 
 
 def create_coordinator(client: Client) -> Coordinator:
@@ -52,6 +68,13 @@ def _create(setting: str, create: Callable[..., T], example: str) -> T:
         if key not in known:
             raise ImproperlyConfigured(
                 f"settings.{setting} has an unknown key {key!r}; valid keys are {', '.join(known)}"
+            )
+    # Django accepts any setting. If QUORATE_NAMESPACE = "staging" were ignored, the workers of
+    # staging would join the jobs and locks of production.
+    for key in known:
+        if key not in options and hasattr(settings, f"{setting}_{key}"):
+            raise ImproperlyConfigured(
+                f'settings.{setting}_{key} has no effect; write {setting} = {{"{key}": ...}}'
             )
     try:
         return create(**{key.lower(): value for key, value in options.items()})
