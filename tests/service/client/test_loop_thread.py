@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 
@@ -43,8 +44,8 @@ def test_a_forked_child_has_its_own_event_loop() -> None:
     writes. One would receive the results of the other."""
     command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    told = f"not retryable; {TIMED_OUT}; 2\n"
-    assert (ran.stdout, ran.stderr) == (told, "")
+    assert re.fullmatch(f"not retryable; ({TIMED_OUT}[^;]*; )+2\n", ran.stdout)
+    assert ran.stderr == ""
 
 
 UNTOLD = """
@@ -101,7 +102,7 @@ def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
     ran = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, timeout=60
     )
-    assert ran.stdout == f"{TIMED_OUT}\n" * 2
+    assert ran.stdout.count(TIMED_OUT) == 2
 
 
 IDLE = """
@@ -135,4 +136,4 @@ except quorate.Unavailable as error:
 
 def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
     ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
-    assert ran.stdout == f"{TIMED_OUT}\n"
+    assert ran.stdout.count(TIMED_OUT) == 1

@@ -12,14 +12,15 @@ import pytest
 from quorate import IncompatibleVersion
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import VERSION, Hello, encode
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import connect
+from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.leader import LeaderSearch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
-from service.simulated import ENDPOINTS, start_replicas
+from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)
@@ -180,3 +181,15 @@ async def test_a_replica_of_another_version_does_not_end_calls_while_there_is_no
         await asyncio.sleep(5)
         start_replicas(world)
         assert await read is None
+
+
+@simulate(seeds=1)
+async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: World) -> None:
+    for name in NAMES:
+        world.host(name)  # the hosts exist, but nothing listens
+    async with AsyncClient(ENDPOINTS) as client:
+        with pytest.raises(Unavailable, match=".*".join(ENDPOINTS)):
+            await client.get("a")
+        start_replicas(world)
+        await client.get("a")
+        assert store_of(client).timeout_message == TIMED_OUT

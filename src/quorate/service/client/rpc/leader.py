@@ -88,6 +88,7 @@ class LeaderSearch(Connector):
         self._asked_at: dict[Address, float] = {}  # a time in the future means: avoid until then
         self._unreachable_until: dict[Address, float] = {}
         self._tls_failed: set[Address] = set()  # since the last connection to any replica
+        self._connect_failed: set[Address] = set()  # likewise
 
     def redirect(self, leader: str) -> None:
         self.hint = client_address(leader) if leader else None
@@ -126,13 +127,23 @@ class LeaderSearch(Connector):
         except TimeoutError:
             self._timeout_s = min(2 * self._timeout_s, CONNECT_MAX_S)
             self.avoid()
+            self._note_failure(address, None)
             return None
         except (*CONNECT_ERRORS, UsageError) as error:
             self._unreachable_until[address] = loop.time() + (RELAY_S if hint else 0.0)
-            self.problem = describe_failure(error, address) or self.problem
+            self._note_failure(address, describe_failure(error, address))
             return None
         self._tls_failed.clear()
+        self._connect_failed.clear()
         return await self._keep_if_leader(link, address, now)
+
+    def _note_failure(self, address: Address, problem: str | None) -> None:
+        """Update `problem`. One replica that is down explains no timeout, but all of them do."""
+        self._connect_failed.add(address)
+        self.problem = problem or self.problem
+        if self.problem is None and self._connect_failed.issuperset(self._addresses):
+            names = (f"{host}:{port}" if port else host for host, port in self._addresses)
+            self.problem = f"cannot connect to {' or '.join(names)}"
 
     async def _keep_if_leader(
         self, link: ReplicaConnection, address: Address, now: float
