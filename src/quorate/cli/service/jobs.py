@@ -37,7 +37,11 @@ def jobs_command(
         terminal.print_json([_job_fields(job) for job in jobs])
         return
     if not jobs:
-        terminal.say("No jobs: no worker has registered any in this store.")
+        place = f"the namespace {client.namespace!r}" if client.namespace else "this store"
+        terminal.say(
+            f"No jobs: no worker has registered any in {place}. Start one with `quorate worker`, "
+            "`manage.py quorate_worker` or client.start()."
+        )
         return
     terminal.table(("job", "schedule", "state", "next", "last run"), map(_job_row, jobs))
     for job in jobs:

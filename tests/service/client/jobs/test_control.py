@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, JobKind, RunOutcome, UsageError
-from quorate.service.client.jobs import control, repository
+from quorate.service.client.jobs import control, repository, scheduler
 from quorate.testing import World, simulate
 from service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
 from service.simulated import ENDPOINTS, start_replicas
@@ -104,3 +104,14 @@ async def test_times_before_and_after_a_pause_are_not_skipped_in_one_record(worl
         await asyncio.sleep(PERIOD_S)
     await eventually(lambda: len(office.started) > 3)
     assert_one_outcome_each(await office.records())
+
+
+@simulate(seeds=1)
+async def test_a_worker_logs_its_jobs_and_its_store_when_it_starts(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS, namespace="staging") as client:
+        client.cron("@yearly", name="archive")(lambda: None)
+        with mock.patch.object(scheduler, "log") as log:
+            async with client.lifespan():
+                await eventually(lambda: log.info.called)
+    assert all(word in str(log.info.call_args) for word in ("archive", "staging", ENDPOINTS[0]))

@@ -259,3 +259,16 @@ def test_a_type_that_cannot_hold_keys_is_refused_for_a_mirror(kind: Any) -> None
     """Such a mirror would stay empty forever, whatever the keys contain."""
     with pytest.raises(TypeError, match="fields"):
         asyncio.run(AsyncClient("nowhere").mirror("config/", kind))
+
+
+@simulate(seeds=1)
+async def test_the_remedy_for_an_invalid_value_names_the_namespace(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS, namespace="staging") as client:
+        await client.mirror("address/", Address)
+        await client.put("address/port", "many")
+        await asyncio.sleep(1)
+        (problem,) = client.health().problems
+        assert "--namespace staging" in problem.remedy
+        with pytest.raises(msgspec.ValidationError, match=r"address/port.*--namespace staging"):
+            await client.mirror("address/", Address)

@@ -7,6 +7,7 @@ faster.
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
@@ -21,6 +22,8 @@ from quorate.service.client.jobs.status import JobKind
 if TYPE_CHECKING:
     from quorate.service.client.jobs.state import Definition
     from quorate.service.client.jobs.worker import JobSpec, Worker
+
+log = logging.getLogger("quorate")
 
 Function = TypeVar("Function", bound=Callable[..., object])
 
@@ -86,8 +89,15 @@ class Scheduler:
             raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")
         self._specs[spec.name] = spec
 
-    def _warn_if_empty(self) -> None:
-        if self.is_empty:
+    def _report_start(self) -> None:
+        """Log the jobs and their store. A standby worker may log nothing else for days."""
+        if not self.is_empty:
+            log.info(
+                "worker: starting with the jobs %s; store: %s",
+                ", ".join(map(repr, self._specs)),
+                self._store.describe(),
+            )
+        else:
             self._idleness.report(
                 HealthReason.NO_JOBS,
                 "there are none to run",
@@ -110,7 +120,7 @@ class Scheduler:
         running = _Running(self._start_workers(), stopped)
         self._running.set(running)
         self._denial.close()
-        self._warn_if_empty()
+        self._report_start()
         monitor = JobMonitor(self._store, running.workers)
         monitor.start()
         try:

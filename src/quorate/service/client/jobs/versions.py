@@ -176,5 +176,9 @@ class JobVersions:
             if state.definition == seen.definition:
                 state.redefine(mine.definition, mine.generation, self._clock.now())
 
-        log.info("job %r: changing its definition to %s", self._job, mine.definition)
+        old, new = (msgspec.structs.asdict(each.definition) for each in (seen, mine))
+        changes = (
+            f"{name} from '{old[name]}' to '{new[name]}'" for name in new if old[name] != new[name]
+        )
+        log.info("job %r: changing %s", self._job, ", ".join(changes))
         await self._repository.update(redefine)

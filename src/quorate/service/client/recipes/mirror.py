@@ -244,8 +244,15 @@ class _Follower(Generic[T]):
         try:
             return self._decoder.build()
         except Exception as error:  # the type may raise anything
-            error.add_note(f"while decoding {self._decoder.suspect_keys()} for a mirror")
+            error.add_note(
+                f"while decoding {self._decoder.suspect_keys()} for a mirror; {self._remedy()}"
+            )
             raise
+
+    def _remedy(self) -> str:
+        # Without the namespace, the command would succeed, but would write another key.
+        option = f" --namespace {self._store.namespace}" if self._store.namespace else ""
+        return f"write a valid value with `quorate put KEY VALUE{option}`"
 
     async def restart(self) -> None:
         """Start a new watch in a forked child, which inherits no tasks or connections."""
@@ -355,7 +362,7 @@ class _Follower(Generic[T]):
             self._decoding.report(
                 HealthReason.INVALID_VALUE,
                 f"no longer updated, because {self._decoder.suspect_keys()} is invalid: {error}",
-                "write a valid value with `quorate put`",
+                self._remedy(),
             )
         else:
             self._is_decodable = True
