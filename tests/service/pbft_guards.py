@@ -161,7 +161,7 @@ GUARDS = {
     ),
     "strangers give their places to users": by_test((Transport, "_evict_for", returns(False))),
     "strangers get few requests ordered": by_test(
-        (Transport, "_may_hear_stranger", returns(True))
+        (Transport, "_is_within_rate_limit", returns(True))
     ),
     "reports are sanitized": by_test(
         (untrusted_status, "sanitized", replaced_by(lambda report, _: report))
