@@ -59,7 +59,7 @@ nightly-rest: $(READY)
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
-	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage steering
+	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped

@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
-       [jobs] [liars] [steering]
+       [jobs] [liars]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -18,7 +18,6 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.machine import describe_machine
-from benchmarks.steering import steering
 from quorate.protocols import build_world, names, worlds_of
 
 RESULTS = Path(__file__).parent / "results"
@@ -202,7 +201,6 @@ if __name__ == "__main__":
         "traitors": traitors,
         "ablation": ablation,
         "coverage": coverage,
-        "steering": steering,
     }
     for name in sys.argv[1:] or made:
         result = made[name]()

@@ -29,7 +29,6 @@ def run_and_report(
     shrinking: bool,
     path: Path | None,
     json: bool,
-    steer: bool = False,
 ) -> int:
     """Divide seeds over tasks, run and report them, and return the exit code."""
     results: list[tuple[Task, Campaign]] = []
@@ -38,9 +37,7 @@ def run_and_report(
         share = (total + len(tasks) - 1 - number) // len(tasks)
         if not share:
             continue
-        result = _seeds(
-            task, share, executor, steer, f"{task.protocol}: " if len(tasks) > 1 else ""
-        )
+        result = _seeds(task, share, executor, f"{task.protocol}: " if len(tasks) > 1 else "")
         results.append((task, result))
         shrunk = shrunk or _shortest(task, result, shrinking, path)
         if result.interrupted:
@@ -51,7 +48,7 @@ def run_and_report(
         terminal.print_json({**data, "shrunk": shrunk and shrunk_as_data(shrunk)})
     else:
         if len(tasks) == 1:
-            _table(*results[0], "runs" if steer else "seeds")
+            _table(*results[0])
         else:
             _sum_table(results)
         if shrunk is not None:
@@ -65,14 +62,13 @@ def run_and_report(
     return _exit_code(results)
 
 
-def _seeds(task: Task, total: int, executor: Executor | None, steer: bool, what: str) -> Campaign:
+def _seeds(task: Task, total: int, executor: Executor | None, what: str) -> Campaign:
     with terminal.ticker() as tick:
         result = campaign(
             task,
             first=0,
             count=total,
             executor=executor,
-            steer=steer,
             progress=(lambda n: tick.show(f"{what}{n:,} of {total:,} seeds")) if tick else None,
         )
     if result.interrupted:
@@ -89,7 +85,7 @@ def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) 
     if not result.failures or not (shrinking or path):
         return None
     first = min(result.failures, key=lambda run: (run.steps, run.seed))
-    trace = task.traced(first.seed, first.branches)[1]
+    trace = task.traced(first.seed)[1]
     shrunk = try_to_shrink(trace) if shrinking else None
     if path is not None:
         display.write_trace(shrunk.trace if shrunk else trace, path)
@@ -100,7 +96,7 @@ def run_as_data(task: Task, run: Run) -> dict[str, Any]:
     """A run for JSON, without its trace, but with the command that repeats it."""
     data = msgspec.structs.asdict(run)
     del data["trace"]
-    return {**data, "command": task.command(run.seed, run.branches)}
+    return {**data, "command": task.command(run.seed)}
 
 
 def _unreached(task: Task, result: Campaign) -> list[str]:
@@ -142,15 +138,15 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
     return 2 if any(short) or any(_unreached(*each) for each in results) else 0
 
 
-def _table(task: Task, result: Campaign, unit: str) -> None:
+def _table(task: Task, result: Campaign) -> None:
     what = f"mutant {task.mutant}" if task.mutant else f"world {task.world}"
     world = task.build()
     failing = f", network {world.network.value}, crashes {world.crashes}" if task.is_own else ""
     cut = f"after {task.steps_max:,} steps, before a verdict"
     terminal.say(
-        f"{task.protocol}, {what}{failing}: {result.seeds} {unit}, {result.steps:,} steps, "
+        f"{task.protocol}, {what}{failing}: {result.seeds} seeds, {result.steps:,} steps, "
         f"{result.deliveries:,} deliveries, {result.seconds:.1f} s"
-        + (f"; {result.bounded} {unit} cut off {cut}" if result.bounded else "")
+        + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
     )
     print()
     broken = [run.violated for run in result.failures]
@@ -158,7 +154,7 @@ def _table(task: Task, result: Campaign, unit: str) -> None:
     for prop in world.properties:
         count = broken.count(prop.name)
         verdict = "violated" if count else "unknown" if result.bounded else "holds"
-        note = f"by {count} {unit}" if count else ""
+        note = f"by {count} seeds" if count else ""
         if prop.kind is Kind.EVENTUALLY and not count:
             note = "once faults cease"
         if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
@@ -172,7 +168,7 @@ def _table(task: Task, result: Campaign, unit: str) -> None:
 
 def _print_failures(task: Task, result: Campaign) -> None:
     for run in result.failures[:FAILURES_SHOWN]:
-        print(f"seed {run.seed} violates {run.violated}: {task.command(run.seed, run.branches)}")
+        print(f"seed {run.seed} violates {run.violated}: {task.command(run.seed)}")
     if len(result.failures) > FAILURES_SHOWN:
         print(f"… and {len(result.failures) - FAILURES_SHOWN} more; --json lists them all")
 

@@ -25,7 +25,6 @@ from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
 from quorate.workbench.sim import Faults, Scheduler, Task, executor_for
 from quorate.workbench.sim.fault_options import format_setting
-from quorate.workbench.sim.steering import Branches, parse_branches
 from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
 
@@ -33,7 +32,6 @@ SEEDS = 100
 STEPS_SHOWN = 20
 LINES_DRAWN = 40
 MUTANT_SEEDS = 1_000
-STEERED_RUNS = 5_000
 
 
 Protocol = Annotated[str | None, typer.Argument(metavar="[PROTOCOL]", help=display.PROTOCOL_HELP)]
@@ -43,18 +41,6 @@ Seed = Annotated[int | None, typer.Option(help="Run only this seed.")]
 Seeds = Annotated[int | None, typer.Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
 Calm = Annotated[bool, typer.Option("--calm", help="Inject only the faults given with --set.")]
 Jobs = Annotated[int, typer.Option(min=1, help="The number of worker processes.")]
-Steer = Annotated[
-    bool,
-    typer.Option(
-        "--steer",
-        help="Branch from the rare states of earlier runs, to find deep bugs. --seeds is then the "
-        f"number of runs, by default {STEERED_RUNS:,}.",
-    ),
-]
-BranchList = Annotated[
-    str | None,
-    typer.Option(metavar="LIST", help="With --seed: repeat a run that --steer has found."),
-]
 Dask = Annotated[
     str | None, typer.Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")
 ]
@@ -109,8 +95,6 @@ def simulate_command(
     seed: Seed = None,
     seeds: Seeds = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
-    steer: Steer = False,
-    branches: BranchList = None,
     calm: Calm = False,
     scheduler: SchedulerName = None,
     jobs: Jobs = 1,
@@ -143,27 +127,11 @@ def simulate_command(
             "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
             "single run"
         )
-    if branches is not None and (seed is None or scenario):
-        raise UsageError("--branches requires --seed, and cannot be combined with --scenario")
-    if steer:
-        refuse_options(
-            {
-                "--seed": seed is not None,
-                "--calm": calm,
-                "--scheduler": scheduler,
-                "--mutants": mutants,
-                "--coverage": covering,
-                "--scenario": scenario,
-            },
-            "cannot be combined with --steer",
-        )
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         refuse_options(
             {
                 "--world": world != "main",
-                "--steer": steer,
-                "--branches": branches,
                 "--calm": calm,
                 "--scheduler": scheduler,
                 "--jobs": jobs > 1,
@@ -207,11 +175,10 @@ def simulate_command(
     if scenario is not None:
         return play(tasks[0], scenario, seed, trace, json)
     if seed is not None:
-        path = () if branches is None else parse_branches(branches)
-        return _run_one_seed(tasks[0], seed, path, bool(shrinking), trace, json)
+        return _run_one_seed(tasks[0], seed, bool(shrinking), trace, json)
     executor = executor_for(jobs, dask, watch)
-    number = seeds or (STEERED_RUNS if steer else SEEDS)
-    return _run_many_seeds(tasks, covering, steer, number, executor, shrinking, trace, json)
+    number = seeds or SEEDS
+    return _run_many_seeds(tasks, covering, number, executor, shrinking, trace, json)
 
 
 def _walks(
@@ -239,7 +206,6 @@ def _walks(
 def _run_many_seeds(
     tasks: list[Task],
     covering: bool,
-    steer: bool,
     number: int,
     executor: AbstractContextManager[Executor | None],
     shrinking: bool | None,
@@ -253,7 +219,7 @@ def _run_many_seeds(
             )
 
             return coverage(tasks[0], number, running, json)
-        return run_and_report(tasks, number, running, shrinking is not False, trace, json, steer)
+        return run_and_report(tasks, number, running, shrinking is not False, trace, json)
 
 
 def _mutants(
@@ -318,11 +284,9 @@ def _parse_adversaries(pairs: list[str]) -> tuple[tuple[str, str], ...]:
     return tuple(found)
 
 
-def _run_one_seed(
-    task: Task, seed: int, branches: Branches, shrinking: bool, path: Path | None, json: bool
-) -> int:
+def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, json: bool) -> int:
     with checking_determinism(task, seed):
-        run, trace = task.traced(seed, branches)
+        run, trace = task.traced(seed)
     shrunk = try_to_shrink(trace) if shrinking and run.violated else None
     if path is not None:
         display.write_trace(shrunk.trace if shrunk else trace, path)
@@ -345,6 +309,6 @@ def _run_one_seed(
             f"{run.virtual_ms / 1000:.1f} virtual seconds, trace {run.trace_hash}"
         )
         if run.violated:
-            print(f"Run it again: {task.command(seed, branches)}")
+            print(f"Run it again: {task.command(seed)}")
         display.print_warnings(warnings_in(task, noted))
     return 1 if run.violated else 2 if run.bounded else 0

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import itertools
 import shlex
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import BrokenExecutor, Executor
+from contextlib import contextmanager
 from functools import partial
-from itertools import islice, pairwise
+from itertools import pairwise
 from typing import Any
 
 import msgspec
@@ -17,17 +17,12 @@ from quorate.kernel import Header, Network, NodeId, Noted, Trace, World, forget,
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world
-from quorate.workbench.sim.fault_options import Timing, compatible_with, format_setting
+from quorate.workbench.sim.fault_options import compatible_with, format_setting
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.single_run import STEPS_MAX, Run, simulate
-from quorate.workbench.sim.steered_search import steered_runs
-from quorate.workbench.sim.steering import Branches, Watcher, format_branches
-from quorate.workbench.sim.swarm import steered_settings
 
 CHUNK = 10
-STEERED_CHUNK = 5_000
-"""The runs of one steered search. A longer campaign makes several, which share nothing."""
 UNDECIDED_MAX = 3
 """A campaign ends once at least this many runs, and over half of them all, were cut off."""
 
@@ -57,19 +52,16 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     swarm: bool = True
     steps_max: int = STEPS_MAX
 
-    def command(self, seed: int, branches: Branches = ()) -> str:
+    def command(self, seed: int) -> str:
         """Spell out the command that runs one seed again.
 
         Args:
             seed: The seed.
-            branches: The `Run.branches` of a steered run.
 
         Returns:
             A command line, quoted for a shell.
         """
         words = ["quorate", "simulate", self.protocol, "--seed", str(seed)]
-        if branches:
-            words += ["--branches", format_branches(branches)]
         if self.world != "main":
             words += ["--world", self.world]
         if self.mutant:
@@ -125,21 +117,18 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             executor="sim",
         )
 
-    def faults(self, seed: int, world: World | None = None, steered: bool = False) -> Faults:
+    def faults(self, seed: int, world: World | None = None) -> Faults:
         """Choose the faults of one seed.
 
         Args:
             seed: The seed.
             world: The result of `build`, which saves building it again.
-            steered: Whether they are for a steered run.
 
         Returns:
             The faults, with `fault_settings` applied.
         """
         world = world or self.build()
         drawn = Faults.swarm(seed, world, self.is_own) if self.swarm else Faults()
-        if steered and self.swarm and drawn.timing is not Timing.SYNCHRONOUS:
-            drawn = Faults(**steered_settings(msgspec.structs.asdict(drawn), world, self.is_own))
         compatible = compatible_with(self.fault_settings, world.synchronous)
         if self.is_own and world.network is Network.FIFO:
             compatible["fifo"] = True
@@ -154,71 +143,21 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         """
         return self.protocol.endswith(".py")
 
-    def run(self, seed: int, world: World) -> Run:
-        """Run one seed, without recording it.
-
-        Args:
-            seed: The seed.
-            world: The result of `build`.
-
-        Returns:
-            The verdict, with the figures of the run.
-        """
-        return self._simulate(world, seed, self.faults(seed, world))
-
-    def steered(self, first: int, world: World) -> Iterator[Run]:
-        """Make runs that branch from the rare states of earlier ones, mixed with plain seeds.
-
-        Args:
-            first: The first seed. The same value gives the same runs.
-            world: The result of `build`.
-
-        Returns:
-            An endless sequence of runs. If messages cannot be delayed at will, as in a synchronous
-            world or without `swarm`, all of them are plain seeds.
-        """
-        if not self.swarm:
-            return (self.run(seed, world) for seed in itertools.count(first))
-        faults_of = partial(self.faults, world=world)
-        return steered_runs(faults_of, partial(self._simulate, world), first)
-
-    def _simulate(
-        self,
-        world: World,
-        seed: int,
-        faults: Faults,
-        branches: Branches = (),
-        watcher: Watcher | None = None,
-        header: Header | None = None,
-    ) -> Run:
-        try:
-            return simulate(
-                world,
-                seed=seed,
-                faults=faults,
-                header=header,
-                steps_max=self.steps_max,
-                branches=branches,
-                watcher=watcher,
-            )
-        except BaseException as error:  # such as the interruption of a handler that hangs
-            error.add_note(f"to run it again: {self.command(seed, branches)}")
-            raise
-
-    def traced(self, seed: int, branches: Branches = ()) -> tuple[Run, Trace]:
+    def traced(self, seed: int) -> tuple[Run, Trace]:
         """Run one seed, and record it.
 
         Args:
             seed: The seed.
-            branches: The `Run.branches` of a steered run.
 
         Returns:
             The run and its trace.
         """
         world = self.build()
-        faults = self.faults(seed, world, steered=bool(branches))
-        with watch_shared_state(world):
-            run = self._simulate(world, seed, faults, branches, header=self.header())
+        faults = self.faults(seed, world)
+        with watch_shared_state(world), _naming_command(self, seed):
+            run = simulate(
+                world, seed=seed, faults=faults, header=self.header(), steps_max=self.steps_max
+            )
         assert run.trace is not None  # because it has a header
         return run, run.trace
 
@@ -271,36 +210,23 @@ def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
     began = time.process_time()
     forget()
     world = task.build()
+    runs = []
     with watch_shared_state(world):
-        runs = tuple(task.run(seed, world) for seed in seeds)
-    return Batch(runs, time.process_time() - began, frozenset(noted))
-
-
-def run_steered(task: Task, seeds: range) -> Batch:
-    """Make as many runs as there are seeds, in one steered search in this process.
-
-    The search ends at its first failure, since later runs would mostly branch into the same one.
-    It also ends after a few runs that were cut off, which take very long.
-    """
-    began = time.process_time()
-    forget()
-    world = task.build()
-    runs: list[Run] = []
-    cut_off = 0
-    with watch_shared_state(world):
-        for run in islice(task.steered(seeds.start, world), len(seeds)):
-            runs.append(run)
-            cut_off += run.bounded
-            if run.violated or cut_off >= UNDECIDED_MAX:
-                break
+        for seed in seeds:
+            faults = task.faults(seed, world)
+            with _naming_command(task, seed):
+                runs.append(simulate(world, seed=seed, faults=faults, steps_max=task.steps_max))
     return Batch(tuple(runs), time.process_time() - began, frozenset(noted))
 
 
-def _steered_batches(
-    task: Task, seeds: range, executor: Executor | None
-) -> Generator[Batch, None, None]:
-    chunks = [seeds[at : at + STEERED_CHUNK] for at in range(0, len(seeds), STEERED_CHUNK)]
-    return spread(partial(run_steered, task), chunks, executor)
+@contextmanager
+def _naming_command(task: Task, seed: int) -> Iterator[None]:
+    """Add the command that repeats a run to whatever ends it, such as the report of a hang."""
+    try:
+        yield
+    except BaseException as error:
+        error.add_note(f"to run it again: {task.command(seed)}")
+        raise
 
 
 def _batches(task: Task, seeds: range, executor: Executor | None) -> Generator[Batch, None, None]:
@@ -322,7 +248,6 @@ def campaign(
     executor: Executor | None = None,
     progress: Callable[[int], None] | None = None,
     stop_at_failure: bool = False,
-    steer: bool = False,
 ) -> Campaign:
     """Run a task with many consecutive seeds.
 
@@ -336,8 +261,6 @@ def campaign(
         executor: Where to run them, as from `executor_for`. None runs them in this process.
         progress: Called now and then with the number of seeds that are done.
         stop_at_failure: End soon after the first violation.
-        steer: Make `count` runs that mostly branch from the rare states of earlier ones, and end at
-            the first violation. This finds deep bugs sooner; see `Task.steered`.
 
     Returns:
         The failures and the totals, which do not depend on the executor.
@@ -353,7 +276,7 @@ def campaign(
     cpu_seconds = 0.0
     noted: set[Noted] = set()
     killed = False
-    batches = (_steered_batches if steer else _batches)(task, range(first, first + count), executor)
+    batches = _batches(task, range(first, first + count), executor)
     try:
         for batch in batches:
             runs.extend(batch.runs)
@@ -363,10 +286,7 @@ def campaign(
                 progress(len(runs))
             cut = sum(run.bounded for run in runs)
             mostly_cut_off = cut >= UNDECIDED_MAX and 2 * cut > len(runs)
-            if steer:
-                mostly_cut_off = cut >= UNDECIDED_MAX
-            has_failed = any(run.violated for run in batch.runs)
-            if mostly_cut_off or ((stop_at_failure or steer) and has_failed):
+            if mostly_cut_off or (stop_at_failure and any(run.violated for run in batch.runs)):
                 count = len(runs)
                 break
     except (KeyboardInterrupt, BrokenExecutor) as error:

@@ -168,22 +168,6 @@ class Nemesis:
         else:
             self._queue.fault_first(partial(self.crash_if, node, node.incarnation))
 
-    def crash_early(self, node: SimNode) -> bool:
-        """Crash a node now, if the faults of the run allow another crash. Returns whether they do.
-
-        If crashes are limited in number, this one takes the place of one that was planned.
-        """
-        if not (node.may_fail and node.awake) or node.gone:
-            return False
-        if not self._faults.crash_rate:
-            nodes = self._simulation.nodes
-            planned = next((n for n in nodes if n.steps_to_crash and not n.will_stop), None)
-            if planned is None:
-                return False
-            planned.steps_to_crash = 0
-        self._simulation.crash(node)
-        return True
-
     def crash_if(self, node: SimNode, incarnation: int) -> None:
         """Crash a node if it is awake and has not crashed since."""
         if node.awake and node.incarnation == incarnation:

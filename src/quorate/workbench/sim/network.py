@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable
 
-from quorate.kernel import Event, For, NodeId, core
+from quorate.kernel import Event, For, core
 from quorate.workbench.sim.engine_interface import Engine
 from quorate.workbench.sim.fault_options import Timing
 from quorate.workbench.sim.faults import Faults
@@ -19,11 +19,6 @@ from quorate.workbench.sim.node import SimNode
 
 TAIL = 1.2
 """Exponent of the heavy tail: delays have a mean, but no variance and no bound (Pareto, Lomax)."""
-
-
-def link_of(target: SimNode, event: Event) -> tuple[NodeId, NodeId]:
-    """The sender and the receiver of a message. As in the checker, a link connects two roles."""
-    return core(event).src, event.role if type(event) is For else target.me
 
 
 class Links:
@@ -63,12 +58,14 @@ class Links:
     def _in_order(self, target: SimNode, event: Event, delay_us: int) -> int:
         """The delay of a message with the lag of its receiver, and without overtaking if FIFO.
 
-        Every scheduler passes its delays through this method.
+        Every scheduler passes its delays through this method. As in the checker, a link leads from
+        one role to another.
         """
         delay_us += target.lag_us
         if not self._simulation.fifo:
             return delay_us
-        return self._behind(self._arrivals_us, link_of(target, event), delay_us)
+        link = (core(event).src, event.role if type(event) is For else target.me)
+        return self._behind(self._arrivals_us, link, delay_us)
 
     def _behind(self, arrivals_us: dict[Hashable, int], link: Hashable, delay_us: int) -> int:
         """Lengthen a delay so that the message does not arrive before the last one on its link."""

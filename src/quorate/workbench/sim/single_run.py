@@ -13,7 +13,6 @@ from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_schedule import Act, conduct
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.liveness import settle
-from quorate.workbench.sim.steering import Branches, Watcher, steer
 
 STEPS_MAX = 1_000_000
 
@@ -30,7 +29,6 @@ class Run(msgspec.Struct, frozen=True, kw_only=True):
         deliveries: How many messages arrived.
         virtual_ms: The virtual time at its end.
         trace_hash: The hash of `trace`, which is equal for equal runs.
-        branches: If the run was steered, the branches that repeat it together with `seed`.
         trace: Every step, if the run was given a header.
     """
 
@@ -42,7 +40,6 @@ class Run(msgspec.Struct, frozen=True, kw_only=True):
     deliveries: int
     virtual_ms: int
     trace_hash: str | None = None
-    branches: Branches = ()
     trace: Trace | None = None
 
     @property
@@ -59,8 +56,6 @@ def simulate(
     header: Header | None = None,
     steps_max: int = STEPS_MAX,
     acts: tuple[Act, ...] = (),
-    branches: Branches = (),
-    watcher: Watcher | None = None,
 ) -> Run:
     """Run a world for one seed: first with faults, then healed until its properties hold.
 
@@ -71,8 +66,6 @@ def simulate(
         header: If given, the run is recorded as a trace with this header.
         steps_max: The number of steps after which the run is cut off.
         acts: Faults at chosen moments, in addition to the random ones.
-        branches: Repeat a steered run: give its `Run.branches`.
-        watcher: Called during a steered run, by the search that steers it.
 
     Returns:
         The verdict, with the figures of the run.
@@ -94,13 +87,7 @@ def simulate(
     simulation = Simulation(world, seed, faults, tracing=header is not None)
     simulation.steps_max = steps_max
     try:
-        simulation.start()
-        if branches:
-            heals = steer(simulation, branches, watcher)
-        else:
-            heals = True
-            conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
-        broken = _finish(simulation, faults, steps_max) if heals else simulation.monitor.violated
+        broken = _run(simulation, faults, steps_max, acts)
         trace = None
         if header is not None and simulation.recorder.enabled:
             named = msgspec.structs.replace(
@@ -120,7 +107,6 @@ def simulate(
             deliveries=simulation.deliveries,
             virtual_ms=simulation.now_us // 1000,
             trace_hash=trace.hash() if trace else None,
-            branches=branches,
             trace=trace,
         )
     except BaseException as error:  # such as the interruption of a handler that hangs
@@ -134,9 +120,13 @@ def simulate(
             gc.enable()
 
 
-def _finish(simulation: Simulation, faults: Faults, steps_max: int) -> str | None:
-    """Run the phase without faults. Returns the name of a violated property, if any."""
+def _run(
+    simulation: Simulation, faults: Faults, steps_max: int, acts: tuple[Act, ...]
+) -> str | None:
+    """Run both phases. Returns the name of a violated property, if any."""
     monitor = simulation.monitor
+    simulation.start()
+    conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
     broken = monitor.violated
     if broken is None:
         simulation.nemesis.crash_idle()

@@ -84,22 +84,6 @@ def draw_settings(
     return _fewer(draw, drawn) | compatible_with(fixed) | fixed
 
 
-def steered_settings(drawn: dict[str, Any], world: World, as_declared: bool) -> dict[str, Any]:
-    """The settings of a steered run, given all those that its seed has drawn.
-
-    The scheduler of such a run decides which messages are late or duplicated and when nodes crash,
-    so the settings only say what it may do. Random faults on top of that would be noise.
-    """
-    kept = ("fifo", "drift_ppm", "skew_ms", "stop_points", "stop_within", "mid_step", "survivable")
-    settings = {name: drawn[name] for name in kept}
-    if not as_declared or world.network is Network.SET:
-        settings["duplicate"] = 1e-9
-    if not as_declared:
-        return settings | {"crash_rate": 1.0}
-    crashes = 0 if drawn["stop_points"] else world.crashes
-    return settings | {"crash_points": crashes, "crash_within": 1_000, "crash_again": False}
-
-
 def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
     """Settings for faults that take nodes down or damage their disks."""
     return {
