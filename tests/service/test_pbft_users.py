@@ -169,7 +169,6 @@ async def logs_in_through_a_relay(cluster: SimulatedCluster, root: AsyncClient) 
     return True
 
 
-@pytest.mark.nightly
 def test_a_client_does_not_answer_a_challenge_that_is_passed_on() -> None:
     assert not in_cluster(logs_in_through_a_relay)
     with without("a client answers only the replica that it has dialled"):
@@ -190,7 +189,6 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
     return True
 
 
-@pytest.mark.nightly
 def test_strangers_give_their_places_to_users() -> None:
     with mock.patch.object(replicator, "CLIENTS_MAX", 3):
         assert in_cluster(is_served_despite_strangers)
@@ -211,7 +209,6 @@ async def ordered_for_a_stranger(cluster: SimulatedCluster, root: AsyncClient) -
     return cluster.backend("n1").machine.slot
 
 
-@pytest.mark.nightly
 def test_strangers_get_few_requests_ordered() -> None:
     assert 0 < in_cluster(ordered_for_a_stranger) <= 42
     with without("strangers get few requests ordered"):

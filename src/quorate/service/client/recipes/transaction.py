@@ -134,7 +134,7 @@ class _Attempt:
         if key not in self.writes and key not in self._values:
             item = await self._send(self.store.get(key))
             self._store_id = self._store_id or self.store.store_id
-            if key not in self._values:  # another task may have read it meanwhile
+            if key not in self._values:  # another task may have read it concurrently
                 self._values[key] = None if item is None else item.value
                 self.revisions[key] = 0 if item is None else item.mod_revision
         return self.writes[key] if key in self.writes else self._values[key]
@@ -181,7 +181,7 @@ async def run_atomically(
     for outer, turn in _enclosing.get():
         if outer.is_open_on(store):
             async with turn:
-                if not outer.has_ended:  # it may have ended meanwhile
+                if not outer.has_ended:  # it may have ended during the wait
                     return await outer.call(function)
     while True:
         attempt = _Attempt(store, send)
