@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import runpy
 import sqlite3
+import sys
 import threading
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
@@ -26,6 +28,12 @@ from service.client.programs import Program
 from waiting import HANG_S, wait_until
 
 NEVER = 10**9
+
+
+def test_without_opentelemetry_the_import_names_the_extra(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "opentelemetry", None)
+    with pytest.raises(ImportError, match=r"quorate\[opentelemetry\]"):
+        runpy.run_path(instrument.__code__.co_filename)
 
 
 @pytest.mark.slow

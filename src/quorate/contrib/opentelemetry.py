@@ -9,14 +9,19 @@ from collections.abc import Iterator, Mapping
 from enum import StrEnum
 from typing import Any
 
-from opentelemetry import metrics, trace
-from opentelemetry.context import Context
-
 from quorate._version import __version__
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.jobs.context import JobRun, SingletonRun
 from quorate.service.client.sync_client import Client
 from quorate.service.sql.outbox.table import OutboxMessage
+
+try:
+    from opentelemetry import metrics, trace
+    from opentelemetry.context import Context
+except ImportError as error:
+    raise ImportError(
+        "tracing requires opentelemetry-api: pip install 'quorate[opentelemetry]'", name=error.name
+    ) from error
 
 __all__ = ["instrument"]
 
