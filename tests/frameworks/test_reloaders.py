@@ -14,7 +14,7 @@ from waiting import wait_until
 pytestmark = pytest.mark.slow
 
 JOB = """
-import os, sys, quorate
+import os, sys, threading, quorate
 client = quorate.Client(timeout=60)
 
 @client.singleton("mailer", ttl=3600)
@@ -33,8 +33,10 @@ urlpatterns = []
 {JOB}
 execute_from_command_line()
 """
+APP_RUN = FLASK + "app.run(debug=True, port=int(sys.argv[1]))"
+IN_THREAD = "threading.Thread(target=client.run, daemon=True).start()"
 SERVERS = {
-    "app.run": (FLASK + "app.run(debug=True, port=int(sys.argv[1]))", "app.py {}"),
+    "app.run": (APP_RUN.replace("client.start()", IN_THREAD), "app.py {}"),
     "flask run": (FLASK, "-m flask run --debug --port {}"),
     "runserver": (DJANGO, "app.py runserver {}"),
 }

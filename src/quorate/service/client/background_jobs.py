@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import logging
 import sys
+import threading
 from typing import NamedTuple
 
 from quorate._util import exit_hooks
@@ -34,14 +35,14 @@ class BackgroundJobs:
         self._client = client
         self._started = PerProcess[_BackgroundRun]()
 
-    def start(self, grace: Duration, *, is_foreground: bool = False) -> _BackgroundRun:
+    def start(self, grace: Duration, *, blocks_main_thread: bool = False) -> _BackgroundRun:
         """Start the jobs, unless they are already running in this process."""
         lifecycle = GracefulShutdown(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if (running := self._running()) is not None:
                 return running
-            may_reload = not is_foreground and reloaders.may_become_watcher()
+            may_reload = not blocks_main_thread and reloaders.may_become_watcher()
             work = _run_unless_watcher(lifecycle) if may_reload else lifecycle.run()
             running = _BackgroundRun(lifecycle, self._loop.submit(work))
             self._started.set(running)
@@ -53,7 +54,9 @@ class BackgroundJobs:
         """Run the jobs until a signal or `stop`."""
         if self._running() is not None:
             raise UsageError("this client's jobs are already running; call either start() or run()")
-        lifecycle, call = self.start(grace, is_foreground=True)
+        # If `run` has a thread of its own, the main thread may still go on to start a reloader.
+        is_main = threading.current_thread() is threading.main_thread()
+        lifecycle, call = self.start(grace, blocks_main_thread=is_main)
         with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
             try:
                 call.result()
