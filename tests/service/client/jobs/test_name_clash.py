@@ -78,3 +78,23 @@ async def test_workers_and_the_doctor_report_a_clash_while_it_lasts(world: World
             async with other.lifespan():
                 assert await reports(billing, other) == [is_clash] * 3
         assert await reports(billing) == [False, False]
+
+
+@simulate(seeds=1)
+async def test_workers_warn_of_different_code_in_one_package(world: World) -> None:
+    async def reasons(*clients: AsyncClient) -> list[HealthReason]:
+        await asyncio.sleep(8)
+        return [each.reason for client in clients for each in client.health().problems]
+
+    start_service(world)
+    first = worker("asyncio.locks", 5)  # these modules have source files
+    async with first.lifespan():
+        for module, expected in [
+            ("asyncio.queues", [HealthReason.MIXED_CODE] * 2),
+            ("asyncio.locks", []),
+            ("asyncio.without_source", []),
+        ]:
+            other = worker(module, 5)
+            async with other.lifespan():
+                assert await reasons(first, other) == expected
+                assert first.health().ok

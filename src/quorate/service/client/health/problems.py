@@ -39,6 +39,7 @@ class HealthReason(enum.StrEnum):
         HEARTBEAT_FAILED: The file for `quorate health` cannot be written.
         INTERNAL_ERROR: A background task raised an unexpected exception.
         VERSION_INACTIVE: Other workers have a newer definition of the job, so they run it.
+        MIXED_CODE: The job's workers differ in the source of the function's module.
         JOB_NAME_CLASH: Another program has a job of the same name, and they share that job.
         NO_JOBS: `run`, `start` or `lifespan` was called on a client that has no jobs.
         JOB_PAUSED: An operator has paused the job.
@@ -70,6 +71,7 @@ class HealthReason(enum.StrEnum):
     HEARTBEAT_FAILED = enum.auto()
     INTERNAL_ERROR = enum.auto()
     VERSION_INACTIVE = enum.auto()
+    MIXED_CODE = enum.auto()
     JOB_NAME_CLASH = enum.auto()
     NO_JOBS = enum.auto()
     JOB_PAUSED = enum.auto()
@@ -83,6 +85,7 @@ class HealthReason(enum.StrEnum):
 _WARNINGS = frozenset(
     {
         HealthReason.VERSION_INACTIVE,
+        HealthReason.MIXED_CODE,
         HealthReason.JOB_NAME_CLASH,
         HealthReason.NO_JOBS,
         HealthReason.JOB_PAUSED,

@@ -20,6 +20,10 @@ SETTLE_S = 5.0
 """How long a state must last before it counts. A new worker, for example, is briefly inactive."""
 STABLE_S = 15.0
 """How long a restarted singleton must run before it counts as recovered."""
+_DEPLOYMENT_REMEDY = (
+    "this is normal during a deployment; otherwise deploy the same code everywhere, or, if these "
+    "are different programs, give each a namespace with Client(namespace=...)"
+)
 
 
 class JobHealth:
@@ -54,6 +58,7 @@ class JobHealth:
         self._state: JobState | None = None
         self._unchanged_since = clock.now()
         self._active_at = clock.now()
+        self._uniform_at = clock.now()
 
     def start(self) -> None:
         """Count the worker as not ready until it has registered."""
@@ -84,10 +89,15 @@ class JobHealth:
         ):
             self.work.recover()
 
-    def check_name(self, modules: Iterable[str]) -> None:
-        """Report if the modules of the job's live workers belong to different programs."""
+    def check_name(self, modules: Iterable[str], has_mixed_code: bool) -> None:
+        """Report if the job's live workers belong to different programs, or may do so."""
+        if not has_mixed_code:
+            self._uniform_at = clock.now()
         if clash := describe_clash(modules):
             self._clash.report(HealthReason.JOB_NAME_CLASH, clash, CLASH_REMEDY)
+        elif clock.now() > self._uniform_at + SETTLE_S:
+            cause = "its workers have different code, and each run uses the code of only one"
+            self._clash.report(HealthReason.MIXED_CODE, cause, _DEPLOYMENT_REMEDY)
         else:
             self._clash.recover()
 
@@ -123,14 +133,14 @@ class JobHealth:
             self._obstacle.recover()
 
     def _report_inactive(self, active: Definition) -> None:
-        if self._clash.reason is not None:  # that is the real cause, and has another remedy
+        if self._clash.reason is HealthReason.JOB_NAME_CLASH:  # that is the real cause
             self._obstacle.close()
         elif clock.now() > self._active_at + SETTLE_S:
             options = msgspec.json.encode(active).decode()
             self._obstacle.report(
                 HealthReason.VERSION_INACTIVE,
                 f"not run by this worker, because another definition is active: {options}",
-                "this is normal during a deployment; otherwise deploy the same code everywhere",
+                _DEPLOYMENT_REMEDY,
             )
 
     def _is_locked_out(self, state: JobState, queued_at: float) -> bool:

@@ -5,12 +5,18 @@ only one of the two functions runs at each scheduled time, or at all. During a r
 however, that is exactly what should happen, and the code, the schedule and the installation
 directory may all differ between the workers. What a deployment rarely changes is the package that
 contains the function, so each worker registers the function's module, and packages are compared.
+
+Two programs may also both have their jobs in `tasks.py` or `main.py`. Nothing tells that from a
+deployment, so each worker also registers a checksum of the module's source. If those differ, the
+workers warn that they run different code, and name both explanations.
 """
 
 from __future__ import annotations
 
 import functools
+import linecache
 import sys
+import zlib
 from collections.abc import Iterable
 from itertools import combinations
 from pathlib import Path
@@ -23,15 +29,25 @@ CLASH_REMEDY = (
 
 def module_of(function: object) -> str:
     """The name under which a function's module can be imported; "" if that is unknown."""
-    while isinstance(function, functools.partial):
-        function = function.func
-    name = getattr(function, "__module__", None) or ""
+    name = _module_name(function)
     if name not in ("__main__", "__mp_main__"):  # the latter in a child of multiprocessing
         return name
     main = sys.modules.get(name)
     if (spec := getattr(main, "__spec__", None)) is not None:  # python -m
         return str(spec.name)
     return Path(getattr(main, "__file__", "")).stem
+
+
+def source_checksum(function: object) -> int:
+    """A checksum of the source of a function's module; 0 if the source is not available."""
+    file = getattr(sys.modules.get(_module_name(function)), "__file__", None) or ""
+    return zlib.crc32("".join(linecache.getlines(file)).encode())
+
+
+def _module_name(function: object) -> str:
+    while isinstance(function, functools.partial):
+        function = function.func
+    return getattr(function, "__module__", None) or ""
 
 
 def describe_clash(modules: Iterable[str]) -> str | None:

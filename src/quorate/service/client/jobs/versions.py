@@ -29,11 +29,12 @@ log = logging.getLogger("quorate")
 
 
 class Registration(msgspec.Struct, frozen=True):
-    """A worker's version of a job, and the module of its function; see `name_clash`."""
+    """A worker's version of a job, and where its function comes from; see `name_clash`."""
 
     definition: Definition
     generation: int
     module: str = ""
+    source_checksum: int = 0
 
 
 class JobVersions:
@@ -51,6 +52,7 @@ class JobVersions:
         ttl_s: float,
         clock: WallClock,
         module: str = "",
+        source_checksum: int = 0,
     ) -> None:
         self.changed = asyncio.Event()
         self._store = store
@@ -59,6 +61,7 @@ class JobVersions:
         self._ttl_s = ttl_s
         self._clock = clock
         self._module = module
+        self._source_checksum = source_checksum
         self._repository = JobRepository(store, job)
         self._mine: Registration | None = None
         self._state: JobState | None = None
@@ -79,6 +82,12 @@ class JobVersions:
         """The modules in which the job's live workers define its function."""
         return {each.module for each in self._workers.values()}
 
+    @property
+    def has_mixed_code(self) -> bool:
+        """Whether the live workers with this worker's definition have different source code."""
+        peers = [each for each in self._workers.values() if each.definition == self._definition]
+        return len({each.source_checksum for each in peers} - {0}) > 1
+
     def is_active(self, state: JobState) -> bool:
         """Whether this worker's version is the active one, so that it may start runs."""
         return state.definition == self._definition
@@ -96,7 +105,7 @@ class JobVersions:
             ) as watch:
                 await self._read(watch)
                 self._mine = self._mine or Registration(
-                    self._definition, self._generation(), self._module
+                    self._definition, self._generation(), self._module, self._source_checksum
                 )
                 prefix = self._repository.workers
                 subject = f"job {self._job!r}"

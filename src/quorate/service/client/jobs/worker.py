@@ -26,7 +26,7 @@ from quorate.service.client.jobs.context import RunContext, StopReason, StopSign
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.invocation import JobInvocation
 from quorate.service.client.jobs.job_health import JobHealth
-from quorate.service.client.jobs.name_clash import module_of
+from quorate.service.client.jobs.name_clash import module_of, source_checksum
 from quorate.service.client.jobs.repository import JobRepository
 from quorate.service.client.jobs.signature import accepts, bind_run, run_parameter
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
@@ -138,8 +138,9 @@ class Worker:
         self.spec = spec
         self.clock = clock
         self.repository = JobRepository(store, spec.name)
+        origin = module_of(spec.function), source_checksum(spec.function)
         self.versions = JobVersions(
-            store, spec.name, spec.definition, spec.lock.ttl_s, clock, module_of(spec.function)
+            store, spec.name, spec.definition, spec.lock.ttl_s, clock, *origin
         )
         self.health = JobHealth(
             store.health, spec.name, spec.definition, spec.lock.ttl_s, store.namespace
@@ -185,7 +186,7 @@ class Worker:
         """Report what keeps the job from running, or that nothing does any more."""
         if not self.stopping.is_set():
             self.health.check_requests(self.spec.lock.store.renewed_at)
-            self.health.check_name(self.versions.modules)
+            self.health.check_name(self.versions.modules, self.versions.has_mixed_code)
             self.health.check(self.versions.stored_state, self._queued_at)
 
     async def stop(self, grace_s: float) -> None:
