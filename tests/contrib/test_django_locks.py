@@ -206,3 +206,24 @@ def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Pat
     )
     write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
     assert "Ran 20 tests" in manage(tmp_path, "test", "--noinput")
+
+
+WITHOUT_APP = """
+import quorate
+from django.db import transaction
+
+with quorate.Client("./store", timeout=60) as client:
+    with client.lock("outside"), transaction.atomic():
+        pass
+    for name in "inside", "again":
+        with transaction.atomic(), client.lock(name):
+            pass
+"""
+
+
+@pytest.mark.slow
+def test_without_the_app_an_early_release_is_logged_once(tmp_path: Path) -> None:
+    write_project(tmp_path, "INSTALLED_APPS = ['shop']", script=WITHOUT_APP)
+    output = manage(tmp_path, "shell", "-c", "import shop.script")
+    (warning,) = [line for line in output.splitlines() if "INSTALLED_APPS" in line]
+    assert "'inside'" in warning

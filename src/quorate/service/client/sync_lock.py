@@ -6,6 +6,8 @@ import atexit
 import contextlib
 import functools
 import inspect
+import logging
+import sys
 import threading
 from collections.abc import Callable
 from typing import ClassVar, ParamSpec, Protocol, Self, TypeVar
@@ -18,6 +20,8 @@ from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.recipes.lock_base import BaseLock, wait_seconds
 from quorate.service.client.recipes.lock_ownership import Hold, Owner, own_leases
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, is_locked
+
+log = logging.getLogger("quorate")
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -34,6 +38,43 @@ class LockScope(Protocol):
 
     def reclaim(self, spec: LockSpec) -> Contender | None:
         """Cancel the caller's deferred release of this lock, if any, and return its holder."""
+
+
+class _BlockScope:
+    """The default scope, which never defers a release.
+
+    In a Django project without Quorate's app, a lock may therefore pass on before the commit, and
+    the next holder may overwrite an update that it could not see yet. That is logged once.
+    """
+
+    def __init__(self) -> None:
+        self._has_warned = False
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        if not self._has_warned and _is_in_django_transaction():
+            self._has_warned = True
+            log.warning(
+                "lock %r is released before the commit of a Django transaction, so updates can be "
+                "lost; add 'quorate.contrib.django' to INSTALLED_APPS to hold it until the commit",
+                contender.spec.name,
+            )
+        return False
+
+    def reclaim(self, spec: LockSpec) -> Contender | None:
+        return None
+
+
+def _is_in_django_transaction() -> bool:
+    if "django.db.backends.base.base" not in sys.modules:  # no database has been used
+        return False
+    from django.conf import settings
+    from django.db import connections
+
+    return settings.configured and any(
+        not block._from_testcase
+        for connection in connections.all(initialized_only=True)
+        for block in connection.atomic_blocks
+    )
 
 
 class Lock(BaseLock):
@@ -61,7 +102,7 @@ class Lock(BaseLock):
         False
     """
 
-    _scope: ClassVar[LockScope | None] = None
+    _scope: ClassVar[LockScope] = _BlockScope()
 
     def __init__(self, client: object, loop: LoopThread, spec: LockSpec) -> None:
         super().__init__(client, spec)
@@ -155,8 +196,7 @@ class Lock(BaseLock):
     def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
         owner = self._caller()
         self._holds.note_attempt(owner)
-        reclaimed = None if self._scope is None else self._scope.reclaim(self._spec)
-        contender = reclaimed or self._wait_for_lock(wait_s)
+        contender = self._scope.reclaim(self._spec) or self._wait_for_lock(wait_s)
         if not in_block:
             _acquired.setdefault(self._loop, {})[contender] = owner
         return self._record(Hold(contender, owner, in_block))
@@ -174,9 +214,7 @@ class Lock(BaseLock):
 
     def _release_or_defer(self, contender: Contender) -> None:
         release = functools.partial(self._release, contender)
-        if not (
-            self._scope is not None and contender.held and self._scope.defer(contender, release)
-        ):
+        if not (contender.held and self._scope.defer(contender, release)):
             release()
 
     def _release(self, contender: Contender) -> None:
