@@ -33,7 +33,7 @@ urlpatterns = []
 {JOB}
 execute_from_command_line()
 """
-APP_RUN = FLASK + "app.run(debug=True, port=int(sys.argv[1]))"
+APP_RUN = FLASK + "app.run(debug=True, port=int(sys.argv[1]), reloader_type='stat')"
 IN_THREAD = "threading.Thread(target=client.run, daemon=True).start()"
 SERVERS = {
     "app.run": (APP_RUN.replace("client.start()", IN_THREAD), "app.py {}"),
