@@ -196,3 +196,12 @@ def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     assert "recovery_delay" in value
     assert "'CLIENT'" in key
     assert "DATABASES, IDLE_TIMEOUT, " in key
+
+
+@pytest.mark.slow
+def test_a_script_with_the_argument_test_keeps_its_real_store(tmp_path: Path) -> None:
+    program = "import sys; sys.argv[1:] = ['test']" + SETUP
+    program += "from quorate.contrib.django import client; client.put('stage', 'test')"
+    subprocess.run([sys.executable, "-c", program], cwd=tmp_path, check=True, timeout=120)
+    with Client(tmp_path / "store", timeout=60) as client:
+        assert client.get("stage") is not None

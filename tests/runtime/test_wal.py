@@ -519,7 +519,7 @@ def test_a_log_of_another_version_is_not_reported_as_damaged(
 ) -> None:
     """The advice for damaged logs would discard data that the previous version can still use."""
     states, _, _ = written(tmp_path, *BATCHES)
-    with pytest.raises(UsageError, match=r"version.*\(a "):
+    with pytest.raises(UsageError, match=r"version.*'a'"):
         Wal(tmp_path, cluster="c", initial=Stocked("a"), disk=FakeDisk())
     with monkeypatch.context() as older:
         older.setattr("quorate.runtime.wal_segment.FORMAT", 0)

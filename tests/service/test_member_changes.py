@@ -168,14 +168,14 @@ async def test_a_change_that_is_held_up_after_the_roll_call_has_an_unknown_outco
     world: World,
 ) -> None:
     leader, removed, needed = await leader_and_followers(world)
-    take = HealthCheck.take
+    take = HealthCheck.run
 
     async def take_and_cut(self: HealthCheck, is_enough: Any) -> set[str]:
         present = await take(self, is_enough)
         world.host(needed).isolate()
         return present
 
-    with mock.patch.object(HealthCheck, "take", take_and_cut), pytest.raises(OutcomeUnknown):
+    with mock.patch.object(HealthCheck, "run", take_and_cut), pytest.raises(OutcomeUnknown):
         await reconfigure(",".join(ENDPOINTS), Reconfigure(MemberAction.REMOVE, removed))
     world.host(needed).heal()
     async with asyncio.timeout(30):  # so a definite error would have been a lie

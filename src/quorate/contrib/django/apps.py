@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import sys
+import traceback
 from collections.abc import Iterator
 from typing import Any
 
@@ -26,7 +27,7 @@ class QuorateConfig(AppConfig):
         super().__init__(*args)
         # A test runner would start too late: by then, Django has imported the project's models and
         # jobs, and any of them may have opened a mirror or written to the production store.
-        if sys.argv[1:2] == ["test"]:
+        if _is_test_command():
             from quorate.testing.isolation import isolate_unittests
 
             isolate_unittests()
@@ -40,6 +41,16 @@ class QuorateConfig(AppConfig):
         hold_locks_until_commit()
         runner_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         autodiscover_modules("jobs")
+
+
+def _is_test_command() -> bool:
+    """Whether `manage.py test`, or a worker process of its runner, is setting Django up."""
+    # The argument alone does not tell. `python worker.py test` may mean a stage called "test", and
+    # a temporary store would silently let that worker hold every lock beside the other workers.
+    return sys.argv[1:2] == ["test"] and any(
+        frame.f_globals.get("__name__", "").startswith(("django.core.management", "django.test"))
+        for frame, _ in traceback.walk_stack(None)
+    )
 
 
 @contextlib.contextmanager

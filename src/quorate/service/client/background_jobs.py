@@ -35,9 +35,11 @@ class BackgroundJobs:
         self._client = client
         self._started = PerProcess[_BackgroundRun]()
 
-    def start(self, grace: Duration, *, blocks_main_thread: bool = False) -> _BackgroundRun:
+    def start(self, grace: Duration) -> None:
         """Start the jobs, unless they are already running in this process."""
-        lifecycle = GracefulShutdown(runner_of(self._client), grace)
+        self._start(GracefulShutdown(runner_of(self._client), grace), blocks_main_thread=False)
+
+    def _start(self, lifecycle: GracefulShutdown, *, blocks_main_thread: bool) -> _BackgroundRun:
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if (running := self._running()) is not None:
@@ -56,10 +58,18 @@ class BackgroundJobs:
             raise UsageError("this client's jobs are already running; call either start() or run()")
         # If `run` has a thread of its own, the main thread may still go on to start a reloader.
         is_main = threading.current_thread() is threading.main_thread()
-        lifecycle, call = self.start(grace, blocks_main_thread=is_main)
-        with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
+        lifecycle = GracefulShutdown(runner_of(self._client), grace)
+        loop = self._loop.start()
+
+        def interrupt() -> None:
+            with contextlib.suppress(RuntimeError):  # the client was closed
+                loop.call_soon_threadsafe(lifecycle.interrupt)
+
+        # Handle signals before the first job can start. On a busy machine, a job may hold its lock
+        # before this thread runs again, and a SIGTERM would then kill it without a grace period.
+        with StopSignals(interrupt):
             try:
-                call.result()
+                self._start(lifecycle, blocks_main_thread=is_main).call.result()
             finally:  # the program's own signal handler may have raised
                 self.stop()
 
