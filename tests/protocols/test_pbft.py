@@ -382,7 +382,7 @@ def test_a_checkpoint_needs_a_quorum_with_the_same_digest() -> None:
     assert set(table.actors["r2"].checkpoints) == {2}
 
 
-def test_the_checkpoint_ids_a_replica_take_bounded_memory() -> None:
+def test_the_claims_of_a_replica_take_bounded_memory() -> None:
     table = cast()
     for seq in range(2, 1_000, 2):
         table.say("r4", "r2", Checkpoint(seq, b"x"))

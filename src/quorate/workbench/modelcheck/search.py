@@ -270,7 +270,10 @@ class Search(ABC):
         levels to tell, these are the fields that timers alone make grow.
         """
         rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
-        return tuple(dict.fromkeys(rising)) or growing_by_timers(self.views.model)
+        try:
+            return tuple(dict.fromkeys(rising)) or growing_by_timers(self.views.model)
+        except CapacityExceeded:  # the limit that ended the search also forbids further steps
+            return ()
 
     def latest(self) -> Iterator[list[int]]:
         """Some states of each of the latest levels; nothing if there are too few levels."""
