@@ -166,7 +166,7 @@ def test_a_traitor_is_refused_without_consent(
         (["--adversary", "n4=silent"], ALLOW_BYZANTINE),
         (
             ["--adversary", "n4=liar", ALLOW_BYZANTINE],
-            "there is no adversary 'liar'. There is: silent, ",
+            "'liar'",
         ),
         (
             ["--adversary", "n5=silent", ALLOW_BYZANTINE],

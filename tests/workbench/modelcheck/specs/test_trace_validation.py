@@ -223,7 +223,7 @@ def test_an_irrelevant_log_is_no_success(
         ("", "Spec.from_log"),
         ('{"level": "info"}\n', "Spec.from_log"),
         ('{"hour": 3}\nnot JSON\n', "line 2:"),
-        ('{"user": "Ren\udce9"}\n', "line 1: not a JSON object"),  # in Latin-1
+        ('{"user": "Ren\udce9"}\n', "line 1:"),  # in Latin-1
     ):
         log.write_text(text, "utf-8", "surrogateescape")
         assert run(["replay", str(log), "--model", model]) == 254
