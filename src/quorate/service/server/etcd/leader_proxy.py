@@ -91,6 +91,10 @@ class LeaderProxy(Connector):
             return LocalLink(self._handler, self._principal, receiver)
         if not (leader := self._handler.leader_address()):
             return None
+        # A replica that has just joined may hear from the leader before its log has the members.
+        # Until then it has no peer address against which to verify the leader's certificate.
+        if self._tls is not None and not self._backend.peers():
+            return None
         link = ReplicaConnection(
             receiver, identity=self._principal.to_forwarded(self._backend.config.secret)
         )
