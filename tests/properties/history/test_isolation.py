@@ -342,7 +342,7 @@ def test_an_uninformative_history_is_not_judged() -> None:
 
 
 def test_a_value_written_twice_is_refused() -> None:
-    with pytest.raises(UsageError, match=r"^1 .* x "):
+    with pytest.raises(UsageError, match=r" 1 .* x "):
         judged(LISTS, history("x+1", "x+1"), SER)
 
 

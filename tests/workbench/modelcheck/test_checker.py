@@ -311,7 +311,7 @@ def test_a_property_that_reads_a_stopped_node_gets_an_explanation() -> None:
     first = always("first", lambda view: view.actors["a"].hops < 3, reads_actors=True)  # type: ignore[union-attr]
     ends = at_rest("ends", lambda view: True)
     of = World(processes=ping_pong(1).processes, properties=(first, ends), crashes=1)
-    with pytest.raises(KeyError, match=r"^'a: "):
+    with pytest.raises(KeyError, match=r"node a "):
         check(of)
 
 
