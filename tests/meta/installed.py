@@ -174,7 +174,7 @@ def lab(specification: str) -> None:
 def opentelemetry() -> None:
     from quorate.contrib.opentelemetry import instrument
 
-    with quorate.Client("store", timeout=60) as client:
+    with quorate.Client("./store", timeout=60) as client:
         instrument(client)
         client.every(3600, name="report", run_at_start=True)(lambda: None)
         client.start()

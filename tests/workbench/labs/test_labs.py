@@ -22,6 +22,7 @@ from workbench.labs.timer_lease import solve_lease_with_timers
 RAFT = str(Path(__file__).with_name("raft.py"))
 
 BREAKS_INSTEAD = {
+    "reliable_link.mixes_links": "delivery",
     "failure_detector.takes_silence": "eventual strong accuracy",
     "failure_detector.takes_old_for_new": "eventual strong accuracy",
     "two_phase_commit.coordinator_forgets": "AC1 agreement",
