@@ -39,7 +39,7 @@ class MariaDB(Server):
     def _initialize(self) -> None:
         assert PROGRAM.exists(), "MariaDB is missing: sudo apt-get install mariadb-server-core"
         # InnoDB cannot recover from a crash until it has written its new files, as at a shutdown.
-        self._run([*self._command(), "--bootstrap"])
+        self.run([*self._command(), "--bootstrap"])
 
     def _command(self) -> list[str]:
         settings = {

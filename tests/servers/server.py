@@ -72,6 +72,11 @@ class Server(Process, abc.ABC):
         self.command = self._command()
         super().start()
 
+    def run(self, command: list[str]) -> None:
+        """Run a tool as the server's user, in `directory`. It must succeed."""
+        done = subprocess.run(command, input=b"", capture_output=True, **self._options)
+        assert done.returncode == 0, (done.stdout + done.stderr).decode()
+
     @abc.abstractmethod
     def connect(self, database: str | None, **options: Any) -> Any:
         """Open a blocking DB-API connection, to a database or only to the server."""
@@ -85,10 +90,6 @@ class Server(Process, abc.ABC):
 
     def _stop(self) -> None:
         self.kill()
-
-    def _run(self, command: list[str]) -> None:
-        done = subprocess.run(command, input=b"", capture_output=True, **self._options)
-        assert done.returncode == 0, (done.stdout + done.stderr).decode()
 
 
 @dataclass(frozen=True)

@@ -11,11 +11,11 @@ from collections import Counter
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
+from servers.wire import Wire
 from service.sql.two_phase.harness.bank import Audit, Told
 from service.sql.two_phase.harness.faults import Fault
 from service.sql.two_phase.harness.site import DECISION, Site
 from service.sql.two_phase.harness.teller import Method, Teller
-from service.sql.two_phase.harness.wire import Wire
 from waiting import seconds_until, wait_until
 
 TELLERS = 3

@@ -15,10 +15,10 @@ from servers.mariadb import MariaDB
 from servers.ports import HOST
 from servers.postgres import Postgres
 from servers.server import Server
+from servers.wire import Wire
 from service.sql.two_phase.harness.bank import ACCOUNTS, Audit, Bank, Told
 from service.sql.two_phase.harness.steps import Step
 from service.sql.two_phase.harness.teller import Addresses, Answer, Method, Settings, Teller
-from service.sql.two_phase.harness.wire import Wire
 from waiting import seconds_until, wait_until
 
 LIMIT_S = 60.0
