@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import ResultTruncated as ResultTruncated
     from quorate.service.api.errors import ServiceError as ServiceError
     from quorate.service.api.errors import StoreFull as StoreFull
+    from quorate.service.api.errors import StoreRetired as StoreRetired
     from quorate.service.api.errors import TlsError as TlsError
     from quorate.service.api.errors import Unauthenticated as Unauthenticated
     from quorate.service.api.errors import Unavailable as Unavailable
@@ -134,6 +135,7 @@ _EXPORTS = {
         "ResultTruncated",
         "ServiceError",
         "StoreFull",
+        "StoreRetired",
         "TlsError",
         "Unauthenticated",
         "Unavailable",

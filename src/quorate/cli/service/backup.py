@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import secrets
 import time
 from pathlib import Path
@@ -41,25 +42,42 @@ def backup_command(
             "this if a majority of the disks is permanently lost. Can be repeated.",
         ),
     ] = None,
+    retire: Annotated[
+        bool,
+        typer.Option(
+            "--retire",
+            help="First close the store for good, because its data is moving. Programs that still "
+            "use it get an error. Fails if a lock is held.",
+        ),
+    ] = False,
     timeout: Timeout = 60.0,
     json: terminal.Json = False,
 ) -> None:
     """Save a consistent snapshot of a store to a checksummed file.
 
     The store keeps serving requests during the backup. The file is created atomically, and is
-    readable only by its owner. Use `quorate restore` to create a folder or a cluster from it.
+    readable only by its owner. Use `quorate restore` to create a folder, a store in PostgreSQL or a
+    cluster from it.
     """
     if file.exists():
         raise UsageError(f"{file} already exists; choose another file name")
     if not file.parent.is_dir():
         raise UsageError(f"no such directory: {file.parent}")
+    if not os.access(file.parent, os.W_OK):  # find out before the store is retired
+        raise UsageError(f"cannot write the backup to {file.parent}: permission denied")
+    if survivor and retire:
+        raise UsageError("--retire needs a running store, so it cannot be combined with --survivor")
     if survivor:
         info = _salvage(survivor, file)
     else:
         target = require_store(endpoints)
         with exit_on_service_error(endpoints), progress_on_stderr() as on_progress:
+            if retire:
+                asyncio.run(target.retire(timeout))
             info = asyncio.run(target.backup(file, timeout, on_progress=on_progress))
     _print(f"{file} has", info, json)
+    if retire and not json:
+        print("The store is retired. Create its successor with `quorate restore`.")
 
 
 def verify_command(file: BackupFile, json: terminal.Json = False) -> int:

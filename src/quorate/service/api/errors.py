@@ -11,6 +11,7 @@ ServiceError
         Compacted
         LeaseExpired
         WrongStore
+        StoreRetired
         Unauthenticated
         PermissionDenied
         TlsError
@@ -66,6 +67,7 @@ class Code(enum.IntEnum):
         LEASE_EXISTS: The id that was chosen for a lease is in use.
         RESERVED_LEASE: An etcd client tried to use the lease of a lock or a job.
         FOREIGN_TOKEN: The fence belongs to another store than the one that issued the token.
+        STORE_RETIRED: The store was retired when its data moved to another one.
     """
 
     NOT_LEADER = 1
@@ -97,6 +99,7 @@ class Code(enum.IntEnum):
     LEASE_EXISTS = 27
     RESERVED_LEASE = 28
     FOREIGN_TOKEN = 29
+    STORE_RETIRED = 30
 
 
 class ServiceError(QuorateError):
@@ -202,6 +205,12 @@ class WrongStore(RequestFailed):
     """The store has an unexpected id: it was replaced, or restored from a backup."""
 
     code = Code.WRONG_STORE
+
+
+class StoreRetired(RequestFailed):
+    """`quorate backup --retire` has closed the store for good. Use the store that replaced it."""
+
+    code = Code.STORE_RETIRED
 
 
 class Unauthenticated(RequestFailed):
@@ -322,6 +331,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         Compacted,
         LeaseExpired,
         WrongStore,
+        StoreRetired,
         Unauthenticated,
         PermissionDenied,
         TlsError,
@@ -334,6 +344,10 @@ _MESSAGES = {
     Code.FUTURE_REVISION: "the requested revision is newer than the store's current revision",
     Code.LEASE_EXPIRED: "the lease has expired or was revoked",
     Code.WRONG_STORE: "store id mismatch: the store was replaced or restored from a backup",
+    Code.STORE_RETIRED: (
+        "the store was retired by `quorate backup --retire`; set QUORATE to the store into which "
+        "that backup was restored"
+    ),
     Code.PERMISSION_DENIED: "the lease belongs to another user",
     Code.UNKNOWN_USER: "user not found; create it with `quorate user set`",
     Code.UNKNOWN_ROLE: "role not found; create it with `quorate role set`",

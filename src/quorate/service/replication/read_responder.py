@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from quorate.service.api import messages
+from quorate.service.api.errors import Code
 from quorate.service.replication.replicator import Requester
 from quorate.service.store.cursor import VALUE
 from quorate.service.store.state_machine import StateMachine
@@ -110,7 +111,8 @@ class ReadResponder:
             results.append(result)
             if result is not None:
                 # Any other result is not measured: it always ends its frame.
-                size += len(result[VALUE]) if type(read) is messages.Get else FRAME_BYTES
+                is_item = type(read) is messages.Get and not isinstance(result, Code)
+                size += len(result[VALUE]) if is_item else FRAME_BYTES
             if size >= FRAME_BYTES or count == len(query.reads):
                 yield messages.ReadResponse(
                     query.id, first, machine.revision, results, machine.store_id

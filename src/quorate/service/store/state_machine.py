@@ -42,6 +42,7 @@ RESERVE_BYTES = 8 << 20
 """How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
+_SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -122,6 +123,11 @@ class StateMachine:
         """The memory that counts towards the quota. The history has a limit of its own."""
         return self.keyspace.memory_bytes + self.leases.memory_bytes
 
+    @property
+    def is_retired(self) -> bool:
+        """Whether the data has moved to another store, so that this one must not be used."""
+        return self.keyspace.get(messages.RETIRED_KEY) is not None
+
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow. Keys under the reserved prefix get some extra room."""
         return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
@@ -195,6 +201,9 @@ class StateMachine:
         Keys and users are kept. Sessions, locks and group memberships are dropped, because their
         owners have continued with the original store since the backup was taken.
         """
+        if self.is_retired:
+            self.keyspace.delete(messages.RETIRED_KEY)
+            self.keyspace.commit()
         self._change_store_id(origin)
         self.sessions = Sessions()
         self.stamp = Stamp()  # the other leases keep the time that they had left
@@ -281,9 +290,13 @@ class StateMachine:
     ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | list[int] | Code | None:
         """The result of a valid read, or an error code."""
         if isinstance(query, messages.Get):
-            return self.keyspace.get(query.key)
+            # A backup reads the empty key, which cannot exist, to wait for earlier writes.
+            is_rejected = self.is_retired and query.key
+            return Code.STORE_RETIRED if is_rejected else self.keyspace.get(query.key)
         if not isinstance(query, messages.Range):
             return self._describe(query)
+        if self.is_retired:
+            return Code.STORE_RETIRED
         if query.revision is not None and (code := self.check_revision(query.revision)):
             return code
         return self.read_range(query, page_bytes)
@@ -336,6 +349,11 @@ class StateMachine:
     # of an entry limits their number.
 
     def _execute(self, command: messages.Command) -> Result:
+        # Suppose that the data has moved from a folder to PostgreSQL, and a forgotten crontab still
+        # names the folder. If the folder went on working, that program and the others would hold
+        # the same lock at once. Sessions still work, so that the program receives this error.
+        if self.is_retired and not isinstance(command, _SESSION_COMMANDS):
+            return Code.STORE_RETIRED
         return _EXECUTORS[type(command)](self, command)
 
     def _result(self, succeeded: bool = True, *, lease: int = 0) -> Result:

@@ -132,6 +132,10 @@ class StoreTarget(ABC):
         """
         raise self._unsupported("`quorate backup`")
 
+    async def retire(self, timeout_s: float) -> None:
+        """Make the store reject everything but backups, for good. See `admin.retirement`."""
+        raise self._unsupported("`quorate backup`")
+
     def _unsupported(self, action: str) -> Unsupported:
         return Unsupported(
             f"{action} requires a Quorate cluster or folder, got {self.name}; "

@@ -124,6 +124,11 @@ class NativeTarget(StoreTarget):
 
         return await back_up_from_leader(self.connector(), file, timeout_s, on_progress)
 
+    async def retire(self, timeout_s: float) -> None:
+        from quorate.service.admin.retirement import retire
+
+        await retire(self.location(), timeout_s)
+
 
 def _progress(transfer: SnapshotTransfer) -> str:
     done = percent(transfer.copied_bytes, transfer.total_bytes)

@@ -159,7 +159,7 @@ _DIAGNOSES: list[tuple[type[Exception] | tuple[type[Exception], ...], HealthReas
         "`quorate limits` and `quorate doctor` show how much space is in use",
     ),
     (
-        (errors.WrongStore, errors.ForeignToken),
+        (errors.WrongStore, errors.StoreRetired, errors.ForeignToken),
         HealthReason.WRONG_STORE,
         "check that {store} is the store that this program should use",
     ),

@@ -180,7 +180,8 @@ class Executor:
         get = machine.keyspace.get
         items = [get(read.key) for read in query.reads if type(read) is messages.Get]
         value_bytes = sum([len(item[0]) for item in items if item is not None])
-        if len(items) == len(query.reads) and value_bytes <= RESPONSE_BYTES_MAX:
+        is_simple = len(items) == len(query.reads) and not machine.is_retired
+        if is_simple and value_bytes <= RESPONSE_BYTES_MAX:
             self._statistics.reads += len(items)
             return messages.ReadResponse(query.id, 0, machine.revision, items, machine.store_id)
         results = []

@@ -1,0 +1,74 @@
+"""A store that has been retired, because its data has moved."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
+from quorate.service.admin.backup_file import read_backup
+from quorate.service.api.messages import RETIRED_KEY
+from quorate.service.targets.kinds import find_target
+from quorate.testing import World, simulate
+from quorate.testing.service import start_service
+
+
+def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
+    async def main(world: World) -> None:
+        start_service(world)
+        async with AsyncClient() as client:
+            async with client.lock("report"):
+                with pytest.raises(UsageError, match="quorate locks"):
+                    await find_target(None).retire(10)
+            async with client.lock("report") as lock:
+                assert lock.held
+
+    simulate(main, seeds=2)
+
+
+def test_a_retired_store_serves_nothing_but_backups() -> None:
+    async def main(world: World) -> None:
+        start_service(world)
+        target = find_target(None)
+        async with AsyncClient() as running, AsyncClient() as new:
+            await running.put("colour", "green")
+            await target.retire(10)
+            await target.retire(10)
+            for client in (running, new):
+                for call in (
+                    client.lock("report").acquire,
+                    lambda client=client: client.put("colour", "red"),
+                    lambda client=client: client.get("colour"),
+                    lambda client=client: client.range(prefix="c"),
+                ):
+                    with pytest.raises(StoreRetired):
+                        await call()
+        file = world.host("operator").directory / "backup"
+        await target.backup(file, 10)
+        _, store = read_backup(file)
+        assert store.is_retired
+        store.detach_from_original(1)
+        assert store.keyspace.get(RETIRED_KEY) is None
+        assert store.keyspace.get(b"colour")[0] == b"green"
+
+    simulate(main, seeds=2)
+
+
+def test_a_forgotten_worker_runs_nothing_and_reports_why() -> None:
+    async def main(world: World) -> None:
+        start_service(world)
+        await find_target(None).retire(10)
+        runs = []
+        client = AsyncClient()
+
+        @client.singleton("mailer")
+        async def mailer(run: object) -> None:
+            runs.append(run)
+
+        async with client.lifespan():
+            await asyncio.sleep(20)
+            assert {each.reason for each in client.health().problems} == {HealthReason.WRONG_STORE}
+        assert runs == []
+
+    simulate(main, seeds=2)
