@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-import os
 import re
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 from meta.source import ROOT
+from servers.hosts import run_in_namespaces
 
 pytestmark = pytest.mark.slow
 GUIDE = ROOT / "docs/guides/run-a-cluster.md"
-NAMESPACES = "--user --map-root-user --net --mount --pid --fork --kill-child"
 DATA = [b"greeting", b"good-morning", b"nightly-report"]
 """The key, the value and the lock in the guide."""
 
@@ -22,22 +19,10 @@ DATA = [b"greeting", b"good-morning", b"nightly-report"]
 def follow_guide(directory: Path, *options: str) -> tuple[str, bytes, bytes]:
     """Return what the commands have printed, and the traffic of clients and of peers."""
     program = Path(__file__).with_name("three_hosts.py")
-    path = [str(Path(sys.executable).parent), os.environ["PATH"], "/usr/sbin"]
-    environment = {name: it for name, it in os.environ.items() if not name.startswith("QUORATE")}
-    done = subprocess.run(
-        ["unshare", *NAMESPACES.split(), sys.executable, "-P", program, GUIDE, *options],
-        cwd=directory,
-        env=environment | {"PATH": os.pathsep.join(path)},
-        capture_output=True,
-        text=True,
-        timeout=300,
-        check=False,
-    )
-    assert not done.stderr.startswith("unshare:"), f"user namespaces are needed: {done.stderr}"
-    assert done.returncode == 0, done.stderr
-    assert "locked" in done.stdout.splitlines()
+    printed = run_in_namespaces(directory, program, GUIDE, *options)
+    assert "locked" in printed.splitlines()
     clients, peers = (directory / f"{port}.capture" for port in (7001, 7101))
-    return done.stdout, clients.read_bytes(), peers.read_bytes()
+    return printed, clients.read_bytes(), peers.read_bytes()
 
 
 def test_the_guide_leads_to_a_lock_and_the_network_sees_no_secret(tmp_path: Path) -> None:

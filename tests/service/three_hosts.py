@@ -17,30 +17,12 @@ import sys
 import threading
 from pathlib import Path
 
-HOSTS = {"host1": "10.7.0.1", "host2": "10.7.0.2", "host3": "10.7.0.3"}
+from servers.hosts import HOSTS, create_hosts, shell
+
 PORTS = 7001, 7101
 ALL_PROTOCOLS = 3
 IPV4 = 0x0800
 END = b"the end of the capture"
-
-
-def shell(command: str) -> str:
-    return subprocess.check_output(command, shell=True, text=True)
-
-
-def create_hosts() -> None:
-    names = {"localhost": "127.0.0.1", **HOSTS}
-    Path("hosts").write_text("".join(f"{ip} {name}\n" for name, ip in names.items()))
-    shell("mount --bind hosts /etc/hosts && mount -t tmpfs tmpfs /run")
-    shell("ip link add name switch up type bridge && ip address add 10.7.0.9/24 dev switch")
-    for host, ip in HOSTS.items():
-        shell(f"""set -e
-            mkdir {host}
-            ip netns add {host}
-            ip link add name {host} up master switch type veth peer name eth0 netns {host}
-            ip -n {host} address add {ip}/24 dev eth0
-            ip -n {host} link set eth0 up
-            ip -n {host} link set lo up""")
 
 
 def capture(tap: socket.socket) -> None:
