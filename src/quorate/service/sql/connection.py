@@ -32,6 +32,7 @@ from quorate.service.sql.drivers import (
     Dialect,
     Driver,
     in_transaction,
+    is_closed,
     packages_of,
 )
 
@@ -134,6 +135,9 @@ class SqlConnection(abc.ABC):
     def discard(self) -> Any:
         """Close the connection without sending ROLLBACK. The result may need to be awaited."""
         return self._connection.close()
+
+    def report_if_closed(self) -> None:  # noqa: B027
+        """Let the framework find out if the server has closed the connection. This may raise."""
 
 
 def adapt(connection: Any) -> SqlConnection:
@@ -239,6 +243,12 @@ class _SqlAlchemy(SqlConnection):
 
     def discard(self) -> Any:
         return self._connection.invalidate()
+
+    def report_if_closed(self) -> None:
+        # When one of its own statements finds a connection closed, SQLAlchemy replaces all older
+        # ones in the pool. Otherwise each of them would fail a transaction after a server restart.
+        if is_closed(self.driver_connection):
+            self._connection.exec_driver_sql("SELECT 1")
 
     async def _execute(self, statement: str, parameters: Row) -> Any:
         from sqlalchemy import text

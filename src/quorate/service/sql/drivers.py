@@ -91,6 +91,15 @@ def in_transaction(connection: Any) -> bool:
     )
 
 
+def is_closed(connection: Any) -> bool:
+    """Return whether a driver knows that its connection is closed. This sends nothing."""
+    if hasattr(connection, "is_closed"):  # asyncpg
+        return bool(connection.is_closed())
+    if hasattr(connection, "closed"):  # psycopg, aiomysql
+        return bool(connection.closed)
+    return not getattr(connection, "open", True)  # PyMySQL, mysqlclient
+
+
 def error_code(error: BaseException | None) -> str | int | None:
     """Return PostgreSQL's SQLSTATE or MariaDB's error number, even if a framework wrapped it."""
     while error is not None:

@@ -14,7 +14,7 @@ import pytest
 from quorate import PermissionDenied, Unavailable
 from quorate.service.sql.two_phase import branch as branch_module
 from quorate.service.sql.two_phase import commit as commit_module
-from quorate.service.sql.two_phase.branch import Branch, State
+from quorate.service.sql.two_phase.branch import Branch, KeyLocked, State
 from quorate.service.sql.two_phase.commit import Commit, Repeated, Services
 from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionCounter
 from quorate.service.sql.two_phase.errors import (
@@ -32,6 +32,7 @@ LOST = ConnectionResetError()
 def _mock_dialects() -> Iterator[None]:
     with (
         mock.patch.object(branch_module, "dialect_of", lambda link: link.dialect),
+        mock.patch.object(branch_module, "is_closed", return_value=False),
         mock.patch.object(commit_module, "RETRY_S", 0),
     ):
         yield
@@ -57,6 +58,7 @@ class Transaction:
         self.links: list[Any] = [mock.Mock() for _ in writes]
         for index, (link, has_written) in enumerate(zip(self.links, writes, strict=True)):
             link.dialect.examine.return_value = f"db{index}", has_written
+            link.dialect.sql.execute_raw.return_value = [(f"db{index}",)]
             link.dialect.has_rolled_back.return_value = False
         self.branches: list[Branch] = [self.commit.add(link) for link in self.links]
 
@@ -152,6 +154,7 @@ def test_an_error_after_the_decision_is_not_reported_as_an_abort() -> None:
     tx.links[0].dialect.end_prepared.side_effect = LOST
     with mock.patch.object(commit_module, "in_background", side_effect=RuntimeError):
         tx.fails_with(RuntimeError)
+    assert tx.commit.pending == ["db0"]
 
 
 def after_a_failed_commit_of_one_branch(*, is_listed: bool) -> Transaction:
@@ -184,6 +187,7 @@ def test_a_branch_that_has_vanished_is_an_alarm_unless_the_commit_was_forgotten(
     tx = after_a_failed_commit_of_one_branch(is_listed=False)
     tx.decisions.read.return_value = Decision.COMMITTED
     tx.fails_with(HeuristicMixed)
+    assert tx.commit.pending == []
     tx = after_a_failed_commit_of_one_branch(is_listed=False)
     tx.decisions.read.return_value = Decision.FORGOTTEN
     tx.run()
@@ -212,12 +216,20 @@ def test_a_lost_one_phase_commit_is_in_doubt_unless_its_key_is_found(
 ) -> None:
     tx = Transaction(True, key=key)
     tx.links[0].dialect.end_unprepared.side_effect = LOST
-    tx.databases.any_confirms.side_effect = [lookup]
+    tx.databases.any_confirms.side_effect = [lookup, lookup]
     tx.fails_with(InDoubt)
     assert tx.commit.outcome is Outcome.UNKNOWN
 
 
-@pytest.mark.parametrize(("claim", "error"), [(False, Repeated), (LOST, InDoubt)])
+@pytest.mark.parametrize(
+    ("claim", "error"),
+    [
+        (False, Repeated),
+        (KeyLocked(), InDoubt),
+        (LOST, Aborted),
+        (DatabaseUnsuitable("no"), DatabaseUnsuitable),
+    ],
+)
 def test_a_block_that_swallows_the_failure_to_claim_its_key_commits_nothing(
     claim: object, error: type[Exception]
 ) -> None:
@@ -226,13 +238,13 @@ def test_a_block_that_swallows_the_failure_to_claim_its_key_commits_nothing(
         tx.commit.begin(tx.branches[0])
     with pytest.raises(error):
         tx.commit.run()
-    assert (tx.ends, tx.commit.owns_key) == ([[False]], False)
+    assert (tx.ends, tx.commit.claimed) == ([[False]], set())
 
 
 def test_a_call_owns_its_key_once_it_has_claimed_it() -> None:
     tx = Transaction(True, key="k1")
     tx.run()
-    assert tx.commit.owns_key
+    assert tx.commit.claimed == {"db0"}
 
 
 def test_a_failure_to_begin_is_raised() -> None:
@@ -261,10 +273,30 @@ def test_a_lost_one_phase_commit_whose_key_is_found_has_committed() -> None:
     assert (tx.commit.outcome, tx.commit.id) == (Outcome.COMMITTED, "k1")
 
 
+def test_a_lost_one_phase_commit_is_repeated_if_only_the_shared_key_is_found() -> None:
+    tx = Transaction(True, key="k1")
+    tx.links[0].dialect.end_unprepared.side_effect = LOST
+    tx.databases.known = lambda _: tx.database
+    tx.databases.any_confirms = lambda query, _: query(tx.database)
+    tx.database.has_key = lambda id: id == "k1"
+    tx.fails_with(Repeated)
+    assert (tx.commit.outcome, tx.commit.repeated) == (Outcome.ABORTED, True)
+
+
+def test_a_one_phase_commit_that_arrives_between_two_lookups_is_not_taken_for_another() -> None:
+    for lookups_before in 1, 2:
+        tx = Transaction(True, key="k1")
+        tx.links[0].dialect.end_unprepared.side_effect = LOST
+        tx.databases.known = lambda _, tx=tx: tx.database
+        tx.databases.any_confirms = lambda query, _, tx=tx: query(tx.database)
+        tx.database.has_key.side_effect = [False] * lookups_before + [True] * 2
+        tx.fails_with(InDoubt)
+
+
 def test_a_transaction_without_a_key_owns_none() -> None:
     tx = Transaction(True)
     tx.run()
-    assert not tx.commit.owns_key
+    assert not tx.commit.claimed
 
 
 def test_a_branch_that_is_not_listed_is_waited_for_but_not_taken_over() -> None:

@@ -183,7 +183,7 @@ def test_async_sessions_and_connections(
     async def main() -> None:
         async with async_engines(accounts, driver) as (one, other):
             client = quorate.AsyncClient(store.endpoints, timeout=60)
-            with Coordinator(client, {"a": one, "b": other}, recover=False) as own:
+            async with Coordinator(client, {"a": one, "b": other}, recover=False) as own:
 
                 @own.retrying()
                 async def transfer(tx: Any, session: AsyncSession, account: int) -> None:

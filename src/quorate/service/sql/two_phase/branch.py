@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import contextlib
 import enum
+from collections.abc import Iterator
 from typing import Any
 
 from quorate.service.sql.connection import wait
-from quorate.service.sql.drivers import error_code
+from quorate.service.sql.drivers import error_code, is_closed
 from quorate.service.sql.two_phase.databases import NOT_INSTALLED
 from quorate.service.sql.two_phase.dialects import ROLLED_BACK, Timeouts, dialect_of
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
@@ -15,6 +16,14 @@ from quorate.service.sql.two_phase.ids import TransactionId
 
 FEATURE_NOT_SUPPORTED = "0A000"
 """The SQLSTATE of a PREPARE that follows NOTIFY, or the use of a temporary or foreign table."""
+ACCESS_DENIED = "42501", 1044, 1142, 1143
+READ_ONLY = "25006", 1290, 1792, 1836
+LOCK_WAIT_ENDED = "55P03", "40P01", "57014", 1205, 1213, 1969
+"""The codes of lock timeouts, deadlocks and statement timeouts."""
+
+
+class KeyLocked(Exception):
+    """The insertion of an idempotency key gave up waiting for another transaction."""
 
 
 class State(enum.Enum):
@@ -46,27 +55,44 @@ class Branch:
     def begin(self, timeouts: Timeouts) -> None:
         """Begin the branch. If the connection is unsuitable, it is left untouched."""
         try:
+            # Drivers keep the last status of a closed connection. It would be rejected as "already
+            # in a transaction", go back to its pool untouched, and fail every later transaction.
+            if is_closed(self._sql.driver_connection):
+                raise ConnectionError("an enlisted connection is closed")
             self.dialect.begin(self.name, timeouts)
         except DatabaseUnsuitable:
             self.state = State.ENDED
             raise
-        except BaseException:
+        except BaseException as error:
+            if isinstance(error, Exception):
+                with contextlib.suppress(Exception):
+                    self._sql.report_if_closed()
             self.abandon()
             raise
         self.state = State.ACTIVE
 
+    def database_id(self) -> str:
+        """Return the id of the database."""
+        with self._own_statements():
+            query = f"SELECT id FROM quorate_database{self.dialect.without_snapshot}"
+            [(database_id,)] = self._sql.execute_raw(query)
+        return str(database_id)
+
     def claim(self, key_id: str) -> bool:
         """Insert an idempotency key. Return False if this database has already committed the key.
 
-        If a concurrent transaction has inserted the same key, this waits for it to end.
+        If a concurrent transaction has inserted the same key, this waits for it to end, and raises
+        KeyLocked if that takes too long.
         """
+        row = f"'{key_id}', {self.dialect.now}"
         try:
-            row = f"'{key_id}', {self.dialect.now}"
-            self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES ({row})")
+            with self._own_statements():
+                self._sql.execute_raw(f"INSERT INTO quorate_keys (id, created) VALUES ({row})")
         except Exception as error:
             if error_code(error) == self.dialect.duplicate_key:
                 return False
-            self._require_tables(error)
+            if error_code(error) in LOCK_WAIT_ENDED:
+                raise KeyLocked(error) from error
             raise
         return True
 
@@ -78,11 +104,8 @@ class Branch:
             )
         if self.state is not State.ACTIVE:
             raise Aborted(ROLLED_BACK)
-        try:
+        with self._own_statements():
             return self.dialect.examine(self.name)
-        except Exception as error:
-            self._require_tables(error)
-            raise
 
     def prepare(self, id: TransactionId) -> None:
         """Write the commit marker and prepare the branch. Returning is a yes vote."""
@@ -96,6 +119,7 @@ class Branch:
                 raise DatabaseUnsuitable(
                     f"{error}; run that statement outside the block, or use the outbox"
                 ) from error
+            self._require_access(error)
             raise
         self.state = State.PREPARED
 
@@ -123,6 +147,10 @@ class Branch:
         end = self.dialect.end_prepared if is_prepared else self.dialect.end_unprepared
         try:
             end(self.name, commit=commit)
+            # SQLAlchemy sends no ROLLBACK once it has seen asyncpg's connection closed, and reports
+            # success. It would then return the dead connection to its pool.
+            if not commit and is_closed(self._sql.driver_connection):
+                raise ConnectionError("an enlisted connection is closed")
         except BaseException as error:
             if commit and not is_prepared and self.dialect.has_rolled_back(error):
                 self.roll_back()
@@ -131,6 +159,31 @@ class Branch:
             raise
         self.state = State.ENDED
 
-    def _require_tables(self, error: Exception) -> None:
-        if error_code(error) == self.dialect.missing_table:
+    @contextlib.contextmanager
+    def _own_statements(self) -> Iterator[None]:
+        """Handle the errors of statements on Quorate's tables, which no framework gets to see."""
+        try:
+            yield
+        except Exception as error:
+            self._require_access(error)
+            raise
+        except BaseException:
+            # After a cancellation, the response may still be on its way. The next user of a pooled
+            # connection would take it for the response to another statement.
+            self.abandon()
+            raise
+
+    def _require_access(self, error: Exception) -> None:
+        """Raise DatabaseUnsuitable for an error that a retry would only repeat."""
+        code = error_code(error)
+        if code == self.dialect.missing_table:
             raise DatabaseUnsuitable(f"an enlisted database {NOT_INSTALLED}") from error
+        if code in ACCESS_DENIED:
+            raise DatabaseUnsuitable(
+                f"{error}; the application's database user needs SELECT, INSERT and UPDATE on "
+                "quorate_database, quorate_receipts and quorate_keys"
+            ) from error
+        if code in READ_ONLY:
+            raise DatabaseUnsuitable(
+                f"{error}; enlist a connection that may write, or use no idempotency key"
+            ) from error

@@ -27,7 +27,7 @@ from typing import Any
 
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
-from quorate.service.sql.two_phase.branch import Branch, State
+from quorate.service.sql.two_phase.branch import Branch, KeyLocked, State
 from quorate.service.sql.two_phase.databases import Database, Databases, in_background
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
 from quorate.service.sql.two_phase.dialects import Timeouts
@@ -37,6 +37,7 @@ from quorate.service.sql.two_phase.errors import (
     HeuristicMixed,
     InDoubt,
 )
+from quorate.service.sql.two_phase.ids import unique_key_id
 from quorate.service.sql.two_phase.recovery import MARKER_WAIT_S, RETRY_S, Outcome, Recovery
 
 log = logging.getLogger("quorate")
@@ -55,7 +56,7 @@ class Services:
 
 
 class Repeated(Exception):
-    """Raised within a transaction's block to skip the rest, if its idempotency key is committed."""
+    """Raised to skip the rest of a transaction if another one has committed its idempotency key."""
 
 
 class Commit:
@@ -66,9 +67,10 @@ class Commit:
         outcome: What is known so far. This is ABORTED until a request is sent that may commit the
             transaction, and then UNKNOWN until the result of that request is known.
         error: The error to raise to the caller, in preference to any that a framework raises later.
-        repeated: Whether an earlier transaction has committed the idempotency key.
-        owns_key: Whether this transaction has inserted its idempotency key in some database.
-        pending: The names of the databases where the commit is decided, but is left to recovery.
+        repeated: Whether another transaction has committed the idempotency key.
+        claimed: The ids of the databases in which this transaction has inserted its key.
+        in_doubt_at: If `error` is InDoubt, the ids of the databases in which the transaction in
+            doubt has inserted the key. That may be another transaction than this one.
     """
 
     def __init__(
@@ -78,8 +80,8 @@ class Commit:
         self.outcome = Outcome.ABORTED
         self.error: Exception | None = None
         self.repeated = False
-        self.owns_key = False
-        self.pending: list[str] = []
+        self.claimed: set[str] = set()
+        self.in_doubt_at = self.claimed
         self._decisions = services.decisions
         self._databases = services.databases
         self._recovery = services.recovery
@@ -87,12 +89,19 @@ class Commit:
         self._key_id = key_id
         self._offload = offload
         self._branches: list[Branch] = []
+        self._unconfirmed: dict[Branch, Database] = {}
         self._has_prepared = False
         try:
             self._counter = offload(self._decisions.take)
         except ServiceError as error:
             raise aborted_by(error) from error
         self._transaction = self._counter.next_id
+
+    @property
+    def pending(self) -> list[str]:
+        """The names of the databases where the commit is decided, but is left to recovery."""
+        unconfirmed = self._unconfirmed.items()
+        return [database.name for branch, database in unconfirmed if branch.state != State.ENDED]
 
     # While the block runs.
 
@@ -114,19 +123,29 @@ class Commit:
             self._claim(branch, self._key_id)
 
     def _claim(self, branch: Branch, key_id: str) -> None:
+        # A failure is kept in `error`, because the block may catch the exception. MariaDB would
+        # then let the branch commit without its key, and a retry would apply it a second time.
         try:
+            database_id = branch.database_id()
             is_first = branch.claim(key_id)
-        except DatabaseUnsuitable:
+        except KeyLocked as error:
+            # Another call with this key holds the row, and may yet commit. `Aborted` would invite
+            # the caller to conclude that it has not.
+            self.in_doubt_at = {database_id}
+            self.error = InDoubt(key_id, f"another transaction holds its idempotency key: {error}")
+            raise self.error from error
+        except DatabaseUnsuitable as error:
+            self.error = error
             raise
         except Exception as error:
-            # One cause is a lock timeout: an earlier call with this key still holds the row, and
-            # may yet commit. `Aborted` would invite the caller to conclude that it has not.
-            self.error = InDoubt(key_id, f"could not insert the idempotency key: {error}")
+            # Nothing points to another transaction, and this one will never commit. With `InDoubt`,
+            # the caller would wait forever for `Coordinator.outcome` to find the key.
+            self.error = aborted_by(error)
             raise self.error from error
         if not is_first:
             self.repeated = True
             raise Repeated
-        self.owns_key = True
+        self.claimed.add(database_id)
 
     # When the block ends.
 
@@ -152,12 +171,13 @@ class Commit:
     def _commit(self) -> None:
         writers = self._writers()
         if len(writers) < 2:
-            self._commit_in_one_phase(list(writers))
+            self._commit_in_one_phase(writers)
             return
         self._prepare(list(writers))
         self._decide(list(writers.values()))
         # The transaction is committed now. From here on, a failure only delays a branch, unless its
         # database has lost it.
+        self._unconfirmed = dict(writers)
         unconfirmed = [branch for branch in writers if not self._commit_branch(branch)]
         for branch in unconfirmed:
             self._offload(self._commit_elsewhere, branch, writers[branch])
@@ -251,12 +271,12 @@ class Commit:
         attempt = in_background(self._take_over, branch, database)
         try:
             if attempt.result(self._recovery.delay_s + NETWORK_TIMEOUT_S / 2):
-                return
+                del self._unconfirmed[branch]
         except HeuristicMixed:
+            del self._unconfirmed[branch]
             raise
         except Exception as error:
             log.info("leaving branch %s to recovery: %s", branch.name, error)
-        self.pending.append(database.name)
 
     def _take_over(self, branch: Branch, database: Database) -> bool:
         """Retry the commit until the marker shows. Return False if the branch is still prepared."""
@@ -285,15 +305,19 @@ class Commit:
         """Return whether the transaction's counter has not been deleted."""
         return self._decisions.read(self._transaction) is not Decision.FORGOTTEN
 
-    def _commit_in_one_phase(self, writers: list[Branch]) -> None:
+    def _commit_in_one_phase(self, writers: dict[Branch, Database]) -> None:
         """Commit a transaction with at most one writer, whose own COMMIT is the decision.
 
         The store has no record of such a transaction. If the response to COMMIT is lost, the only
-        evidence of the outcome is the idempotency key, if there is one.
+        evidence of the outcome is in the table of idempotency keys, if the transaction has a key.
         """
-        self.outcome = Outcome.UNKNOWN
+        own_key_id = unique_key_id()
+        if self._key_id is not None:
+            for branch in writers:
+                branch.claim(own_key_id)
         self.id = self._key_id or f"one-phase.{secrets.token_hex(8)}"
-        for branch in writers:
+        self.outcome = Outcome.UNKNOWN
+        for branch, database in writers.items():
             try:
                 branch.commit()
             except Exception as error:
@@ -301,18 +325,42 @@ class Commit:
                     self.outcome = Outcome.ABORTED
                     self.id = None  # another call may yet commit the key
                     raise
-                if not self._is_key_committed():
+                if not self._has_committed_key(database, own_key_id):
                     raise InDoubt(self.id, f"COMMIT was not confirmed: {error}") from error
         self.outcome = Outcome.COMMITTED
 
-    def _is_key_committed(self) -> bool:
-        """Return whether some call with this idempotency key is seen to have committed."""
+    def _has_committed_key(self, database: Database, own_key_id: str) -> bool:
+        """Return whether this transaction is seen to have committed. Raise if another one has."""
+        # The idempotency key does not say who committed it. Our COMMIT is lost on its way, and the
+        # database rolls back order 1. The customer clicks again, and a second call commits order 2
+        # with the same key. If we took that key for ours, we would return the number of order 1,
+        # which does not exist. So we have also inserted a key that no other transaction uses.
         key_id = self._key_id
+        if key_id is None:
+            return False
+        if self._confirms(database, lambda: database.has_key(own_key_id)):
+            return True
+        # Read the shared key first. In the other order, our COMMIT could arrive between the two
+        # queries, and we would take it for that of another call.
+        if self._confirms(
+            database, lambda: database.has_key(key_id) and not database.has_key(own_key_id)
+        ):
+            self.outcome = Outcome.ABORTED
+            self.repeated = True
+            raise Repeated
+        return False
+
+    def _confirms(self, database: Database, query: Callable[[], bool]) -> bool:
+        """Return whether a query of a database is true in time. False proves nothing."""
         try:
-            return key_id is not None and self._offload(
-                self._databases.any_confirms, lambda each: each.has_key(key_id), MARKER_WAIT_S
+            return bool(
+                self._offload(
+                    self._databases.any_confirms,
+                    lambda each: each is database and query(),
+                    MARKER_WAIT_S,
+                )
             )
-        except Exception:  # any error but InDoubt would tell the caller that nothing is committed
+        except Exception:
             return False
 
     def end_branches(self) -> None:

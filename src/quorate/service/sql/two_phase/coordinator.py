@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import functools
 import random
 from collections.abc import Callable, Coroutine, Mapping
@@ -56,6 +57,7 @@ class Coordinator:
 
     This is two-phase commit, with the decision recorded in the store. Until you call `close`,
     background threads also recover the transactions that other processes have left prepared.
+    Leaving a `with` or `async with` block calls `close`.
 
     A coordinator can be shared between threads and tasks. A forked child opens its own connections
     and starts its own threads the first time it uses the coordinator.
@@ -141,8 +143,17 @@ class Coordinator:
     def __exit__(self, *_: object) -> None:
         self.close()
 
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await asyncio.to_thread(self.close)  # it waits for threads, which may hang in a database
+
     def install(self) -> None:
         """Check each database's settings, and create three small tables in it if they are missing.
+
+        This blocks, as do `outcome`, `in_doubt` and `resolve`. In a coroutine, call these methods
+        with `asyncio.to_thread`.
 
         Raises:
             DatabaseUnsuitable: If a database's version or settings are unsafe for two-phase commit.
@@ -160,9 +171,9 @@ class Coordinator:
         If the block raises nothing, the transaction is committed. Otherwise the exception tells
         you the outcome:
 
-        - `Aborted`, or an exception from your own code: nothing was committed. Deadlocks, lock
-          timeouts and serialization failures are raised as `Aborted`.
-        - `InDoubt`: the outcome is not known yet.
+        - `Aborted`, or an exception from your own code: this block committed nothing. Deadlocks,
+          lock timeouts and serialization failures are raised as `Aborted`.
+        - `InDoubt`: the outcome is not known yet, or another call still holds the same key.
         - `HeuristicMixed`: the transaction is committed, but a database has lost its branch.
 
         Args:
@@ -217,12 +228,13 @@ class Coordinator:
         The function may be `async`. It receives the transaction, then the caller's arguments.
 
         Args:
-            attempts: The maximum number of calls. After that, the last error is raised, unless an
-                earlier `InDoubt` takes precedence.
+            attempts: The maximum number of calls. After that, the last error is raised, or
+                `InDoubt` if an earlier attempt may have committed.
             backoff: The average delay in seconds before the first retry. The delay then doubles.
             key: A function that computes an idempotency key from the caller's arguments. With a
-                key, `InDoubt` is retried too, and a call whose key is already committed returns
-                None.
+                key, `InDoubt` is retried too. The call returns None if it finds the key committed,
+                whether by another call or by one of its own attempts that was in doubt. Any other
+                result is that of the attempt that committed.
 
         Returns:
             The decorator.

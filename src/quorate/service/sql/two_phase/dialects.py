@@ -38,6 +38,8 @@ class TwoPhaseDialect(abc.ABC):
     """The steps of two-phase commit on one connection."""
 
     table_options: ClassVar[str] = ""
+    without_snapshot: ClassVar[str] = ""
+    """The clause that keeps a query from fixing the snapshot of the application's transaction."""
     now: ClassVar[str]
     """An SQL expression for the current Unix time in seconds."""
     missing_table: ClassVar[str | int]
@@ -234,6 +236,7 @@ class MariaDb(TwoPhaseDialect):
 
     table_options = " ENGINE = InnoDB"
     now = "UNIX_TIMESTAMP()"
+    without_snapshot = " LOCK IN SHARE MODE"
     missing_table = 1146
     duplicate_key = 1062
     conflicts = 1020, 1205, 1213

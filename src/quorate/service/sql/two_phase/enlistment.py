@@ -14,7 +14,7 @@ from typing import Any
 
 from quorate.service.sql.drivers import driver_of, packages_of
 from quorate.service.sql.two_phase.branch import Branch
-from quorate.service.sql.two_phase.commit import Commit
+from quorate.service.sql.two_phase.commit import Commit, aborted_by
 from quorate.service.sql.two_phase.dialects import unsupported_connection
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 
@@ -168,17 +168,24 @@ class DjangoAlias(Resource):
     """A Django database. The branch is the outermost `atomic` block of its connection."""
 
     def __init__(self, commit: Commit, alias: str) -> None:
-        from django.db import transaction
+        from django.db import Error, connections, transaction
 
         super().__init__(commit)
-        if not transaction.get_autocommit(alias):
-            raise DatabaseUnsuitable(
-                f"database {alias!r} is already in a transaction; call enlist() outside atomic(), "
-                "and exempt the view from ATOMIC_REQUESTS with @non_atomic_requests"
-            )
         self._alias = alias
         self._atomic = transaction.atomic(alias)
-        self._atomic.__enter__()
+        try:
+            if not transaction.get_autocommit(alias):
+                raise DatabaseUnsuitable(
+                    f"database {alias!r} is already in a transaction; call enlist() outside "
+                    "atomic(), and exempt the view from ATOMIC_REQUESTS with @non_atomic_requests"
+                )
+            self._atomic.__enter__()
+        except Error as error:
+            # Django replaces a broken connection only between requests. Within one request, or in a
+            # worker, every retry would fail on the same connection.
+            with contextlib.suppress(Error):
+                connections[alias].close()
+            raise aborted_by(error) from error
 
     def join(self) -> None:
         from django.db import connections

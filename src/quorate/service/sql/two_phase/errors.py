@@ -6,7 +6,12 @@ from quorate.errors import QuorateError
 
 
 class Aborted(QuorateError):
-    """No database has committed this transaction, and none ever will. It is safe to retry."""
+    """No database has committed this transaction, and none ever will. It is safe to retry.
+
+    From a function decorated with `Coordinator.retrying`, this holds for all attempts of the call.
+    It says nothing about other calls with the same idempotency key: if one of those has raised
+    `InDoubt`, that call is still in doubt.
+    """
 
 
 class DatabaseUnsuitable(Aborted):
@@ -19,8 +24,10 @@ class DatabaseUnsuitable(Aborted):
 class InDoubt(QuorateError):
     """The outcome is not known yet. Either all databases will commit, or none will.
 
-    Call `Coordinator.outcome` later. If the transaction has an idempotency key, you can simply
-    retry it with the same key.
+    If the transaction has an idempotency key, retry it with the same key. The doubt may then also
+    be about another call with that key, which has not ended yet. Without a key, call
+    `Coordinator.outcome` later. That cannot settle a transaction which wrote to only one database,
+    because the store has no record of it.
 
     Args:
         id: The id of the transaction.

@@ -59,13 +59,15 @@ class GlobalTransaction:
     @property
     def outcome(self) -> Outcome:
         """The outcome, as far as it was known when the block ended."""
-        if self._commit is None or self._is_open or isinstance(self._commit.error, InDoubt):
+        if self._commit is None or self._is_open:
             return Outcome.UNKNOWN
-        return Outcome.COMMITTED if self.repeated else self._commit.outcome
+        if self.repeated:
+            return Outcome.COMMITTED
+        return Outcome.UNKNOWN if isinstance(self._commit.error, InDoubt) else self._commit.outcome
 
     @property
     def repeated(self) -> bool:
-        """Whether an earlier call had committed the idempotency key, so this call did nothing."""
+        """Whether another transaction committed the idempotency key, so this one did nothing."""
         return self._commit is not None and self._commit.repeated
 
     @property
@@ -176,9 +178,9 @@ class GlobalTransaction:
             commit.release_counter()
 
 
-def has_inserted_key(transaction: GlobalTransaction) -> bool:
-    """Return whether a transaction has inserted its idempotency key in some database."""
-    return transaction._commit is not None and transaction._commit.owns_key
+def commit_of(transaction: GlobalTransaction) -> Commit | None:
+    """Return the state of a transaction's commit, or None if its block was never entered."""
+    return transaction._commit
 
 
 def _error_to_raise(commit: Commit, failure: BaseException | None) -> BaseException | None:
@@ -195,6 +197,11 @@ def _error_to_raise(commit: Commit, failure: BaseException | None) -> BaseExcept
                 "transaction %s is committed; ignoring the later error %r", commit.id, failure
             )
         return None
+    if commit.outcome is Outcome.UNKNOWN and not isinstance(commit.error, InDoubt):
+        # Something unforeseen has interrupted the commit, such as an exception from a signal
+        # handler, or from a framework's cleanup after a cancellation.
+        commit.error = InDoubt(str(commit.id), f"the commit was interrupted by {failure!r}")
+        commit.error.__cause__ = failure
     if commit.error is not None:
         return commit.error
     if failure is not None and is_conflict(failure):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+import secrets
 from typing import NamedTuple
 
 _NAME = re.compile(r"q1\.([0-9a-f]{1,16})\.([0-9a-f]{1,16})\.([0-9]{1,18})(\.[0-9]+)?")
@@ -43,6 +44,11 @@ class TransactionId(NamedTuple):
 def key_id(key: str) -> str:
     """Return the id under which an idempotency key is stored. It needs no quoting in SQL."""
     return f"k1.{hashlib.sha256(key.encode()).hexdigest()[:40]}"
+
+
+def unique_key_id() -> str:
+    """Return an id of the same form that no other transaction uses."""
+    return f"k1.{secrets.token_hex(20)}"
 
 
 def is_key_id(id: str) -> bool:

@@ -7,7 +7,7 @@ import functools
 import inspect
 import time
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate._util.backoff import Backoff
 from quorate.service.sql.two_phase.errors import (
@@ -16,12 +16,17 @@ from quorate.service.sql.two_phase.errors import (
     HeuristicMixed,
     InDoubt,
 )
-from quorate.service.sql.two_phase.global_transaction import (
-    GlobalTransaction,
-    has_inserted_key,
-)
+from quorate.service.sql.two_phase.global_transaction import GlobalTransaction, commit_of
+from quorate.service.sql.two_phase.ids import key_id
 
 DELAY_MAX_S = 2.0
+
+
+class _Doubt(NamedTuple):
+    """A transaction that may have committed, and the ids of the databases that have its key."""
+
+    error: InDoubt
+    databases: frozenset[str] = frozenset()
 
 
 class _Attempts:
@@ -31,25 +36,43 @@ class _Attempts:
         self.key = key
         self._left = limit
         self._backoff = Backoff(2 * backoff_s, DELAY_MAX_S, jitter=(0, 1))  # `backoff_s` on average
-        self._doubt: InDoubt | None = None
+        self._doubts: list[_Doubt] = []
 
-    def delay_after(self, error: Exception, transaction: GlobalTransaction) -> float:
+    def delay_after(self, error: Exception, transaction: GlobalTransaction | None) -> float:
         """Return the seconds to wait before the next attempt, or raise the call's final error."""
         self._left -= 1
-        if has_inserted_key(transaction):
-            self._doubt = None
-        if isinstance(error, InDoubt):
-            self._doubt = error
-        if self._left and self._is_worth_retrying(error):
+        self._update_doubts(error, transaction)
+        if self._left and transaction is not None and self._is_worth_retrying(error):
             return self._backoff.next_delay_s()
-        if self._doubt in (None, error) or isinstance(error, HeuristicMixed):
+        if not self._doubts or isinstance(error, HeuristicMixed):
             raise error
-        raise self._doubt from error  # this attempt failed, but an earlier one may commit
+        doubt = self._doubts[0].error
+        if len(self._doubts) > 1 and self.key is not None:
+            # The id of one attempt would not do, because it may be aborted while another commits.
+            doubt = InDoubt(key_id(self.key), doubt.args[1])
+        if doubt is error:
+            raise error
+        raise doubt from error  # this attempt failed, but an earlier one may commit
+
+    def _update_doubts(self, error: Exception, transaction: GlobalTransaction | None) -> None:
+        commit = commit_of(transaction) if transaction else None
+        if commit is not None:
+            # To insert the key proves that an earlier attempt was rolled back, but only in a
+            # database where that attempt had inserted it, too. Attempt 1 commits in the ledger, and
+            # the response is lost. Attempt 2 inserts the key in an audit database, and then cannot
+            # reach the ledger. Its `Aborted` must not become the result of the call.
+            self._doubts = [each for each in self._doubts if not each.databases & commit.claimed]
+        if not isinstance(error, InDoubt):
+            return
+        if commit is None or error is not commit.error:  # from a transaction within the function
+            self._doubts.append(_Doubt(error))
+        elif not any(each.databases & commit.in_doubt_at for each in self._doubts):
+            self._doubts.append(_Doubt(error, frozenset(commit.in_doubt_at)))
 
     def _is_worth_retrying(self, error: Exception) -> bool:
         if isinstance(error, DatabaseUnsuitable | HeuristicMixed):
             return False
-        if self._doubt is not None:
+        if self._doubts:
             # An earlier attempt may have committed. Without a key, a retry could apply it twice.
             return self.key is not None
         return isinstance(error, Aborted)
@@ -70,9 +93,9 @@ def with_retries(
     def call(*args: Any, **kwargs: Any) -> Any:
         attempts = attempts_for(*args, **kwargs)
         while True:
-            transaction = begin(key=attempts.key)
-            result = None
+            transaction = result = None
             try:
+                transaction = begin(key=attempts.key)
                 with transaction:
                     result = function(transaction, *args, **kwargs)
             except Exception as error:
@@ -83,9 +106,9 @@ def with_retries(
     async def call_async(*args: Any, **kwargs: Any) -> Any:
         attempts = attempts_for(*args, **kwargs)
         while True:
-            transaction = begin(key=attempts.key)
-            result = None
+            transaction = result = None
             try:
+                transaction = begin(key=attempts.key)
                 async with transaction:
                     result = await function(transaction, *args, **kwargs)
             except Exception as error:
