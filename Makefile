@@ -43,7 +43,7 @@ SERVICE := tests/service
 APPLICATIONS := tests/service/applications
 PACKAGE := tests/meta/test_packages.py
 FIRST_HOUR := tests/meta/test_first_hour.py
-.PHONY: $(NIGHTLY)
+.PHONY: $(NIGHTLY) mysql
 
 nightly: $(NIGHTLY)
 nightly-checker: $(READY)
@@ -52,9 +52,12 @@ nightly-protocols: $(READY)
 	$(LARGE) $(PROTOCOLS)
 nightly-simulator: $(READY)
 	$(LARGE) $(SIMULATOR)
-nightly-service: $(READY)
+# Debian has no MySQL, so the tests that need it are nightly.
+mysql:
+	bash scripts/mysql
+nightly-service: $(READY) mysql
 	$(LARGE) $(SERVICE) --ignore=$(APPLICATIONS)
-nightly-rest: $(READY)
+nightly-rest: $(READY) mysql
 	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR))
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
@@ -68,7 +71,7 @@ nightly-mutation: $(READY) # ARGS="--resume lease.py" continues a run, for one f
 	PYTHONPATH=tests $(PY) -m mutation $(ARGS)
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
-nightly-commit: $(READY)
+nightly-commit: $(READY) mysql
 	PYTHONPATH=tests $(PY) -m service.sql.two_phase.harness.campaigns
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)

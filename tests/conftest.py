@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+import re
 import shutil
 import signal
 from collections.abc import Callable, Generator, Iterator
@@ -64,12 +65,19 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 def is_nightly(item: pytest.Item) -> bool:
     """Whether a test is marked `nightly`. The mark may name the cases that it is for, or with
-    `except_for` those that it is not for."""
+    `except_for` those that it is not for. So is a test that needs MySQL: one with that fixture, or
+    with the word `mysql` in the name of its case."""
+    if "mysql_server" in getattr(item, "fixturenames", ()) or is_mysql_case(item):
+        return True
     return any(
         (not mark.args or case_of(item) in mark.args)
         and case_of(item) not in mark.kwargs.get("except_for", ())
         for mark in item.iter_markers("nightly")
     )
+
+
+def is_mysql_case(item: pytest.Item) -> bool:
+    return "service" in item.path.parts and "mysql" in re.split(r"\W", case_of(item))
 
 
 def case_of(item: pytest.Item) -> str:
@@ -147,6 +155,16 @@ def mariadb_server() -> Iterator[Server]:
         yield server
 
 
+@pytest.fixture(scope="session")
+def mysql_server() -> Iterator[Server]:
+    """The MySQL server of this pytest worker. It starts when a test first needs it."""
+    from servers.mysql import MySQL
+
+    assert "QUORATE_SEEDS" in os.environ, "only nightly tests may use MySQL"
+    with MySQL() as server:
+        yield server
+
+
 @pytest.fixture
 def postgres(postgres_server: Server) -> Database:
     """An empty PostgreSQL database."""
@@ -157,6 +175,12 @@ def postgres(postgres_server: Server) -> Database:
 def mariadb(mariadb_server: Server) -> Database:
     """An empty MariaDB database."""
     return mariadb_server.create_database()
+
+
+@pytest.fixture
+def mysql(mysql_server: Server) -> Database:
+    """An empty MySQL database."""
+    return mysql_server.create_database()
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:

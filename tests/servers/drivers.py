@@ -28,7 +28,7 @@ class Driver:
     """A way to connect to a kind of database.
 
     Attributes:
-        database: "postgres", "mariadb" or "sqlite".
+        database: "postgres", "mariadb", "mysql" or "sqlite".
         connect: Takes a URL and whether to begin a transaction, which ends with the context.
     """
 
@@ -194,6 +194,11 @@ def _django(url: str, begin: bool) -> Iterator[Any]:
     else:
         database = {"ENGINE": "django.db.backends.postgresql", "NAME": _name(url)}
         database |= {key.upper(): value for key, value in _address(url).items()}
+    if url.startswith("mysql"):
+        import pymysql
+
+        pymysql.install_as_MySQLdb()
+        database |= {"ENGINE": "django.db.backends.mysql", "OPTIONS": {"ssl_disabled": True}}
     connections["default"] = ConnectionHandler({"default": database})["default"]
     try:
         with transaction.atomic() if begin else contextlib.nullcontext():
@@ -213,6 +218,9 @@ BLOCKING = {
     "Session-pymysql": Driver("mariadb", partial(_sqlalchemy, driver="pymysql", session=True)),
     "django-sqlite3": Driver("sqlite", _django),
     "django-psycopg": Driver("postgres", _django),
+    "pymysql-mysql": Driver("mysql", _pymysql),
+    "Session-pymysql-mysql": Driver("mysql", partial(_sqlalchemy, driver="pymysql", session=True)),
+    "django-pymysql-mysql": Driver("mysql", _django),
 }
 ASYNCHRONOUS = {
     "aiosqlite": Driver("sqlite", _aiosqlite),
@@ -222,6 +230,10 @@ ASYNCHRONOUS = {
     "AsyncConnection-aiosqlite": Driver("sqlite", partial(_sqlalchemy_async, driver="aiosqlite")),
     "AsyncSession-asyncpg": Driver(
         "postgres", partial(_sqlalchemy_async, driver="asyncpg", session=True)
+    ),
+    "aiomysql-mysql": Driver("mysql", _aiomysql),
+    "AsyncSession-aiomysql-mysql": Driver(
+        "mysql", partial(_sqlalchemy_async, driver="aiomysql", session=True)
     ),
 }
 DRIVERS = BLOCKING | ASYNCHRONOUS

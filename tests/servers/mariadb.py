@@ -42,8 +42,11 @@ class MariaDB(Server):
         self.run([*self._command(), "--bootstrap"])
 
     def _command(self) -> list[str]:
+        return self._command_of(PROGRAM, self.directory)
+
+    def _command_of(self, program: Path, data: Path) -> list[str]:
         settings = {
-            "datadir": self.directory,
+            "datadir": data,
             "tmpdir": self.directory,
             "socket": self.directory / "socket",
             "bind_address": HOST,
@@ -51,7 +54,7 @@ class MariaDB(Server):
             **self.settings,
         }
         options = [f"--{name}={value}" for name, value in settings.items()]
-        return [str(PROGRAM), "--no-defaults", *options]
+        return [str(program), "--no-defaults", *options]
 
     def is_ready(self) -> bool:
         try:

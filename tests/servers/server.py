@@ -23,7 +23,7 @@ ACCOUNT = "nobody" if os.getuid() == 0 else None  # the servers refuse to run as
 class Server(Process, abc.ABC):
     """A server on a free port, with its data in a temporary folder. It runs in a `with` block.
 
-    The fixtures `postgres` and `mariadb` share one server among the tests of a pytest worker. A
+    The fixtures `postgres`, `mariadb` and `mysql` share one server among the tests of a worker. A
     test that needs other settings, or that kills or pauses the server, starts its own:
 
         with Postgres(max_prepared_transactions=0) as server:
@@ -35,6 +35,8 @@ class Server(Process, abc.ABC):
     scheme: ClassVar[str]
     """The name of the dialect in a URL of SQLAlchemy."""
     user: ClassVar[str]
+    account: ClassVar[str | None] = ACCOUNT
+    """The user of the operating system that runs the server, if not the current one."""
     defaults: ClassVar[dict[str, object]]
 
     def __init__(self, **settings: object) -> None:
@@ -43,15 +45,15 @@ class Server(Process, abc.ABC):
         self.directory = Path(
             tempfile.gettempdir(), f"quorate-{self.scheme}-{secrets.token_hex(4)}"
         )
-        super().__init__((), self.directory / "log", user=ACCOUNT, cwd=self.directory)
+        super().__init__((), self.directory / "log", user=self.account, cwd=self.directory)
         self._numbers = itertools.count(1)
 
     def __enter__(self) -> Self:
         with contextlib.ExitStack() as stack:
             self.directory.mkdir(0o700)
             stack.callback(shutil.rmtree, self.directory)
-            if ACCOUNT:
-                shutil.chown(self.directory, ACCOUNT)
+            if self.account:
+                shutil.chown(self.directory, self.account)
             self._initialize()
             self.start()
             self._cleanup = stack.pop_all()

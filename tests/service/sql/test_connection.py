@@ -15,7 +15,12 @@ from quorate.service.sql.drivers import Dialect
 from servers.drivers import ASYNCHRONOUS, DRIVERS
 from servers.server import Database
 
-DIALECTS = {"postgres": Dialect.POSTGRESQL, "mariadb": Dialect.MYSQL, "sqlite": Dialect.SQLITE}
+DIALECTS = {
+    "postgres": Dialect.POSTGRESQL,
+    "mariadb": Dialect.MYSQL,
+    "mysql": Dialect.MYSQL,
+    "sqlite": Dialect.SQLITE,
+}
 
 
 @pytest.mark.slow

@@ -93,7 +93,7 @@ def test_a_task_that_forgets_await_commits_nothing(
     assert run(posted) == []
 
 
-@pytest.mark.parametrize("name", ["psycopg", "pymysql"])
+@pytest.mark.parametrize("name", ["psycopg", "pymysql", "pymysql-mysql"])
 def test_different_locks_never_wait_for_each_other(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -114,7 +114,7 @@ def test_different_locks_never_wait_for_each_other(
     assert len(run(posted)) == 10 * WORKERS
 
 
-@pytest.mark.parametrize("name", ["sqlite3", "psycopg", "pymysql"])
+@pytest.mark.parametrize("name", ["sqlite3", "psycopg", "pymysql", "pymysql-mysql"])
 def test_workers_that_start_together_need_no_retry(
     name: str, request: pytest.FixtureRequest
 ) -> None:
@@ -138,8 +138,12 @@ def test_workers_that_start_together_need_no_retry(
     assert len(run(posted)) == 5 * WORKERS
 
 
-def test_an_old_snapshot_does_not_hide_a_later_holder(mariadb: Database) -> None:
-    with mariadb.connect() as former, mariadb.connect() as later:
+@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
+def test_an_old_snapshot_does_not_hide_a_later_holder(
+    kind: str, request: pytest.FixtureRequest
+) -> None:
+    database: Database = request.getfixturevalue(kind)
+    with database.connect() as former, database.connect() as later:
         create_fence(former)
         fence(former, Held(5))
         former.commit()

@@ -25,7 +25,7 @@ import re
 from collections.abc import Awaitable, Coroutine, Mapping
 from typing import Any, Protocol, TypeVar
 
-from quorate.errors import InvalidType
+from quorate.errors import InvalidType, UsageError
 from quorate.service.sql.drivers import (
     DIALECT_NAMES,
     DRIVERS,
@@ -35,6 +35,7 @@ from quorate.service.sql.drivers import (
     is_closed,
     packages_of,
 )
+from quorate.service.sql.mysql_version import MySqlVersion
 
 logger = logging.getLogger(__name__)
 
@@ -85,6 +86,14 @@ class SqlConnection(abc.ABC):
         """Return whether a transaction is open. Many drivers begin one only at the first write."""
         return in_transaction(self._connection)
 
+    async def mysql_version(self) -> MySqlVersion:
+        """Ask a MySQL or MariaDB server for its version. Raises UsageError if it is too old."""
+        [(text,)] = await self.fetch("SELECT VERSION()")
+        version = MySqlVersion(text)
+        if version.is_old_mysql:
+            raise UsageError(f"MySQL must be version 8.4 or later, got {text}; upgrade the server")
+        return version
+
     async def create_table(self, name: str, statement: str) -> None:
         """Execute `statement`, which is the `CREATE TABLE IF NOT EXISTS` for the table `name`."""
         if self.dialect is Dialect.POSTGRESQL:
@@ -92,6 +101,11 @@ class SqlConnection(abc.ABC):
             # find that the table does not exist, and the second then fails. So serialize them.
             lock = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
             statement = f"DO $$ BEGIN {lock}; {statement}; END $$"
+        elif self.dialect is Dialect.MYSQL:
+            await self.mysql_version()
+            # The server's default engine may be MyISAM, which neither locks rows nor rolls back. A
+            # fence in such a table would not make a new holder wait for the former one's commit.
+            statement += " ENGINE=InnoDB CHARSET=utf8mb4"
         await self.execute(statement)
 
     def run(self, work: Coroutine[Any, Any, Any]) -> Any:
@@ -291,7 +305,7 @@ def _as_tuples(rows: Any) -> list[Row]:
 def _dialect(name: str) -> Dialect:
     """Return the dialect that has this name in SQLAlchemy or Django."""
     if name not in DIALECT_NAMES:
-        raise InvalidType(f"database must be PostgreSQL, MariaDB or SQLite, got {name}")
+        raise InvalidType(f"database must be PostgreSQL, MySQL, MariaDB or SQLite, got {name}")
     return DIALECT_NAMES[name]
 
 

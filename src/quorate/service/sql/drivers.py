@@ -18,7 +18,7 @@ MYSQL_IN_TRANSACTION = 1
 
 
 class Dialect(enum.Enum):
-    """A kind of database. MYSQL includes MariaDB."""
+    """A kind of database. MYSQL includes MariaDB; `MySqlVersion` tells them apart."""
 
     POSTGRESQL = "postgresql"
     MYSQL = "mysql"
@@ -101,7 +101,7 @@ def is_closed(connection: Any) -> bool:
 
 
 def error_code(error: BaseException | None) -> str | int | None:
-    """Return PostgreSQL's SQLSTATE or MariaDB's error number, even if a framework wrapped it."""
+    """Return PostgreSQL's SQLSTATE or MySQL's error number, even if a framework wrapped it."""
     while error is not None:
         driver = driver_of(error)
         if driver is not None and driver.dialect is Dialect.MYSQL:

@@ -51,6 +51,7 @@ def create_fence(connection: Any) -> Any:
 
     Raises:
         InvalidType: If the driver or the database is not supported.
+        UsageError: If the server is a MySQL older than 8.4.
 
     Example:
         >>> import sqlite3, quorate
@@ -83,7 +84,7 @@ def fence(connection: Any, lock: Fenceable) -> Any:
     does after `idle_in_transaction_session_timeout`.
 
     Args:
-        connection: A connection to PostgreSQL, MariaDB or SQLite: a connection or cursor of
+        connection: A connection to PostgreSQL, MySQL, MariaDB or SQLite: a connection or cursor of
             psycopg, asyncpg, PyMySQL, aiomysql, sqlite3 or aiosqlite; a `Connection`, `Session`,
             `AsyncConnection` or `AsyncSession` of SQLAlchemy; or `django.db.connection`.
         lock: An `AsyncLock`, `Lock` or `JobRun`.

@@ -84,7 +84,9 @@ def _is_engine(source: Source) -> bool:
 def _url_dialect(url: str) -> Dialect:
     scheme = url.partition("://")[0].partition("+")[0]
     if scheme not in DIALECT_NAMES:
-        raise InvalidValue("database URL must start with postgresql://, mariadb:// or sqlite://")
+        raise InvalidValue(
+            "database URL must start with postgresql://, mysql://, mariadb:// or sqlite://"
+        )
     return DIALECT_NAMES[scheme]
 
 
@@ -98,7 +100,7 @@ def _django_vendor(alias: str) -> str:
         aliases = []
     if alias not in aliases:
         raise InvalidValue(
-            "database must be a URL that starts with postgresql:// or mariadb://, "
+            "database must be a URL that starts with postgresql://, mysql:// or mariadb://, "
             "or an alias in Django's DATABASES setting"
         )
     return str(connections[alias].vendor)

@@ -43,6 +43,7 @@ LOCK_WAITS = {
     "WHERE wait_event_type = 'Lock' AND datname = current_database()",
     "mariadb": "SELECT 1 FROM information_schema.global_status "
     "WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS' AND variable_value > 0",
+    "mysql": "SELECT 1 FROM performance_schema.data_lock_waits",
 }
 
 
@@ -213,6 +214,14 @@ SOURCES: dict[str, tuple[str, bool, Callable[[str], Any]]] = {
     "asyncpg": ("psycopg", True, asyncpg_function),
     "AsyncEngine-asyncpg": ("psycopg", True, partial(engine, "asyncpg", is_async=True)),
     "AsyncEngine-aiomysql": ("pymysql", True, partial(engine, "aiomysql", is_async=True)),
+    "URL-pymysql-mysql": ("pymysql-mysql", False, as_url),
+    "URL-aiomysql-mysql": ("pymysql-mysql", True, as_url),
+    "Engine-pymysql-mysql": ("pymysql-mysql", False, partial(engine, "pymysql")),
+    "AsyncEngine-aiomysql-mysql": (
+        "pymysql-mysql",
+        True,
+        partial(engine, "aiomysql", is_async=True),
+    ),
     "AsyncEngine-aiosqlite": ("sqlite3", True, partial(engine, "aiosqlite", is_async=True)),
 }
 

@@ -27,6 +27,8 @@ class RelayConnection:
         self.sql = adapt(raw)
         self._idle_s = math.ceil(min(idle_s, 3600))
         self._begins_implicitly = False
+        self._idle_variable: str | None = None  # in MySQL and MariaDB
+        self._is_idle_limited = False
 
     @classmethod
     @contextlib.asynccontextmanager
@@ -41,7 +43,7 @@ class RelayConnection:
             )
         connection = cls(await resolve(raw), idle_s)
         try:
-            await connection._detect_implicit_begin()
+            await connection._examine()
             yield connection
         finally:
             await connection._close()
@@ -56,25 +58,33 @@ class RelayConnection:
             await resolve(self.raw.commit())
         else:
             await self.sql.execute("COMMIT")
+        if self._is_idle_limited:
+            # MySQL's timeout also applies between transactions. If it stayed, a handler that takes
+            # longer would lose the connection before its success is recorded, at every delivery.
+            self._is_idle_limited = False
+            await self.sql.execute(f"SET SESSION {self._idle_variable} = DEFAULT")
 
     async def limit_idle_time(self) -> None:
-        """Tell PostgreSQL or MariaDB to roll this transaction back if it stays idle too long."""
+        """Tell the database server to roll this transaction back if it stays idle too long."""
         # The transaction is about to lock the fence's row. If this process were then paused, its
         # lease would expire and another relay would take over, but that relay would wait for the
         # row for as long as this process stayed paused.
         if self.sql.dialect is Dialect.POSTGRESQL:
             setting = f"LOCAL idle_in_transaction_session_timeout = '{self._idle_s}s'"
             await self.sql.execute(f"SET {setting}")
-        elif self.sql.dialect is Dialect.MYSQL:
-            await self.sql.execute(f"SET SESSION idle_transaction_timeout = {self._idle_s}")
+        elif self._idle_variable:
+            self._is_idle_limited = True
+            await self.sql.execute(f"SET SESSION {self._idle_variable} = {self._idle_s}")
 
-    async def _detect_implicit_begin(self) -> None:
+    async def _examine(self) -> None:
+        if self.sql.dialect is Dialect.MYSQL:
+            self._idle_variable = (await self.sql.mysql_version()).idle_timeout
         await self.sql.fetch("SELECT 1")
         self._begins_implicitly = await self.sql.in_transaction()
 
     async def _close(self) -> None:
         with contextlib.suppress(Exception):  # the connection may be broken or closed already
             if self.sql.dialect is Dialect.MYSQL:
-                # MariaDB's idle timeout outlasts the transaction. Keep it out of SQLAlchemy's pool.
+                # The idle timeout may still be set. Keep it out of SQLAlchemy's pool.
                 await resolve(self.sql.discard())
             await resolve(self.raw.close())

@@ -41,13 +41,9 @@ _COLUMNS = {
 
 async def create_table(sql: SqlConnection, table: str) -> None:
     """Create one of the tables, unless it exists."""
-    is_mysql = sql.dialect is Dialect.MYSQL
-    text = "LONGTEXT" if is_mysql else "TEXT"
+    text = "LONGTEXT" if sql.dialect is Dialect.MYSQL else "TEXT"
     columns = _COLUMNS[table].format(serial=_SERIAL[sql.dialect], text=text)
-    statement = f"CREATE TABLE IF NOT EXISTS {table} ({columns})"
-    if is_mysql:
-        statement += " ENGINE=InnoDB CHARSET=utf8mb4"
-    await sql.create_table(table, statement)
+    await sql.create_table(table, f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
 
 
 async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:

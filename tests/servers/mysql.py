@@ -1,0 +1,46 @@
+"""A MySQL server for tests. Debian has no package of it, so only nightly tests may use it."""
+
+from __future__ import annotations
+
+import functools
+import os
+import shutil
+import subprocess
+from pathlib import Path
+from typing import ClassVar
+
+from servers.mariadb import MariaDB
+
+INSTALLED = Path(__file__).parents[2] / "build/mysql/bin/mysqld"
+
+
+@functools.cache
+def program() -> Path:
+    """`QUORATE_TEST_MYSQL`, or else what `scripts/mysql` has installed, or else the PATH's."""
+    found = (
+        os.environ.get("QUORATE_TEST_MYSQL") or shutil.which(INSTALLED) or shutil.which("mysqld")
+    )
+    # MariaDB also installs a program named mysqld.
+    if not found or b"MariaDB" in subprocess.check_output([found, "--version"]):
+        raise AssertionError("MySQL is missing: run `make mysql`, or set QUORATE_TEST_MYSQL")
+    return Path(found).resolve()
+
+
+class MySQL(MariaDB):
+    """MySQL, with its default authentication and binary log. Keyword arguments are settings."""
+
+    scheme = "mysql"
+    account = None  # the program may be in a folder that only root can read
+    defaults: ClassVar[dict[str, object]] = {
+        "user": "root",  # ignored for any other user
+        "mysqlx": "OFF",
+        "innodb_redo_log_capacity": "8M",
+        "innodb_buffer_pool_size": "32M",
+        "innodb_use_native_aio": "OFF",  # many servers would use up the kernel's contexts
+    }
+
+    def _initialize(self) -> None:
+        self.run([*self._command(), "--initialize-insecure", "--innodb_flush_method=nosync"])
+
+    def _command(self) -> list[str]:
+        return self._command_of(program(), self.directory / "data")
