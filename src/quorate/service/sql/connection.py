@@ -286,7 +286,7 @@ async def resolve(result: Any) -> Any:
 
 def wait(result: Any) -> Any:
     """Like `resolve`, for blocking code. An awaitable requires one of SQLAlchemy's greenlets."""
-    if not inspect.isawaitable(result):
+    if not hasattr(result, "__await__"):  # much cheaper than inspect.isawaitable
         return result
     from sqlalchemy.util import await_only
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import functools
 import importlib
 from collections.abc import Callable
 from types import ModuleType
@@ -62,10 +63,16 @@ DRIVERS = {
 """The supported drivers, by the name of their top-level package."""
 
 
-def packages_of(thing: object) -> list[str]:
+def packages_of(thing: object) -> tuple[str, ...]:
     """Return the top-level packages that define an object's class and then its base classes."""
     # Unlike type(), `__class__` sees through the proxies that tracing libraries put around objects.
-    return [kind.__module__.partition(".")[0] for kind in thing.__class__.__mro__]
+    kind: Any = thing.__class__
+    return _packages_of_class(kind)
+
+
+@functools.lru_cache(maxsize=64)
+def _packages_of_class(kind: type) -> tuple[str, ...]:
+    return tuple(base.__module__.partition(".")[0] for base in kind.__mro__)
 
 
 def driver_of(thing: object) -> Driver | None:

@@ -10,6 +10,7 @@ import pytest
 
 import quorate
 import quorate.sql
+from quorate.service.sql.two_phase.branch import Branch, State
 from quorate.service.sql.two_phase.commit import Commit
 from servers.server import Database
 from waiting import HANG_S
@@ -87,8 +88,13 @@ class Accounts:
     def leave_behind(self, step: str, *, client: Any = None, key: str | None = None) -> str:
         """Stop a transfer after a step of its commit, as if its process had died."""
 
+        def disconnect(_: Commit, branch: Branch) -> None:
+            if branch.state in (State.PREPARING, State.COMMITTING):
+                branch.dialect.wait_for_response()  # so that the test sees the effect at once
+            branch.abandon()
+
         def die() -> None:
-            patch.setattr(Commit, "_end_branch", lambda _, branch: branch.abandon())
+            patch.setattr(Commit, "_end_branch", disconnect)
             raise Crash
 
         coordinator = self.coordinator(client)

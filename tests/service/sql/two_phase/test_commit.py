@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import threading
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
@@ -18,7 +19,9 @@ import quorate.sql
 from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import PREFIX, DecisionLog
 from quorate.service.sql.two_phase.dialects import PostgreSql
-from quorate.sql import Aborted, Coordinator, HeuristicMixed, InDoubt, Outcome
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, InDoubt, Outcome
+from servers.ports import HOST
+from servers.wire import Wire
 from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from waiting import wait_until
 
@@ -45,6 +48,68 @@ def test_each_commit_is_one_write_and_leaves_the_connections_as_they_were(
     cursor.execute("SELECT @@innodb_lock_wait_timeout, @@idle_transaction_timeout")
     assert cursor.fetchone() == (50, 0)
     assert not one.autocommit
+
+
+@pytest.mark.parametrize(("key", "expected"), [(None, [5, 4]), ("order 7", [7, 5])])
+def test_the_number_of_round_trips(
+    accounts: Accounts,
+    coordinator: Coordinator,
+    monkeypatch: pytest.MonkeyPatch,
+    key: str | None,
+    expected: list[int],
+) -> None:
+    """One of them in each database is the application's UPDATE."""
+    requests: Counter[int] = Counter()
+    take_cut = Wire._take_cut
+
+    def count(wire: Wire, data: bytes) -> Any:
+        requests[wire.port] += 1
+        return take_cut(wire, data)
+
+    monkeypatch.setattr(Wire, "_take_cut", count)
+    postgres, mariadb = accounts.postgres, accounts.mariadb
+    with (
+        Wire(postgres.server.port) as first,
+        Wire(mariadb.server.port) as second,
+        psycopg.connect(postgres.url(), port=first.port) as one,
+        pymysql.connect(
+            host=HOST,
+            port=second.port,
+            user=mariadb.server.user,
+            database=mariadb.name,
+            ssl_disabled=True,
+        ) as other,
+    ):
+        requests.clear()
+        with coordinator.transaction(key=key) as tx:
+            accounts.move(tx, one, other)
+        assert [requests[first.port], requests[second.port]] == expected
+
+
+def test_a_branch_has_the_transaction_settings_of_its_connection(
+    accounts: Accounts, coordinator: Coordinator
+) -> None:
+    connection = accounts.connect(accounts.postgres)
+    for level, is_on in ("serializable", True), ("repeatable read", False):
+        connection.isolation_level = psycopg.IsolationLevel[level.upper().replace(" ", "_")]
+        connection.read_only = connection.deferrable = is_on
+        with coordinator.transaction() as tx:
+            tx.enlist(connection)
+            settings = [
+                connection.execute(f"SHOW transaction_{name}").fetchone()[0]
+                for name in ("isolation", "read_only", "deferrable")
+            ]
+        assert settings == [level, *["on" if is_on else "off"] * 2]
+
+
+@pytest.mark.parametrize("statement", ["USE {}", "DO RELEASE_ALL_LOCKS()"])
+def test_a_session_of_mariadb_that_has_changed_votes_no(
+    accounts: Accounts, coordinator: Coordinator, statement: str
+) -> None:
+    other = accounts.mariadb.server.create_database()
+    with pytest.raises(DatabaseUnsuitable, match="GET_LOCK"), coordinator.transaction() as tx:
+        accounts.move(tx)[1].cursor().execute(statement.format(other.name))
+    assert (accounts.moved(), accounts.prepared()) == ((0, 0), [])
 
 
 def test_an_error_of_the_block_is_raised_and_commits_nothing(

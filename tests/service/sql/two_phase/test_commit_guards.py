@@ -58,7 +58,7 @@ class Transaction:
         self.links: list[Any] = [mock.Mock() for _ in writes]
         for index, (link, has_written) in enumerate(zip(self.links, writes, strict=True)):
             link.dialect.examine.return_value = f"db{index}", has_written
-            link.dialect.sql.execute_raw.return_value = [(f"db{index}",)]
+            link.dialect.database_id.return_value = f"db{index}"
             link.dialect.has_rolled_back.return_value = False
         self.branches: list[Branch] = [self.commit.add(link) for link in self.links]
 
@@ -115,6 +115,52 @@ def test_a_no_vote_rolls_back_and_retires_the_counter() -> None:
     assert tx.ends == [[False]] * 2
     tx.decisions.decide.assert_not_called()
     tx.decisions.release.assert_not_called()
+
+
+def test_a_vote_that_is_lost_prevents_the_decision() -> None:
+    tx = Transaction(True, True)
+    tx.links[0].dialect.wait_for_response.side_effect = LOST
+    tx.fails_with(Aborted)
+    assert (tx.ends, tx.branches[0].state) == ([[], [False]], State.ABANDONED)
+    tx.decisions.decide.assert_not_called()
+
+
+def test_branches_prepare_and_commit_at_the_same_time() -> None:
+    tx = Transaction(True, True)
+    tx.links[0].dialect.overlaps = False
+    calls = mock.Mock()
+    for name, link in zip(("blocking", "overlapping"), tx.links, strict=True):
+        for step in "prepare", "end_prepared", "wait_for_response":
+            setattr(link.dialect, step, getattr(calls, f"{name} {step}"))
+    tx.run()
+    assert [name for name, _, _ in calls.mock_calls] == [
+        f"{name} {step}"
+        for step in ("prepare", "wait_for_response", "end_prepared", "wait_for_response")
+        for name in ("overlapping", "blocking")
+    ]
+
+
+def test_a_commit_whose_response_is_lost_is_not_taken_for_confirmed() -> None:
+    tx = Transaction(True, True)
+    tx.links[0].dialect.wait_for_response.side_effect = [None, LOST]
+    tx.database.prepared.side_effect = LOST
+    tx.run()
+    assert tx.commit.pending == ["db0"]
+    tx.decisions.release.assert_not_called()
+
+
+def test_an_interrupt_between_two_commits_still_commits_both() -> None:
+    tx = Transaction(True, True, True)
+    tx.links[1].dialect.end_prepared.side_effect = KeyboardInterrupt
+    with pytest.raises(KeyboardInterrupt):
+        tx.run()
+    assert (tx.ends, tx.commit.pending) == ([[True]] * 3, ["db1"])
+
+
+def test_a_connection_that_broke_before_a_one_phase_commit_is_no_doubt() -> None:
+    tx = Transaction(True)
+    tx.links[0].dialect.verify.side_effect = LOST
+    tx.fails_with(Aborted)
 
 
 @pytest.mark.parametrize(

@@ -32,8 +32,10 @@ class State(enum.Enum):
     NEW = enum.auto()
     ACTIVE = enum.auto()
     PREPARING = enum.auto()
-    """PREPARE was sent but not confirmed, so the branch may or may not be prepared."""
+    """PREPARE was sent, and its response has yet to be read."""
     PREPARED = enum.auto()
+    COMMITTING = enum.auto()
+    """The commit of the prepared branch was sent, and its response has yet to be read."""
     ENDED = enum.auto()
     ABANDONED = enum.auto()
     """We closed the connection. The server rolls the branch back, unless it is prepared."""
@@ -64,19 +66,20 @@ class Branch:
             self.state = State.ENDED
             raise
         except BaseException as error:
-            if isinstance(error, Exception):
-                with contextlib.suppress(Exception):
-                    self._sql.report_if_closed()
-            self.abandon()
+            try:
+                if isinstance(error, Exception):
+                    with contextlib.suppress(Exception):
+                        self._sql.report_if_closed()
+                    self._require_access(error)
+            finally:
+                self.abandon()
             raise
         self.state = State.ACTIVE
 
     def database_id(self) -> str:
         """Return the id of the database."""
         with self._own_statements():
-            query = f"SELECT id FROM quorate_database{self.dialect.without_snapshot}"
-            [(database_id,)] = self._sql.execute_raw(query)
-        return str(database_id)
+            return self.dialect.database_id()
 
     def claim(self, key_id: str) -> bool:
         """Insert an idempotency key. Return False if this database has already committed the key.
@@ -107,28 +110,45 @@ class Branch:
         with self._own_statements():
             return self.dialect.examine(self.name)
 
+    def verify(self) -> None:
+        """Raise if it is already known that the branch cannot commit in one phase."""
+        with self._own_statements():
+            self.dialect.verify(self.name)
+
     def prepare(self, id: TransactionId) -> None:
-        """Write the commit marker and prepare the branch. Returning is a yes vote."""
-        self.state = State.PREPARING
-        try:
+        """Ask the database to write the commit marker and to prepare. Call `wait_for_vote` next."""
+        with self._voting():
             self.dialect.prepare(self.name, id)
-        except Exception as error:
-            if self.dialect.has_rolled_back(error):
-                self.state = State.ACTIVE
-            if error_code(error) == FEATURE_NOT_SUPPORTED:
-                raise DatabaseUnsuitable(
-                    f"{error}; run that statement outside the block, or use the outbox"
-                ) from error
-            self._require_access(error)
-            raise
-        self.state = State.PREPARED
+            self.state = State.PREPARING
+
+    def wait_for_vote(self) -> None:
+        """Wait for the response to `prepare`. Returning is a yes vote."""
+        with self._voting():
+            self.dialect.wait_for_response()
+            self.state = State.PREPARED
 
     def commit(self) -> None:
-        """Commit the branch on its own connection. An unprepared branch commits in one phase."""
+        """Commit the branch on its own connection. An unprepared branch commits in one phase.
+
+        For a prepared branch, call `wait_for_commit` next.
+        """
         self._end(commit=True)
+
+    def wait_for_commit(self) -> None:
+        """Wait for the response to `commit`, unless that has been read."""
+        if self.state is State.COMMITTING:
+            try:
+                self.dialect.wait_for_response()
+            except BaseException:
+                self.abandon()
+                raise
+            self.state = State.ENDED
 
     def roll_back(self) -> None:
         """Roll the branch back, unless it has ended. The transaction must be unable to commit."""
+        if self.state is State.PREPARING:  # another branch has failed in the meantime
+            with contextlib.suppress(Exception):
+                self.wait_for_vote()
         if self.state in (State.ACTIVE, State.PREPARED):
             with contextlib.suppress(Exception):  # then the server or recovery rolls it back
                 self._end(commit=False)
@@ -147,6 +167,11 @@ class Branch:
         end = self.dialect.end_prepared if is_prepared else self.dialect.end_unprepared
         try:
             end(self.name, commit=commit)
+            if is_prepared and commit:
+                self.state = State.COMMITTING
+                return
+            if is_prepared:
+                self.dialect.wait_for_response()
             # SQLAlchemy sends no ROLLBACK once it has seen asyncpg's connection closed, and reports
             # success. It would then return the dead connection to its pool.
             if not commit and is_closed(self._sql.driver_connection):
@@ -158,6 +183,23 @@ class Branch:
                 self.abandon()
             raise
         self.state = State.ENDED
+
+    @contextlib.contextmanager
+    def _voting(self) -> Iterator[None]:
+        """Handle the errors of PREPARE."""
+        try:
+            yield
+        except BaseException as error:
+            if isinstance(error, DatabaseUnsuitable) or self.dialect.has_rolled_back(error):
+                self.state = State.ACTIVE
+            else:
+                self.abandon()  # the branch may or may not be prepared
+            if error_code(error) == FEATURE_NOT_SUPPORTED:
+                raise DatabaseUnsuitable(
+                    f"{error}; run that statement outside the block, or use the outbox"
+                ) from error
+            self._require_access(error)
+            raise
 
     @contextlib.contextmanager
     def _own_statements(self) -> Iterator[None]:
@@ -173,7 +215,7 @@ class Branch:
             self.abandon()
             raise
 
-    def _require_access(self, error: Exception) -> None:
+    def _require_access(self, error: BaseException) -> None:
         """Raise DatabaseUnsuitable for an error that a retry would only repeat."""
         code = error_code(error)
         if code == self.dialect.missing_table:

@@ -173,14 +173,21 @@ class Commit:
         if len(writers) < 2:
             self._commit_in_one_phase(writers)
             return
-        self._prepare(list(writers))
+        # Begin with the branches that do not wait for their response, so that their databases sync
+        # their logs at the same time as the next one.
+        branches = sorted(writers, key=lambda branch: not branch.dialect.overlaps)
+        self._prepare(branches)
         self._decide(list(writers.values()))
         # The transaction is committed now. From here on, a failure only delays a branch, unless its
         # database has lost it.
         self._unconfirmed = dict(writers)
-        unconfirmed = [branch for branch in writers if not self._commit_branch(branch)]
-        for branch in unconfirmed:
-            self._offload(self._commit_elsewhere, branch, writers[branch])
+        for branch in branches:
+            self._commit_branch(branch)
+        for branch in branches:
+            self._wait_for_commit(branch)
+        for branch in branches:
+            if branch.state is not State.ENDED:
+                self._offload(self._commit_elsewhere, branch, writers[branch])
 
     def _writers(self) -> dict[Branch, Database]:
         """Return the branches that may have written, which are the ones that need to vote."""
@@ -213,9 +220,14 @@ class Commit:
         # decision to commit would take effect in the other databases only.
         for branch in writers:
             self._prepare_branch(branch)
+        for branch in writers:
+            self._wait_for_vote(branch)
 
     def _prepare_branch(self, branch: Branch) -> None:
         branch.prepare(self._transaction)
+
+    def _wait_for_vote(self, branch: Branch) -> None:
+        branch.wait_for_vote()
 
     def _decide(self, databases: list[Database]) -> None:
         """Write the decision to commit. Return only if the transaction is committed."""
@@ -257,14 +269,12 @@ class Commit:
             return Outcome.UNKNOWN
         return outcome
 
-    def _commit_branch(self, branch: Branch) -> bool:
-        """Commit a branch on the application's connection. Return whether that was confirmed."""
-        try:
-            branch.commit()
-        except Exception as error:
-            log.info("could not commit branch %s on its own connection: %s", branch.name, error)
-            return False
-        return True
+    def _commit_branch(self, branch: Branch) -> None:
+        """Send the commit on the application's connection. A failure abandons the branch."""
+        _log_failure(branch.commit, branch)
+
+    def _wait_for_commit(self, branch: Branch) -> None:
+        _log_failure(branch.wait_for_commit, branch)
 
     def _commit_elsewhere(self, branch: Branch, database: Database) -> None:
         """Commit a branch on the coordinator's connection, or leave it to recovery on a timeout."""
@@ -312,8 +322,11 @@ class Commit:
         evidence of the outcome is in the table of idempotency keys, if the transaction has a key.
         """
         own_key_id = unique_key_id()
-        if self._key_id is not None:
-            for branch in writers:
+        for branch in writers:
+            # A connection that broke during the block must show now. During COMMIT, the same error
+            # would leave the transaction in doubt.
+            branch.verify()
+            if self._key_id is not None:
                 branch.claim(own_key_id)
         self.id = self._key_id or f"one-phase.{secrets.token_hex(8)}"
         self.outcome = Outcome.UNKNOWN
@@ -373,6 +386,7 @@ class Commit:
         if self.outcome is Outcome.COMMITTED:
             if branch.state in (State.ACTIVE, State.PREPARED):
                 self._commit_branch(branch)
+            self._wait_for_commit(branch)
         elif self.outcome is Outcome.UNKNOWN and branch.state is State.PREPARED:
             # The store may hold either decision, so both COMMIT and ROLLBACK could contradict what
             # recovery does in another database. Disconnect, and leave the branch prepared.
@@ -395,6 +409,13 @@ class Commit:
         # count to 5. When the delayed PREPARE finally reached A, recovery would find a branch of
         # "transaction 5" there, and commit this one part of the aborted transaction.
         return not self._has_prepared or self._counter.record.count == self._transaction.number
+
+
+def _log_failure(step: Callable[[], None], branch: Branch) -> None:
+    try:
+        step()
+    except Exception as error:
+        log.info("could not commit branch %s on its own connection: %s", branch.name, error)
 
 
 def aborted_by(error: BaseException) -> Aborted:

@@ -14,7 +14,7 @@ from collections.abc import Collection
 from typing import Any, ClassVar, NamedTuple
 
 from quorate.errors import InvalidType
-from quorate.service.sql.connection import SqlConnection, adapt, wait
+from quorate.service.sql.connection import Row, SqlConnection, adapt, wait
 from quorate.service.sql.drivers import Dialect, driver_of, error_code, in_transaction
 from quorate.service.sql.two_phase import requirements
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
@@ -38,6 +38,8 @@ class TwoPhaseDialect(abc.ABC):
     """The steps of two-phase commit on one connection."""
 
     table_options: ClassVar[str] = ""
+    overlaps: ClassVar[bool] = False
+    """Whether `prepare` and `end_prepared` only send, and leave the rest to `wait_for_response`."""
     without_snapshot: ClassVar[str] = ""
     """The clause that keeps a query from fixing the snapshot of the application's transaction."""
     now: ClassVar[str]
@@ -59,9 +61,17 @@ class TwoPhaseDialect(abc.ABC):
         Such a COMMIT would otherwise take effect in this database alone, before any decision.
         """
 
+    def database_id(self) -> str:
+        """Return the id of the database."""
+        [(id,)] = self.sql.execute_raw(f"SELECT id FROM quorate_database{self.without_snapshot}")
+        return str(id)
+
     @abc.abstractmethod
     def examine(self, name: str) -> tuple[str, bool]:
         """Return the id of the database, and whether the branch may have written."""
+
+    def verify(self, name: str) -> None:  # noqa: B027
+        """Before a one-phase commit, make the checks that `examine` has left to `prepare`."""
 
     @abc.abstractmethod
     def prepare(self, name: str, id: TransactionId) -> None:
@@ -74,6 +84,9 @@ class TwoPhaseDialect(abc.ABC):
     @abc.abstractmethod
     def end_prepared(self, name: str, *, commit: bool) -> None:
         """Commit a prepared branch, or roll it back."""
+
+    def wait_for_response(self) -> None:  # noqa: B027
+        """Wait until `prepare` or `end_prepared` has succeeded, or raise the server's error."""
 
     @abc.abstractmethod
     def has_rolled_back(self, error: BaseException) -> bool:
@@ -119,7 +132,7 @@ class PostgreSql(TwoPhaseDialect):
             raise DatabaseUnsuitable("connection is in autocommit mode; turn autocommit off")
         if in_transaction(self.sql.driver_connection):
             raise DatabaseUnsuitable(IN_TRANSACTION)
-        self._run_all(
+        self._begin_with(
             f"SET LOCAL lock_timeout = {math.ceil(timeouts.lock_s * 1000)}",
             f"SET LOCAL idle_in_transaction_session_timeout = {math.ceil(timeouts.idle_s * 1000)}",
             # COMMIT has to evaluate a cursor WITH HOLD. This one fails, because no setting has such
@@ -150,7 +163,7 @@ class PostgreSql(TwoPhaseDialect):
         return bool(self.sql.execute_raw(query))
 
     def prepare(self, name: str, id: TransactionId) -> None:
-        self._run_all(
+        self._send(
             "CLOSE quorate_guard",
             f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
             f" ON CONFLICT (lane) DO UPDATE SET number = {id.number}",
@@ -214,7 +227,10 @@ class PostgreSql(TwoPhaseDialect):
     def _is_asyncpg(self) -> bool:
         return hasattr(self.sql.driver_connection, "is_in_transaction")
 
-    def _run_all(self, *statements: str) -> None:
+    def _begin_with(self, *statements: str) -> None:
+        self._send(*statements)  # the driver sends BEGIN first
+
+    def _send(self, *statements: str) -> None:
         for statement in statements if self._is_asyncpg else ["; ".join(statements)]:
             self.sql.execute_raw(statement)
 
@@ -224,6 +240,43 @@ class PostgreSql(TwoPhaseDialect):
             wait(driver.set_autocommit(value))
         else:
             driver.autocommit = value
+
+
+class Psycopg(PostgreSql):
+    """PostgreSQL through psycopg 3, whose libpq connection can send now and receive later.
+
+    That lets this database sync its log while another does the same. It also saves the round trip
+    in which a cursor would send BEGIN. psycopg takes the transaction status from libpq, so it stays
+    in step with what is sent here.
+    """
+
+    overlaps = True
+
+    def end_prepared(self, name: str, *, commit: bool) -> None:
+        self._send(f"{_verb(commit)} PREPARED '{name}'")
+
+    def wait_for_response(self) -> None:
+        from psycopg import errors, generators, pq
+
+        connection = self.sql.driver_connection
+        for result in wait(connection.wait(generators.execute(connection.pgconn))):
+            if result.status != pq.ExecStatus.COMMAND_OK:
+                raise errors.error_from_result(result, connection.info.encoding)
+
+    def _begin_with(self, *statements: str) -> None:
+        connection = self.sql.driver_connection
+        begin = "BEGIN"
+        if connection.isolation_level is not None:
+            begin += f" ISOLATION LEVEL {connection.isolation_level.name.replace('_', ' ')}"
+        if connection.read_only is not None:
+            begin += " READ ONLY" if connection.read_only else " READ WRITE"
+        if connection.deferrable is not None:
+            begin += " DEFERRABLE" if connection.deferrable else " NOT DEFERRABLE"
+        self._send(begin, *statements)
+        self.wait_for_response()
+
+    def _send(self, *statements: str) -> None:
+        self.sql.driver_connection.pgconn.send_query("; ".join(statements).encode())
 
 
 class MariaDb(TwoPhaseDialect):
@@ -241,37 +294,40 @@ class MariaDb(TwoPhaseDialect):
     duplicate_key = 1062
     conflicts = 1020, 1205, 1213
     _OUTSIDE_XA = 1400
+    _SIGNALLED = 1644
+    _database_id = ""
 
     def begin(self, name: str, timeouts: Timeouts) -> None:
         version = self.sql.driver_connection.get_server_info()
         if "MariaDB" not in version:
             raise DatabaseUnsuitable(str(requirements.mysql_problem(version)))
         try:
-            self._run_all(
+            [(self._database_id,)] = self._run_all(
                 f"XA START '{name}'",  # from here on, the server rejects a plain COMMIT
                 "SET @quorate_lock = @@innodb_lock_wait_timeout,"
                 " @quorate_idle = @@idle_transaction_timeout,"
                 f" @@innodb_lock_wait_timeout = {math.ceil(timeouts.lock_s)},"
                 f" @@idle_transaction_timeout = {math.ceil(timeouts.idle_s)},"
-                f" @quorate_owner = GET_LOCK('{name}', 0)",
+                f" @quorate_owner = GET_LOCK('{name}', 0), @quorate_schema = DATABASE()",
+                f"SELECT id FROM quorate_database{self.without_snapshot}",
             )
         except Exception as error:
             if error_code(error) == self._OUTSIDE_XA:
                 raise DatabaseUnsuitable(IN_TRANSACTION) from error
             raise
 
+    def database_id(self) -> str:
+        return self._database_id
+
     def examine(self, name: str) -> tuple[str, bool]:
-        query = f"SELECT id, IS_USED_LOCK('{name}') = CONNECTION_ID() FROM quorate_database"
-        [(database_id, is_owner)] = self.sql.execute_raw(query)
-        if not is_owner:
-            raise DatabaseUnsuitable(
-                "connection no longer holds the GET_LOCK() lock that recovery needs, probably "
-                "because a proxy multiplexes it; connect directly, or turn multiplexing off"
-            )
-        return database_id, True  # MariaDB has no cheap way to tell whether it has written
+        return self._database_id, True  # MariaDB has no cheap way to tell whether it has written
+
+    def verify(self, name: str) -> None:
+        self._run_verified(name)
 
     def prepare(self, name: str, id: TransactionId) -> None:
-        self._run_all(
+        self._run_verified(
+            name,
             f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
             f" ON DUPLICATE KEY UPDATE number = {id.number}",
             f"XA END '{name}'",
@@ -339,8 +395,23 @@ class MariaDb(TwoPhaseDialect):
             self.sql.execute_raw(f"KILL CONNECTION {connection_id}")
             time.sleep(DETACH_S / 10)
 
-    def _run_all(self, *statements: str) -> None:
-        self.sql.execute_raw(f"BEGIN NOT ATOMIC {'; '.join(statements)}; END")
+    def _run_verified(self, name: str, *statements: str) -> None:
+        """Run statements only if the session still has its lock and the database of `begin`."""
+        # After USE, the commit marker would go to another database than the one that the decision
+        # names, and the garbage collector would report the branch as lost.
+        is_intact = f"IS_USED_LOCK('{name}') <=> CONNECTION_ID() AND DATABASE() <=> @quorate_schema"
+        try:
+            self._run_all(f"IF NOT ({is_intact}) THEN SIGNAL SQLSTATE '45000'; END IF", *statements)
+        except Exception as error:
+            if error_code(error) != self._SIGNALLED:
+                raise
+            raise DatabaseUnsuitable(
+                "connection has changed its database, or no longer holds the GET_LOCK() lock that "
+                "recovery needs; run USE before enlist(), and turn off multiplexing in any proxy"
+            ) from error
+
+    def _run_all(self, *statements: str) -> list[Row]:
+        return self.sql.execute_raw(f"BEGIN NOT ATOMIC {'; '.join(statements)}; END")
 
 
 def dialect_of(connection: Any) -> TwoPhaseDialect:
@@ -354,7 +425,9 @@ def dialect_of(connection: Any) -> TwoPhaseDialect:
         raise unsupported_connection(sql.driver_connection)
     if driver.dialect is Dialect.SQLITE:
         raise DatabaseUnsuitable(str(requirements.SQLITE))
-    return PostgreSql(sql) if driver.dialect is Dialect.POSTGRESQL else MariaDb(sql)
+    if driver.dialect is Dialect.POSTGRESQL:
+        return Psycopg(sql) if hasattr(sql.driver_connection, "pgconn") else PostgreSql(sql)
+    return MariaDb(sql)
 
 
 def unsupported_connection(connection: object) -> DatabaseUnsuitable:

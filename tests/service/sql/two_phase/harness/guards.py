@@ -196,7 +196,7 @@ class Guard(NamedTuple):
 
 GUARDS = {
     "The decision needs every vote": Guard(
-        (Commit, "_prepare_branch", ignores_failure), prepare_is_lost
+        (Commit, "_wait_for_vote", ignores_failure), prepare_is_lost
     ),
     "The decision needs an open counter": Guard(
         (DecisionLog, "_is_open", replaced_by(exists)), recovery_aborts_first

@@ -47,8 +47,10 @@ class Tracer:
 
     def trace_coordinator(self) -> None:
         """Wrap the methods of Quorate."""
-        self._wrap(Commit, "_prepare_branch", before=[Step.WORKED], after=PREPARED)
-        self._wrap(Commit, "_commit_branch", before=[Step.DECIDED], after=COMMITTED)
+        self._wrap(Commit, "_prepare_branch", before=[Step.WORKED], after=PREPARED[:1])
+        self._wrap(Commit, "_prepare", before=[], after=PREPARED[1:])
+        self._wrap(Commit, "_commit_branch", before=[Step.DECIDED], after=COMMITTED[:1])
+        self._wrap(Commit, "_commit", before=[], after=COMMITTED[1:])
         self._wrap(Commit, "_resolve_unconfirmed_decision", before=[Step.UNANSWERED])
         self._wrap_always(Recovery, "sweep", before=Step.SWEEPING)
         self._wrap_always(DecisionLog, "close", before=Step.CLOSING)
