@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import Unauthenticated as Unauthenticated
     from quorate.service.api.errors import Unavailable as Unavailable
     from quorate.service.api.errors import Unsupported as Unsupported
+    from quorate.service.api.errors import WritesLost as WritesLost
     from quorate.service.api.errors import WrongStore as WrongStore
     from quorate.service.api.items import Change as Change
     from quorate.service.api.items import Item as Item
@@ -140,6 +141,7 @@ _EXPORTS = {
         "Unauthenticated",
         "Unavailable",
         "Unsupported",
+        "WritesLost",
         "WrongStore",
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),

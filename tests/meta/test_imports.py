@@ -21,6 +21,7 @@ CONFIG = {
     "service.connection_string",
     "service.etcd_url",
     "service.location",
+    "service.postgres_url",
 }
 API = {*CONFIG, "service.api"}
 
@@ -42,11 +43,17 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.environment": set(),
     "service.connection_string": {"service.addresses", "service.config"},
     "service.etcd_url": {"service.addresses"},
+    "service.postgres_url": set(),
     "service.location": {*CONFIG, "service.api.auth_tokens"},
     "service.api": {"service.config"},
     "service.api.pbft": {*API, *CORE},
     "service.client": {*API, "service.targets"},
     "service.client.etcd": {*API, "service.client.rpc", "service.etcd"},
+    # Each client of a database runs the state machine, and serves its own reads and watches.
+    "service.client.postgres": {
+        *API, "service.client.rpc", "service.replication.read_responder",
+        "service.replication.requester", "service.replication.watchers", "service.store",
+    },
     "service.client.fencing": API,
     "service.client.health": API,
     "service.client.recipes": {
@@ -66,6 +73,7 @@ MAY_IMPORT: dict[str, set[str]] = {
         *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.findings",
         "service.admin.doctor.collect", "service.admin.pbft_backup", "service.client.etcd",
         "service.client.rpc", "service.etcd", "service.server.folder_daemon",
+        "service.client.health", "service.client.postgres",
     },
     "service.etcd": API,
     "service.sql": {*API, "service.client"},

@@ -24,6 +24,7 @@ KIND_TEST = re.compile(
     (==|!=|\ in)\ .?'(pbft|multi_paxos)'
     | \.operator$
     | ^isinstance\(.*\b(Folder|PaxosCluster|PbftCluster|EtcdCluster|NativeTarget|EtcdUrl)\b
+    | ^isinstance\(.*\b(PostgresDatabase|PostgresUrl)\b
     | ^isinstance\((locate|find_target)\(
     | \bis_path\b
     | startswith\(.*(SCHEME|etcd://|quorate://)

@@ -6,6 +6,7 @@ Both also work in a program that gevent has patched.
 from __future__ import annotations
 
 import _thread
+import asyncio
 import contextlib
 import queue
 import threading
@@ -14,6 +15,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, TypeVar
 
 from quorate._util import greenlets
+from quorate._util.clock import use_boot_clock
 
 T = TypeVar("T")
 
@@ -29,6 +31,26 @@ def start_thread(function: Callable[[], object], name: str | None = None) -> Non
         greenlets.spawn(function)
     else:
         threading.Thread(target=function, name=name, daemon=True).start()
+
+
+def start_native_thread(function: Callable[[], object], name: str) -> None:
+    """Call a function in a new daemon thread of the operating system, even under gevent."""
+    if greenlets.is_patched():
+        greenlets.start_native_thread(function)
+    else:
+        threading.Thread(target=function, name=name, daemon=True).start()
+
+
+def new_thread_loop() -> asyncio.AbstractEventLoop:
+    """Create an event loop that a background thread of the operating system will run."""
+    loop: asyncio.AbstractEventLoop
+    if greenlets.is_patched():  # gevent's selector belongs to the thread that creates it
+        loop = asyncio.SelectorEventLoop(greenlets.original("selectors", "DefaultSelector")())
+    else:
+        loop = asyncio.new_event_loop()
+    use_boot_clock(loop)
+    loop.set_default_executor(Threads())
+    return loop
 
 
 class Event:

@@ -67,4 +67,6 @@ def needs_tls(host: str, *, insecure: bool) -> bool:
 def redact(text: str) -> str:
     """Return the text with tokens and passwords replaced by ***."""
     text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
+    text = re.sub(r"(postgres[\w+]*://).*(?=@)", r"\1***", text)
+    text = re.sub(r"(?<=password=)[^&\s]+", "***", text)
     return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)

@@ -29,6 +29,7 @@ from quorate.service.config import (
 )
 from quorate.service.connection_string import SCHEME, ConnectionString
 from quorate.service.etcd_url import EtcdUrl
+from quorate.service.postgres_url import PostgresUrl
 
 log = logging.getLogger("quorate")
 
@@ -46,7 +47,7 @@ CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 """Text that is meant as a connection string, and must never be mistaken for a new folder."""
 NativeWhere = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
 """How a caller names a folder or a Quorate cluster; see `locate`."""
-Where = NativeWhere | EtcdUrl
+Where = NativeWhere | EtcdUrl | PostgresUrl
 """How a caller names a store of any kind."""
 Location = str | list[str] | ConnectionString
 """A `NativeWhere` that no longer depends on the environment. A string is an absolute path."""

@@ -3,6 +3,7 @@
 ServiceError
     RequestFailed           the call has no effect, now or later
         Unavailable         an outage
+            WritesLost
         Overloaded
         StoreFull
         Unsupported
@@ -68,6 +69,7 @@ class Code(enum.IntEnum):
         RESERVED_LEASE: An etcd client tried to use the lease of a lock or a job.
         FOREIGN_TOKEN: The fence belongs to another store than the one that issued the token.
         STORE_RETIRED: The store was retired when its data moved to another one.
+        WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
     """
 
     NOT_LEADER = 1
@@ -100,6 +102,7 @@ class Code(enum.IntEnum):
     RESERVED_LEASE = 28
     FOREIGN_TOKEN = 29
     STORE_RETIRED = 30
+    WRITES_LOST = 31
 
 
 class ServiceError(QuorateError):
@@ -146,6 +149,16 @@ class Unavailable(RequestFailed):
 
     code = Code.UNAVAILABLE
     retryable = True
+
+
+class WritesLost(Unavailable):
+    """The database has lost its latest writes in a failover or a restore. The call had no effect.
+
+    A client on PostgreSQL raises this once, from its first call on keys after it has noticed the
+    loss. Values that it has read or written before may be gone. Later calls work as usual.
+    """
+
+    code = Code.WRITES_LOST
 
 
 class Overloaded(RequestFailed):
@@ -319,6 +332,7 @@ class ForeignToken(Fenced):
 _CLASSES: dict[Code, type[ServiceError]] = {
     error.code: error
     for error in (
+        WritesLost,
         Overloaded,
         StoreFull,
         Unsupported,

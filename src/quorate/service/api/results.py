@@ -55,6 +55,8 @@ class WriteResult(
         ttl_ms: The remaining time of a lease in milliseconds, if it was requested.
         position: For a put that joins a queue, the number of keys ahead of it.
         granted_ms: The full TTL of a lease in milliseconds, if it was requested.
+        grace_ms: For a lease that was granted soon after a failover of PostgreSQL, the milliseconds
+            for which the holder of a lease that was lost in the failover may still rely on it.
     """
 
     succeeded: bool
@@ -68,6 +70,7 @@ class WriteResult(
     ttl_ms: int = 0
     position: int = 0
     granted_ms: int = 0
+    grace_ms: int = 0
 
 
 class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):

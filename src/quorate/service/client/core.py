@@ -95,6 +95,7 @@ class ClientCore:
         target.check_client()
         self.target = target
         self.health.store_name = redact(",".join(target.endpoints))
+        self.health.remedies = target.remedies
 
     def location(self) -> Where | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""

@@ -16,9 +16,8 @@ from collections.abc import Callable, Coroutine, Iterator
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from quorate._util import greenlets
-from quorate._util.clock import use_boot_clock
 from quorate._util.fork import PerProcess, this_process
-from quorate._util.threads import Event, Threads, native_mutex
+from quorate._util.threads import Event, native_mutex, new_thread_loop
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
@@ -165,7 +164,7 @@ class LoopThread:
             return self._thread.get_or_create(self._start_thread).loop
 
     def _start_thread(self) -> _StartedThread:
-        loop = _new_loop()
+        loop = new_thread_loop()
         return _StartedThread(loop, _start_thread(loop, self._client))
 
     def close(self) -> None:
@@ -193,17 +192,6 @@ class LoopThread:
 
     def _live_thread(self) -> _StartedThread | None:
         return None if sys.is_finalizing() else self._thread.get()
-
-
-def _new_loop() -> asyncio.AbstractEventLoop:
-    loop: asyncio.AbstractEventLoop
-    if greenlets.is_patched():  # gevent's selector belongs to the thread that creates it
-        loop = asyncio.SelectorEventLoop(greenlets.original("selectors", "DefaultSelector")())
-    else:
-        loop = asyncio.new_event_loop()
-    use_boot_clock(loop)
-    loop.set_default_executor(Threads())
-    return loop
 
 
 def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Callable[[], object]:

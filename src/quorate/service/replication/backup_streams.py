@@ -6,7 +6,7 @@ from collections.abc import Generator
 
 from quorate.service.api.errors import Overloaded
 from quorate.service.api.messages import SnapshotPart
-from quorate.service.replication.replicator import Requester
+from quorate.service.replication.requester import Requester
 from quorate.service.store.state_machine import StateMachine, encode
 
 

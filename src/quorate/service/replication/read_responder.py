@@ -10,7 +10,7 @@ from typing import Any
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.replication.replicator import Requester
+from quorate.service.replication.requester import Requester
 from quorate.service.store.cursor import VALUE
 from quorate.service.store.state_machine import StateMachine
 

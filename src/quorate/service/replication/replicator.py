@@ -13,7 +13,6 @@ from __future__ import annotations
 import abc
 import time
 from collections.abc import Callable
-from typing import Any, Protocol
 
 import msgspec
 
@@ -21,10 +20,10 @@ from quorate.errors import ProtocolBug
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
-from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.config import Config
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.operator_events import OperatorEvents
+from quorate.service.replication.requester import Requester
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
@@ -61,20 +60,6 @@ class NodeSecurity(msgspec.Struct, frozen=True):
     cluster: Cluster
     authenticator: Authenticator | None
     limits: Limits
-
-
-class Requester(Protocol):
-    """A client connection to which responses can be sent. Each wire protocol implements it."""
-
-    congested: bool
-    """Whether the send buffer is full, because the client is not reading fast enough."""
-
-    @property
-    def unsent_bytes(self) -> int:
-        """The number of bytes in the send buffer."""
-
-    def send(self, message: Any) -> None:
-        """Send a message. Does nothing if the client has disconnected."""
 
 
 class RequestServer(abc.ABC):
@@ -286,11 +271,6 @@ class Replicator(abc.ABC):
     def members(self) -> dict[NodeId, messages.MemberRole]:
         """The role of each member."""
         return dict.fromkeys(sorted(self.config.replicas), messages.MemberRole.VOTER)
-
-
-def not_leader() -> ServiceError:
-    """The error that redirects a client to another replica."""
-    return error_for(Code.NOT_LEADER, "this replica is not the leader")
 
 
 def clock_ms() -> int:

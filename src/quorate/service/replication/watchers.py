@@ -14,7 +14,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Compacted
 from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 from quorate.service.replication.read_responder import TimeSlice
-from quorate.service.replication.replicator import Requester, not_leader
+from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.store.cursor import MOD_REVISION, VALUE
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine

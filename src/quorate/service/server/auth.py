@@ -22,7 +22,8 @@ from quorate.service.api.errors import Code, ServiceError, Unauthenticated, erro
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.users import ROOT_USER, Identity
 from quorate.service.config import Auth
-from quorate.service.replication.replicator import Replicator, Requester, RequestServer
+from quorate.service.replication.replicator import Replicator, RequestServer
+from quorate.service.replication.requester import Requester
 from quorate.service.store.permissions import Permissions
 from quorate.service.store.users import REPLICA, Caller
 

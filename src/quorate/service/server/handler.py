@@ -22,7 +22,8 @@ from quorate.service.api.errors import (
     Unauthenticated,
     Unsupported,
 )
-from quorate.service.replication.replicator import Replicator, Requester, RequestServer, not_leader
+from quorate.service.replication.replicator import Replicator, RequestServer
+from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.server.auth import ClientAuthenticator, DisconnectableRequester, Principal
 
 

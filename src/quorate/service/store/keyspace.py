@@ -75,6 +75,11 @@ class Keyspace:
         """The size of all keys and values."""
         return self.memory_bytes - ITEM_BYTES * len(self._items)
 
+    @property
+    def has_cursors(self) -> bool:
+        """Whether a range is being read in chunks."""
+        return bool(self._cursors)
+
     def get(self, key: bytes) -> StoredItem | None:
         """The item at a key."""
         item: StoredItem | None = self._items.get(key)

@@ -165,10 +165,14 @@ class Leases:
 
     def keep_alive(self, id: int, now_ms: int) -> None:
         """Renew a live lease, so that it expires one full TTL after `now_ms`."""
+        self.set_expiry(id, now_ms + self._leases[id].ttl_ms)
+
+    def set_expiry(self, id: int, expires_ms: int) -> None:
+        """Set the store's time at which a live lease expires."""
         lease = self._leases[id]
         self._by_expiry.remove((lease.expires_ms, id))
-        self._leases[id] = msgspec.structs.replace(lease, expires_ms=now_ms + lease.ttl_ms)
-        self._by_expiry.add((now_ms + lease.ttl_ms, id))
+        self._leases[id] = msgspec.structs.replace(lease, expires_ms=expires_ms)
+        self._by_expiry.add((expires_ms, id))
 
     def shift(self, by_ms: int) -> None:
         """Move the expiry of every lease by `by_ms`."""

@@ -1,8 +1,8 @@
-"""The kinds of store that a client can use: a folder, a Paxos or PBFT cluster, or etcd.
+"""The kinds of store that a client can use: a folder, PostgreSQL, etcd, or a cluster.
 
 `kinds.find_target` turns what the user wrote into a `base.StoreTarget`. Clients, commands and the
 dashboard call its methods, and never test which kind it is. `native` has what Quorate's own
-replicas share, and `folder`, `paxos`, `pbft` and `etcd` have one kind each.
+replicas share, and `folder`, `paxos`, `pbft`, `postgres` and `etcd` have one kind each.
 
 Every client imports this package. A target therefore imports protocols, optional libraries and
 administrative procedures only inside the methods that need them.

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import math
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -12,6 +14,7 @@ import msgspec
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import Report
+from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.config import Members
@@ -52,11 +55,16 @@ class StoreTarget(ABC):
         endpoints: The addresses of the servers, or the path of a folder.
         has_sessions: Whether a client can find out if a write that timed out took effect, and
             prevent it from taking effect later. Two-phase commit depends on this.
+        renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
+            may lose its lease and grant the lock again after this time. Known once connected.
+        remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
     """
 
     name: str
     endpoints: tuple[str, ...]
     has_sessions = True
+    renewal_validity_s = math.inf
+    remedies: Mapping[HealthReason, str] = MappingProxyType({})
 
     # For clients.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 from quorate.service.addresses import is_path
@@ -18,14 +19,18 @@ from quorate.service.location import (
     read_location_file,
     resolve,
 )
+from quorate.service.postgres_url import SCHEME as POSTGRES_SCHEME
+from quorate.service.postgres_url import PostgresUrl
 from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
 from quorate.service.targets.folder import Folder
 from quorate.service.targets.paxos import PaxosCluster
 from quorate.service.targets.pbft import PbftCluster
+from quorate.service.targets.postgres import PostgresDatabase
 
-URL_SCHEMES: dict[str, Callable[[str, str | None], StoreTarget]] = {
-    "etcd://": EtcdCluster,
+URL_SCHEMES: dict[re.Pattern[str], Callable[[str, str | None], StoreTarget]] = {
+    re.compile("etcd://"): EtcdCluster,
+    POSTGRES_SCHEME: PostgresDatabase,
 }
 """The stores that Quorate's replicas do not serve. Each constructor takes the URL, and the absolute
 path of the file that contained it or None."""
@@ -45,6 +50,8 @@ def find_target(where: Where | Members) -> StoreTarget:
         where = default_location()
     if isinstance(where, EtcdUrl):
         return EtcdCluster(where)
+    if isinstance(where, PostgresUrl):
+        return PostgresDatabase(where)
     if isinstance(where, Members):
         return _native(where, ConnectionString(tuple(where.clients().values())), where)
     if isinstance(where, str) and (target := _from_url(where.strip(STRAY_CHARACTERS), None)):
@@ -57,7 +64,7 @@ def find_target(where: Where | Members) -> StoreTarget:
 
 def _from_url(text: str | None, file: str | None) -> StoreTarget | None:
     for scheme, kind in URL_SCHEMES.items():
-        if text is not None and text.startswith(scheme):
+        if text is not None and scheme.match(text):
             return kind(text, file)
     return None
 

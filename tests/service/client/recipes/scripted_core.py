@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 from collections.abc import Iterator
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
@@ -45,6 +47,7 @@ class ScriptedCore:
     closed = False
 
     def __init__(self) -> None:
+        self.target = SimpleNamespace(renewal_validity_s=math.inf)
         self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None

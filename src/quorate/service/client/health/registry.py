@@ -6,7 +6,7 @@ import asyncio
 import logging
 import math
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -73,10 +73,12 @@ class HealthRegistry:
 
     Attributes:
         store_name: The address of the store without credentials, for remedies.
+        remedies: Those that replace the usual ones, for this kind of store.
     """
 
     def __init__(self) -> None:
         self.store_name = ""
+        self.remedies: Mapping[HealthReason, str] = {}
         self._states = PerProcess[_State]()
 
     @property
@@ -193,6 +195,7 @@ class HealthIndicator:
     def report_error(self, error: BaseException, effect: str) -> None:
         """Set the problem from an error of the store, and its effect, such as "cannot renew"."""
         reason, remedy = diagnose(error, self._registry.store_name)
+        remedy = self._registry.remedies.get(reason, remedy)
         is_bug = reason is HealthReason.INTERNAL_ERROR
         cause = f"{effect}: {error!r}" if is_bug else f"{effect}: {error}"
         self.report(reason, cause, remedy, error if is_bug else None)

@@ -165,7 +165,11 @@ class Renewal:
                     if not await self._keep_alive():
                         self._deadline = sent_at
                         return
-                    self._deadline = sent_at + SAFE_FRACTION * self._ttl_s
+                    # A success that arrives after the deadline does not show that the lease was
+                    # valid all along. While this process was paused, an old primary may have given
+                    # the lock to another, and a standby that missed that has renewed the lease.
+                    if self._outlasts_outages or self.remaining_s > 0:
+                        self._deadline = sent_at + SAFE_FRACTION * self._ttl_s
             await asyncio.sleep(self._delay_s())
         # A responsive event loop gets here at the deadline. If the safety margin has passed as
         # well, the loop was blocked, and the error message for the user says so.
@@ -254,8 +258,11 @@ class LeasedKey:
         self.id = result.lease
         self.key = self._store.queue_key(prefix, result)
         self.value = value
+        # A failover of PostgreSQL may lose this lease with its TTL, and the lock is granted again
+        # after the store's grace period. A holder with a TTL of an hour must have stopped by then.
+        ttl_s = min(self._ttl_s, self._store.target.renewal_validity_s)
         self._renewal = Renewal(
-            self._store, self.id, self._ttl_s, sent_at, self._expire, subject=self._subject
+            self._store, self.id, ttl_s, sent_at, self._expire, subject=self._subject
         )
         return result
 

@@ -13,6 +13,7 @@ rejects such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, sectio
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import math
 import os
 import socket
@@ -23,6 +24,7 @@ from urllib.parse import unquote
 
 import msgspec
 
+from quorate._util import clock
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
@@ -183,7 +185,8 @@ class Contender:
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
         store_id = queued.store_id
-        if queued.position >= spec.permits:
+        grace_ends = clock.now() + queued.grace_ms / 1000
+        if queued.position >= spec.permits or queued.grace_ms:
             self._saw_holder = True
             if deadline is not None and deadline <= asyncio.get_running_loop().time():
                 raise self._timed_out()
@@ -195,6 +198,7 @@ class Contender:
                 )
             try:
                 async with asyncio.timeout_at(deadline):
+                    await self._wait_out_grace(lease, grace_ends)
                     store_id = await self._wait_until_first(lease, queued.revision)
             except LockLost:
                 return False
@@ -225,6 +229,15 @@ class Contender:
             item = await self.spec.store.get(lease.key)
             taken += item is not None and item.value == lease.value
         return taken >= self.spec.permits
+
+    async def _wait_out_grace(self, lease: LeasedKey, grace_ends: float) -> None:
+        """Wait until the grace period after a failover has ended, or the lease has expired."""
+        # The queue may look empty only because the failover has lost the holder's key. That holder
+        # relies on its last renewal for less than the grace period: see `postgres.breaks`.
+        if (remaining_s := grace_ends - clock.now()) > 0:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(remaining_s):
+                    await lease.expired.wait()
 
     async def _wait_until_first(self, lease: LeasedKey, revision: int) -> int:
         """Wait until fewer than `permits` keys are ahead, and return the id of the store.

@@ -18,9 +18,8 @@ from quorate._util.fork import this_process
 from quorate.service.api import messages
 from quorate.service.api.errors import (
     Code,
-    IncompatibleVersion,
+    RequestFailed,
     ServiceError,
-    TlsError,
     Unavailable,
     error_for,
 )
@@ -278,6 +277,8 @@ class Dispatcher:
     def on_connected(self, link: Link) -> None:
         """Send everything that is pending over a new link."""
         self._waiting_since = link.hello_at
+        if (why := self._connector.take_discontinuity()) is not None:
+            self._session.restart(self._time(), why)
         self._resend(link)
         self._reads.requeue()
         self._watches.on_connected()
@@ -287,7 +288,7 @@ class Dispatcher:
         """End the session, and close the link."""
         self._session.leave(link)
 
-    def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
+    def on_incompatible(self, error: RequestFailed) -> None:
         """Fail pending calls at once. Established watches wait for another leader."""
         why = str(error)
         self._session.expire(math.inf, why, type(error))

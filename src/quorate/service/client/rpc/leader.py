@@ -12,7 +12,7 @@ from quorate._util.backoff import Backoff
 from quorate._util.fork import this_process
 from quorate.errors import UsageError
 from quorate.service.addresses import Address, client_address
-from quorate.service.api.errors import IncompatibleVersion, TlsError
+from quorate.service.api.errors import RequestFailed, TlsError
 from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
@@ -54,8 +54,12 @@ class Connector:
     hint: Address | None = None
 
     async def connect(self, receiver: Receiver) -> Link | None:
-        """Make one attempt. Returns None if it fails; raises IncompatibleVersion or TlsError."""
+        """Make one attempt. Returns None if it fails, or raises RequestFailed if that will last."""
         raise NotImplementedError
+
+    def take_discontinuity(self) -> str | None:
+        """If the store may have lost writes since the previous link, return why, once."""
+        return None
 
     def redirect(self, leader: str) -> None:
         """Record that the replica is not the leader. `leader` is the address it named, or ""."""
@@ -177,8 +181,8 @@ class LinkListener(Protocol):
     def on_message(self, link: Link, message: Any) -> None:
         """Handle a message from the cluster."""
 
-    def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
-        """Handle a leader with another protocol version, or TLS failing with most replicas."""
+    def on_incompatible(self, error: RequestFailed) -> None:
+        """Handle a lasting failure to connect, such as a leader with another protocol version."""
 
     def on_leaving(self, link: Link) -> None:
         """Send any final messages and close the link, because the manager is stopping."""
@@ -270,6 +274,6 @@ class ConnectionManager:
     async def _connect(self) -> Link | None:
         try:
             return await self._connector.connect(self._listener.on_message)
-        except (IncompatibleVersion, TlsError) as error:
+        except RequestFailed as error:
             self._listener.on_incompatible(error)
             return None

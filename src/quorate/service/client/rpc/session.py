@@ -60,6 +60,8 @@ FRAME_TTL_S = 30.0
 SESSION_IDLE_S = 300.0
 """How long the client keeps using a session without a response. The store waits twice as long."""
 
+SESSION_EXPIRED = "the session expired before a response arrived"
+
 NO_DEADLINE = 0.0
 """The deadline of the client's internal commands, for which no caller waits."""
 
@@ -368,12 +370,14 @@ class ClientSession:
                 else:
                     call.fail(_error_without_result(call, message.message))
 
-    def restart(self, now: float) -> None:
-        """Start a new session, because the store has or may have evicted this one."""
+    def restart(self, now: float, unknown: str = SESSION_EXPIRED) -> None:
+        """Start a new session, because the store has or may have forgotten parts of this one.
+
+        Calls that may have been executed raise OutcomeUnknown, with the message `unknown`.
+        """
         # Only calls that certainly had no effect move to the new session. The new session has no
         # record of the old numbers: if an increment had been executed and its response lost,
         # resending it under a new number would execute it twice.
-        unknown = "the session expired before a response arrived"
         certain = []
         for call in self._sent.values():
             if type(call.command) is messages.OpenSession:

@@ -18,7 +18,7 @@ from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Re
 from quorate.service.config import Config, Replica
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.member_probe import HealthCheck
-from quorate.service.replication.replicator import not_leader
+from quorate.service.replication.requester import not_leader
 
 CHANGE_TIMEOUT_S = 20.0
 RESUBMIT_S = 0.2

@@ -23,7 +23,8 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.messages import ErrorResponse, Result, Write, Written
 from quorate.service.replication.paxos.batching import Batcher
-from quorate.service.replication.replicator import Requester, clock_ms, not_leader
+from quorate.service.replication.replicator import clock_ms
+from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entry, new_origin
 from quorate.service.store.users import Caller

@@ -21,7 +21,7 @@ from quorate.kernel import Message
 from quorate.protocols import multi_paxos
 from quorate.service.api.messages import ErrorResponse, Query, Watch
 from quorate.service.replication.paxos.batching import Batcher
-from quorate.service.replication.replicator import Requester, not_leader
+from quorate.service.replication.requester import Requester, not_leader
 
 Read = Query | Watch
 _ByClient = dict[Requester, dict[tuple[type, int], Read]]

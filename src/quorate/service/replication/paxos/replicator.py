@@ -32,13 +32,8 @@ from quorate.service.replication.paxos.read_index import PendingReads, Read
 from quorate.service.replication.paxos.scrubbing import Scrubber
 from quorate.service.replication.paxos.state_transfer import StateTransfer
 from quorate.service.replication.read_responder import ReadResponder
-from quorate.service.replication.replicator import (
-    ProtocolStatus,
-    Replicator,
-    Requester,
-    RequestServer,
-    not_leader,
-)
+from quorate.service.replication.replicator import ProtocolStatus, Replicator, RequestServer
+from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store.log_entry import decode_entry

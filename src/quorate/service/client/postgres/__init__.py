@@ -1,0 +1,29 @@
+"""The store on a log that PostgreSQL keeps.
+
+The database only orders entries and tells the time. Each process applies the entries to a state
+machine of its own, so sessions, leases, watches and all recipes are the code that replicas run.
+
+    Dispatcher --- link --- follower --- table --- sql_table --- connection --- schema
+    (per client)            (per process, in the thread of `sharing`)           (in the database)
+
+`follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
+`store_clock` and `notifications`. `breaks` has the rule for a failover that loses the end of the
+log, and `admin` what commands need. Only `connection` imports psycopg, which the extra
+``quorate[postgres]`` installs, so call `require_extra` first.
+
+The design is specified in `examples/specs/database_log.py`, and explained in ADRs 63 and 64.
+"""
+
+from importlib.util import find_spec
+
+from quorate.errors import UsageError
+
+
+def require_extra() -> None:
+    """Check that the driver for PostgreSQL is installed.
+
+    Raises:
+        UsageError: It is missing.
+    """
+    if find_spec("psycopg") is None:
+        raise UsageError("a store in PostgreSQL requires psycopg: pip install 'quorate[postgres]'")

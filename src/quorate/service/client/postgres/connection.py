@@ -1,0 +1,321 @@
+"""A connection to a PostgreSQL server, on libpq's asynchronous interface.
+
+Each request is one message of the simple query protocol, which the server reads completely before
+it executes anything. With the extended protocol, a client that is paused between its Execute and
+its Sync message would keep the transaction open, and block all other writers.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Callable
+
+import psycopg
+from psycopg import pq
+from psycopg.conninfo import conninfo_attempts_async, make_conninfo
+from psycopg.pq.abc import PGconn, PGresult
+
+from quorate._util.net import (
+    KEEPALIVE_IDLE_S,
+    KEEPALIVE_INTERVAL_S,
+    KEEPALIVE_PROBES,
+    lenient_timeout,
+)
+from quorate.service.api.errors import (
+    IncompatibleVersion,
+    InvalidArgument,
+    RequestFailed,
+    TlsError,
+    Unauthenticated,
+    Unavailable,
+)
+from quorate.service.client.postgres.table import ReadOnlyServer
+from quorate.service.postgres_url import PostgresUrl, endpoint
+
+CONNECT_S = 3.0
+"""The timeout for each address, unless the URL has a `connect_timeout`."""
+SILENCE_S = 3.0
+"""A request fails after this long without progress. The server limits its own waits to less."""
+VERSION_MIN = 13
+
+_DEFAULTS = {
+    "fallback_application_name": "quorate",
+    "keepalives_idle": str(KEEPALIVE_IDLE_S),
+    "keepalives_interval": str(KEEPALIVE_INTERVAL_S),
+    "keepalives_count": str(KEEPALIVE_PROBES),
+}
+# libpq reports no SQLSTATE for a failed connection. An unrecognized message counts as an outage.
+_LOGIN_FAILED = re.compile(r'authentication failed|no password supplied|role ".*" does not exist')
+_TLS_FAILED = re.compile(r"certificate|server does not support SSL")
+
+_latest_good: dict[PostgresUrl, str] = {}
+"""The endpoint to try first, so that a dead host early in a URL does not delay each attempt."""
+
+
+class StatementFailed(Unavailable):
+    """The server has responded with an error.
+
+    Attributes:
+        sqlstate: The code of the error.
+        completed: The number of statements of the request that succeeded before it.
+    """
+
+    sqlstate = ""
+    completed = 0
+
+
+class PostgresConnection:
+    """An open connection, which executes one request at a time.
+
+    Attributes:
+        endpoint: The address of the server.
+        is_pooled: Whether a pooler or a proxy is in between, which may change the server's session
+            between two requests.
+        on_notification: Called with the channel and the payload of each notification.
+        on_lost: Called if the connection is lost between requests.
+    """
+
+    def __init__(self, pgconn: PGconn, address: str) -> None:
+        self.endpoint = address
+        self.is_pooled = False
+        self.on_notification: Callable[[str, str], None] = lambda *_: None
+        self.on_lost: Callable[[], None] = lambda: None
+        self._pgconn = pgconn
+        self._socket = pgconn.socket
+        self._loop = asyncio.get_running_loop()
+        self._response: asyncio.Future[list[PGresult]] | None = None
+        self._results: list[PGresult] = []
+        self._progress_at = 0.0
+        self._timer: asyncio.TimerHandle | None = None
+        self._failure: str | None = None
+        pgconn.nonblocking = 1
+        self._loop.add_reader(self._socket, self._on_readable)
+
+    @property
+    def user(self) -> str:
+        """The name of the role that has logged in."""
+        return self._pgconn.user.decode(errors="replace")
+
+    async def query(self, sql: str) -> list[tuple[str | None, ...]]:
+        """Execute statements, and return the rows of the last one that has any, as text."""
+        results = [result for result in await self.execute(sql) if result.nfields]
+        if not results:
+            return []
+        last = results[-1]
+        return [
+            tuple(_text(last.get_value(row, column)) for column in range(last.nfields))
+            for row in range(last.ntuples)
+        ]
+
+    async def execute(self, sql: str) -> list[PGresult]:
+        """Execute statements in one round trip, and return the result of each.
+
+        Raises:
+            StatementFailed: If the server responds with an error.
+            Unavailable: If the connection is lost, or the server does not respond.
+        """
+        if self._failure is not None:
+            raise Unavailable(self._failure)
+        response = self._response = self._loop.create_future()
+        self._results = []
+        self._progress_at = self._loop.time()
+        if self._timer is None:
+            self._timer = self._loop.call_later(SILENCE_S, self._check_silence)
+        try:
+            self._pgconn.send_query(sql.encode())
+            if self._pgconn.flush():
+                self._loop.add_writer(self._socket, self._on_writable)
+        except psycopg.Error as error:
+            self._fail(_first_line(str(error)))
+        results: list[PGresult] = await response
+        if results and results[-1].status == pq.ExecStatus.FATAL_ERROR:
+            raise self._statement_failed(results)
+        return results
+
+    def close(self) -> None:
+        """Close the connection. A pending request fails."""
+        self.on_lost = lambda: None
+        self._fail("the connection was closed")
+
+    async def check_server(self) -> None:
+        """Set `is_pooled`. Raises RequestFailed unless the server can keep a log."""
+        ((pid, is_read_only, version),) = await self.query(
+            "SELECT pg_backend_pid(), "
+            "pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean, "
+            "current_setting('server_version_num')::integer / 10000"
+        )
+        if int(version or 0) < VERSION_MIN:
+            raise IncompatibleVersion(
+                f"PostgreSQL at {self.endpoint} has version {version}",
+                f"a store requires version {VERSION_MIN} or newer",
+            )
+        if is_read_only == "t":
+            raise read_only_server(self.endpoint)
+        # A pooler has to invent the process id that it announces when a client connects.
+        self.is_pooled = pid != str(self._pgconn.backend_pid)
+
+    def _statement_failed(self, results: list[PGresult]) -> StatementFailed:
+        result = results[-1]
+        message = _text(result.error_field(pq.DiagnosticField.MESSAGE_PRIMARY))
+        error = StatementFailed(f"PostgreSQL at {self.endpoint}: {message or 'connection lost'}")
+        error.sqlstate = _text(result.error_field(pq.DiagnosticField.SQLSTATE)) or ""
+        error.completed = len(results) - 1
+        return error
+
+    def _on_writable(self) -> None:
+        self._progress_at = self._loop.time()
+        try:
+            if not self._pgconn.flush():
+                self._loop.remove_writer(self._socket)
+        except psycopg.Error as error:
+            self._fail(_first_line(str(error)))
+
+    def _on_readable(self) -> None:
+        pgconn = self._pgconn
+        self._progress_at = self._loop.time()
+        try:
+            pgconn.consume_input()
+            while self._response is not None and not pgconn.is_busy():
+                if (result := pgconn.get_result()) is not None:
+                    self._results.append(result)
+                    continue
+                if not self._response.done():
+                    self._response.set_result(self._results)
+                self._response = None
+            while (notification := pgconn.notifies()) is not None:
+                self.on_notification(notification.relname.decode(), notification.extra.decode())
+        except psycopg.Error as error:
+            self._fail(_first_line(str(error)))
+
+    def _check_silence(self) -> None:
+        self._timer = None
+        if self._response is None:
+            return
+        remaining_s = self._progress_at + SILENCE_S - self._loop.time()
+        if remaining_s > 0:
+            self._timer = self._loop.call_later(remaining_s, self._check_silence)
+        else:
+            self._fail(f"no response for {SILENCE_S:g} s")
+
+    def _fail(self, why: str) -> None:
+        if self._failure is not None:
+            return
+        self._failure = f"lost the connection to PostgreSQL at {self.endpoint}: {why}"
+        self._loop.remove_reader(self._socket)
+        self._loop.remove_writer(self._socket)
+        if self._timer is not None:
+            self._timer.cancel()
+        self._pgconn.finish()
+        if self._response is None:
+            self.on_lost()
+        elif not self._response.done():
+            self._response.set_exception(Unavailable(self._failure))
+
+
+async def connect(url: PostgresUrl) -> PostgresConnection:
+    """Connect to the first server of a URL that accepts writes.
+
+    Raises:
+        RequestFailed: If there is none. Unavailable means that a later attempt may succeed.
+    """
+    errors: dict[str, RequestFailed] = {}
+    for address, parameters in await _attempts(url):
+        try:
+            connection = await _connect_to(address, parameters)
+        except RequestFailed as error:
+            # A name such as localhost may also have IP addresses on which nothing listens.
+            if address not in errors or type(errors[address]) is Unavailable:
+                errors[address] = error
+        else:
+            _latest_good[url] = address
+            return connection
+    # One server with a lasting problem must not fail calls while another one is restarting.
+    kinds = {type(error) for error in errors.values()}
+    raise (kinds.pop() if len(kinds) == 1 else Unavailable)("; ".join(map(str, errors.values())))
+
+
+def read_only_server(address: str) -> ReadOnlyServer:
+    """The error for a server that cannot append, and whose reads may be stale."""
+    return ReadOnlyServer(
+        f"PostgreSQL at {address} is a standby or is read-only; put the primary in the URL, or "
+        "list all servers there, as in postgresql://host1,host2/DATABASE"
+    )
+
+
+async def _attempts(url: PostgresUrl) -> list[tuple[str, dict[str, str]]]:
+    """The address and the parameters for each IP address of each host."""
+    parameters = _DEFAULTS | dict(url.parameters)
+    try:
+        make_conninfo("", **parameters)
+    except psycopg.Error as error:
+        raise InvalidArgument(f"invalid PostgreSQL URL: {_first_line(str(error))}") from None
+    try:
+        found = await conninfo_attempts_async(parameters)
+    except (psycopg.Error, UnicodeError) as error:
+        raise Unavailable(f"cannot connect to {url}: {_first_line(str(error))}") from None
+    attempts = []
+    for each in found:
+        attempt = {name: str(value) for name, value in each.items()}
+        is_named = len(url.endpoints) > 1
+        named = endpoint(attempt.get("host", ""), attempt.get("port", ""))
+        attempts.append((named if is_named else url.endpoints[0], attempt))
+    return sorted(attempts, key=lambda attempt: attempt[0] != _latest_good.get(url))
+
+
+async def _connect_to(address: str, parameters: dict[str, str]) -> PostgresConnection:
+    given_s = parameters.get("connect_timeout", "")
+    timeout_s = (int(given_s) if given_s.isdecimal() else 0) or CONNECT_S
+    pgconn = pq.PGconn.connect_start(make_conninfo("", **parameters).encode())
+    try:
+        async with lenient_timeout(timeout_s):
+            await _poll_until_connected(pgconn, address)
+    except BaseException as error:
+        pgconn.finish()
+        if isinstance(error, TimeoutError):
+            why = f"PostgreSQL at {address} did not respond within {timeout_s:g} s"
+            raise Unavailable(why) from None
+        raise
+    connection = PostgresConnection(pgconn, address)
+    try:
+        await connection.check_server()
+    except BaseException:
+        connection.close()
+        raise
+    return connection
+
+
+async def _poll_until_connected(pgconn: PGconn, address: str) -> None:
+    loop = asyncio.get_running_loop()
+    status: int = pq.PollingStatus.WRITING
+    while status != pq.PollingStatus.OK:
+        if status == pq.PollingStatus.FAILED or pgconn.status == pq.ConnStatus.BAD:
+            raise _connect_error(address, pgconn.error_message.decode(errors="replace"))
+        socket = pgconn.socket  # libpq opens another one if it falls back from TLS
+        is_ready = asyncio.Event()
+        add = loop.add_reader if status == pq.PollingStatus.READING else loop.add_writer
+        add(socket, is_ready.set)
+        try:
+            await is_ready.wait()
+        finally:
+            loop.remove_reader(socket)
+            loop.remove_writer(socket)
+        status = pgconn.connect_poll()
+
+
+def _connect_error(address: str, message: str) -> RequestFailed:
+    cause = _first_line(message).rpartition("failed: ")[2].removeprefix("FATAL:").strip()
+    why = f"cannot connect to PostgreSQL at {address}: {cause}"
+    if _LOGIN_FAILED.search(message):
+        return Unauthenticated(f"{why}; check the user and the password in the URL or $PGPASSWORD")
+    if _TLS_FAILED.search(message):
+        return TlsError(f"{why}; check sslmode and sslrootcert in the URL")
+    return Unavailable(why)
+
+
+def _first_line(message: str) -> str:
+    return message.strip().partition("\n")[0]
+
+
+def _text(value: bytes | None) -> str | None:
+    return None if value is None else value.decode(errors="replace")

@@ -1,0 +1,197 @@
+"""Keeps a copy of the store up to date with the database's log, across connections and breaks."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+
+from quorate._util import clock
+from quorate.service.api.errors import RequestFailed
+from quorate.service.api.messages import Result, Write
+from quorate.service.client.postgres import breaks, snapshots
+from quorate.service.client.postgres.entries import (
+    FORMAT,
+    RELEASE,
+    Action,
+    DatabaseEntry,
+    encode_entry,
+    newer_log,
+)
+from quorate.service.client.postgres.store_clock import StoreClock
+from quorate.service.client.postgres.store_copy import CopyDamaged, StoreCopy
+from quorate.service.client.postgres.table import Append, Head, LogTable, StoreMissing, Tail
+from quorate.service.store.state_machine import StateMachine
+
+log = logging.getLogger("quorate")
+
+Outcomes = list[list[Result] | RequestFailed]
+
+
+class LogReader:
+    """Reads the log, applies it, and declares a break when one is due.
+
+    Args:
+        name: The name of the store, for messages.
+        copy: A copy to continue from, such as that of a parent process.
+
+    Attributes:
+        copy: The store; None until it is loaded.
+        head: The latest head that was read.
+        clock: The time in the database.
+        losses: How often entries that this process had applied have disappeared from the log.
+        on_entry: Called after each entry, with its slot, its outcomes and the revision before it.
+        on_interruption: Called before the copy is replaced or enters another epoch. Watches and
+            sessions cannot simply continue across either.
+    """
+
+    def __init__(self, name: str, copy: StoreCopy | None = None) -> None:
+        self.copy = copy
+        self.head: Head | None = None
+        self.clock = StoreClock()
+        self.losses = 0
+        self.on_entry: Callable[[int, Outcomes, int], None] = lambda *_: None
+        self.on_interruption: Callable[[], None] = lambda: None
+        self._name = name
+        self._lost_epoch = 0
+
+    @property
+    def has_seen_store(self) -> bool:
+        """Whether the store is known to have existed."""
+        return self.head is not None or self.copy is not None
+
+    async def exchange(
+        self, table: LogTable, append: Append | None = None, listen: frozenset[str] | None = None
+    ) -> Tail:
+        """Append an entry, and read what follows the copy. Pass the result to `catch_up`."""
+        sent_at = clock.now()
+        after = None if self.copy is None else self.copy.machine.slot
+        tail = await table.exchange(after, append, listen)
+        if tail.head is not None:
+            self.head = tail.head
+            self.clock.observe(tail.head, sent_at)
+        return tail
+
+    async def catch_up(self, table: LogTable, tail: Tail, *, may_declare: bool = True) -> None:
+        """Apply the log at least as far as it reached when `tail` was read. Raises RequestFailed.
+
+        Unless `may_declare`, nothing is written, and the log is read even if a break is due.
+        """
+        while True:
+            head = self._check(tail)
+            if may_declare and breaks.is_break_due(head, self._lost_epoch):
+                self.on_interruption()
+                tail = await self.exchange(table, breaks.declaration(head, self._lost_epoch))
+                continue
+            if self.copy is None:
+                await self._load(table, head)
+            elif self._apply(self.copy, head, tail):
+                return
+            tail = await self.exchange(table)
+
+    async def expire_leases(self, table: LogTable) -> None:
+        """Append entries until no lease is overdue, and no step of the clock is unrecorded."""
+        assert self.head is not None
+        due_ms = self.head.current_ms
+        has_stepped = self.clock.has_stepped
+        while self.copy and (has_stepped or self.copy.machine.leases.next_expired(due_ms)):
+            # When a lease is due, all processes with watches notice at once. Only one of them
+            # appends, and the others get that entry in response.
+            tick = self.append_of([], only_after=self.copy.machine.slot)
+            await self.catch_up(table, await self.exchange(table, tick))
+            due_ms = min(due_ms, self.head.current_ms)
+            has_stepped = False
+
+    def append_of(
+        self,
+        writes: list[Write],
+        *,
+        only_after: int | None = None,
+        deadline_ms: int | None = None,
+        channels: frozenset[str] = frozenset(),
+    ) -> Append:
+        """The request that appends these writes in the epoch of the copy."""
+        copy = self.copy
+        assert copy is not None
+        entry = DatabaseEntry(Action.WRITES, RELEASE, copy.chain, copy.machine.digest, writes)
+        return Append(
+            encode_entry(entry),
+            copy.epoch,
+            only_after=only_after,
+            deadline_ms=deadline_ms,
+            now_max_ms=self.clock.now_max_ms,
+            channels=channels,
+        )
+
+    def discard_copy(self) -> None:
+        """Load the store from the database again before the next use."""
+        self.on_interruption()
+        self.copy = None
+
+    def _check(self, tail: Tail) -> Head:
+        """Return the head, and discard a copy that the log contradicts."""
+        head = tail.head
+        if head is None:
+            raise StoreMissing(
+                f"there is no store at {self._name}; wait if a restore is in progress, and "
+                "otherwise check the URL. A program creates a missing store only when it starts"
+            )
+        if head.format > FORMAT:
+            raise newer_log(f"format {head.format}, and this version knows only {FORMAT}")
+        if self.copy is not None and self.copy.is_contradicted_by(head, tail.rows):
+            log.error(
+                "the store at %s has lost writes that this process had seen, in a failover or a "
+                "restore; locks, jobs and watches continue from what remains",
+                self._name,
+            )
+            self.losses += 1
+            self._lost_epoch = max(self._lost_epoch, self.copy.epoch)
+            self.discard_copy()
+        return head
+
+    def _apply(self, copy: StoreCopy, head: Head, tail: Tail) -> bool:
+        """Apply the rows that were read. Returns whether the copy has reached the head."""
+        machine = copy.machine
+        if head.slot > machine.slot and not tail.rows:
+            # The next entries have been deleted. Skipping to those that remain would leave keys
+            # unchanged forever, so start from the snapshot. Watches resume from its history, or
+            # are told that it does not reach back far enough.
+            self.discard_copy()
+            return False
+        if head.epoch != copy.epoch:
+            self.on_interruption()
+        try:
+            for row in tail.rows:
+                revision = machine.revision
+                outcomes = copy.apply(row)
+                self.on_entry(machine.slot, outcomes, revision)
+        except CopyDamaged:
+            self.discard_copy()
+            return False
+        return machine.slot == head.slot
+
+    async def _load(self, table: LogTable, head: Head) -> None:
+        self.copy = await snapshots.load(table, head)
+        if self.copy is None:
+            latest = (await table.exchange(None)).head
+            if latest is None or latest.snapshot_writer == head.snapshot_writer:
+                raise self._incomplete()
+        elif head.slot > head.snapshot_slot:
+            # Without this check, a log whose rows were deleted by hand would be loaded forever.
+            tail = await table.exchange(head.snapshot_slot)
+            if tail.head and tail.head.snapshot_writer == head.snapshot_writer and not tail.rows:
+                self.copy = None
+                raise self._incomplete()
+
+    def _incomplete(self) -> StoreMissing:
+        return StoreMissing(
+            f"rows of the store at {self._name} are missing; wait if a restore is in progress, and "
+            "otherwise restore all three of Quorate's tables from one backup"
+        )
+
+
+async def read_store(table: LogTable, name: str) -> StateMachine:
+    """Load the store with every write acknowledged before the call. This writes nothing."""
+    reader = LogReader(name)
+    await reader.catch_up(table, await reader.exchange(table), may_declare=False)
+    assert reader.copy is not None
+    return reader.copy.machine

@@ -1,0 +1,107 @@
+"""Decides which processes are notified of an entry, and when the others look for themselves.
+
+If each entry woke every process that has a watch, a lock with 16 waiters would cost 16 queries per
+hand-over. So each key and each of its directories has a channel, and a watch listens to the
+narrowest one that covers its range. A waiter watches one key, and only its deletion wakes it.
+
+Notifications only make a process read the log sooner. Nothing is missed if one is lost.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from zlib import crc32
+
+from quorate.service.api import messages
+from quorate.service.api.values import prefix_end
+from quorate.service.store.leases import Leases
+
+EVERYONE = "all"
+"""The channel of entries that change many keys. Each process with a watch listens to it."""
+DEPTH_MAX = 4
+"""Directories with more slashes than this have no channel of their own."""
+CHANNELS_MAX = 32
+"""The maximum number of channels for one entry."""
+
+POLL_S = 5.0
+"""How often a process with watches reads the log although it can be notified."""
+POLL_MIN_S = 0.002
+POLL_MAX_S = 1.0
+POLL_FRACTION = 0.25
+"""Without notifications, the interval is this fraction of the time since the process was last
+active, within those limits. So polling prolongs a wait by at most a quarter."""
+
+
+def poll_interval_s(idle_s: float, *, can_listen: bool) -> float:
+    """How long after its latest request a process with watches reads the log unprompted."""
+    return POLL_S if can_listen else min(max(POLL_FRACTION * idle_s, POLL_MIN_S), POLL_MAX_S)
+
+
+def channel_of_range(start: bytes, end: bytes) -> str:
+    """A channel that is notified of each change to a key in this range."""
+    if end == start + b"\0":
+        return _key_channel(start)
+    *_, directory = (
+        each for each in _directories(start) if not each or (end and end <= prefix_end(each))
+    )
+    return _directory_channel(directory)
+
+
+def channels_of_keys(keys: Iterable[bytes]) -> set[str]:
+    """The channels to notify of changes to these keys."""
+    channels = set()
+    for key in keys:
+        channels.add(_key_channel(key))
+        channels.update(map(_directory_channel, _directories(key)))
+        if len(channels) > CHANNELS_MAX:
+            return {EVERYONE}
+    return channels
+
+
+def expected_keys(writes: Iterable[messages.Write], leases: Leases) -> Iterator[bytes]:
+    """The keys that these writes will probably change, or for a queue their prefix.
+
+    The author of an entry must name its channels before it knows the effects. It sends another
+    notification if it then finds that the entry has changed other keys.
+    """
+    for write in writes:
+        for command in write.commands:
+            for part in messages.parts_of(command):
+                if isinstance(part, messages.Put | messages.Delete):
+                    yield part.key
+                elif isinstance(part, messages.Revoke):
+                    yield from leases.keys(part.lease)
+
+
+def missed_channels(
+    changed: Iterable[bytes], writes: Iterable[messages.Write], sent: set[str]
+) -> set[str]:
+    """The channels that an entry has concerned, other than those that were notified with it."""
+    if EVERYONE in sent:
+        return set()
+    # Nobody can be watching just the key that a sequential put is about to create.
+    queues = {
+        command.key
+        for write in writes
+        for command in write.commands
+        if type(command) is messages.Put and command.sequential
+    }
+    others = (key for key in changed if key[: -messages.SEQUENCE_DIGITS] not in queues)
+    return channels_of_keys(others) - sent
+
+
+def _directories(key: bytes) -> Iterator[bytes]:
+    """The prefixes of a key that end with a slash, beginning with the empty one."""
+    end = 0
+    for _ in range(DEPTH_MAX + 1):
+        yield key[:end]
+        if not (end := key.find(b"/", end) + 1):
+            return
+
+
+def _key_channel(key: bytes) -> str:
+    return f"k{crc32(key):x}"
+
+
+def _directory_channel(directory: bytes) -> str:
+    return f"d{crc32(directory):x}"

@@ -1,0 +1,26 @@
+"""The client to which a response is sent. A process that imports this module loads no protocol."""
+
+from __future__ import annotations
+
+from typing import Any, Protocol
+
+from quorate.service.api.errors import Code, ServiceError, error_for
+
+
+class Requester(Protocol):
+    """A client connection to which responses can be sent. Each wire protocol implements it."""
+
+    congested: bool
+    """Whether the send buffer is full, because the client is not reading fast enough."""
+
+    @property
+    def unsent_bytes(self) -> int:
+        """The number of bytes in the send buffer."""
+
+    def send(self, message: Any) -> None:
+        """Send a message. Does nothing if the client has disconnected."""
+
+
+def not_leader() -> ServiceError:
+    """The error that redirects a client to another replica."""
+    return error_for(Code.NOT_LEADER, "this replica is not the leader")
