@@ -85,7 +85,7 @@ first-hour: $(READY) # follows the README in a new virtual environment
 
 # `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
-BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-jobs bench-commit
+BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-jobs bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
 ETCD := --etcd benchmarks/peers/bin
@@ -119,6 +119,8 @@ bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)
 	$(call record,hand-over,$(PY) -m frameworks.servers 5)
+bench-outbox: $(READY)
+	$(call record,outbox,$(PY) -m benchmarks.outbox)
 bench-commit: $(READY)
 	$(call record,commit,$(PY) benchmarks/commit.py)
 

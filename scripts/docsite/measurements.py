@@ -30,6 +30,7 @@ def pages() -> dict[str, str]:
         "etcd-api": _etcd_api(),
         "locks": _locks(),
         "hand-over": _hand_over(),
+        "outbox": _outbox(),
         "service-under-faults": _faults(),
         "atomic-commit": _atomic_commit(),
         "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
@@ -267,6 +268,29 @@ def _locks() -> Parts:
         "load": found["load"],
         "trouble": of_systems(trouble, "never"),
         "cost": of_systems(cost, "–"),
+    }
+
+
+def _outbox() -> Parts:
+    found = load_result("outbox")
+    costs = [
+        (
+            f"{row['database']}, sent {row['sent']}",
+            f"{row['waiting']:,}",
+            f"{row['per_s']:,}",
+            f"{row['cpu_ms']:.2f}",
+            f"{row['ratio']:.2f}",
+        )
+        for row in found["costs"]
+    ]
+    speeds = [
+        (row["database"], f"`{row['handler']}`", row["concurrency"], f"{row['per_s']:.0f}")
+        for row in found["speeds"]
+    ]
+    return {
+        **found,
+        "costs": table(("", "waiting", "per second", "processor time (ms)", "ratio"), costs),
+        "speeds": table(("", "handler", "concurrency", "per second"), speeds),
     }
 
 

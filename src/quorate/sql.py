@@ -18,10 +18,10 @@ if TYPE_CHECKING:
     from quorate.service.sql.outbox.inbox import create_inbox as create_inbox
     from quorate.service.sql.outbox.inbox import prune_inbox as prune_inbox
     from quorate.service.sql.outbox.inbox import record_once as record_once
+    from quorate.service.sql.outbox.message import OutboxMessage as OutboxMessage
     from quorate.service.sql.outbox.outbox import Outbox as Outbox
     from quorate.service.sql.outbox.outbox import create_outbox as create_outbox
     from quorate.service.sql.outbox.outbox import prune_outbox as prune_outbox
-    from quorate.service.sql.outbox.table import OutboxMessage as OutboxMessage
     from quorate.service.sql.two_phase.coordinator import Coordinator as Coordinator
     from quorate.service.sql.two_phase.errors import Aborted as Aborted
     from quorate.service.sql.two_phase.errors import DatabaseUnsuitable as DatabaseUnsuitable
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 _EXPORTS = {
     "quorate.service.sql.outbox.inbox": ("create_inbox", "record_once", "prune_inbox"),
     "quorate.service.sql.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
-    "quorate.service.sql.outbox.table": ("OutboxMessage",),
+    "quorate.service.sql.outbox.message": ("OutboxMessage",),
     "quorate.service.sql.two_phase.coordinator": ("Coordinator",),
     "quorate.service.sql.two_phase.errors": (
         "Aborted",

@@ -22,7 +22,7 @@ from opentelemetry.trace import StatusCode
 
 from meta.source import BLOCK, ROOT
 from quorate import Client, InvalidType, JobRun, SingletonRun
-from quorate.contrib.opentelemetry import instrument
+from quorate.contrib.opentelemetry import instrument, trace_headers
 from quorate.sql import Outbox, create_outbox
 from service.client.programs import Program
 from waiting import HANG_S, wait_until
@@ -103,6 +103,33 @@ def test_runs_and_messages_arrive_as_spans_and_metrics(tmp_path: Path) -> None:
         "quorate.outbox.duration": 1,
         "quorate.outbox.delay": 1,
     }
+
+
+@pytest.mark.slow
+def test_a_delivery_continues_the_trace_and_a_repeated_one_links_to_it(tmp_path: Path) -> None:
+    exporter, provider = InMemorySpanExporter(), TracerProvider()
+    provider.add_span_processor(SimpleSpanProcessor(exporter))
+    outbox = Outbox("mail")
+    with contextlib.closing(sqlite3.connect(tmp_path / "shop.db")) as connection:
+        create_outbox(connection)
+        with provider.get_tracer("shop").start_as_current_span("request") as request, connection:
+            once = outbox.send(connection, {}, headers=trace_headers(), delay=0)
+            outbox.send(connection, {}, headers=trace_headers(), repeat=0.1, name="tick")
+
+    def deliveries() -> dict[bool, Any]:
+        spans: Any = [span for span in exporter.get_finished_spans() if span.name == "process mail"]
+        return {span.attributes["messaging.message.id"] == once: span for span in spans}
+
+    with Client(tmp_path / "store", timeout=HANG_S) as client:
+        instrument(client, tracer_provider=provider)
+        outbox.relay(client, f"sqlite:///{tmp_path}/shop.db", poll=0.02)(lambda message: None)
+        client.start()
+        wait_until(lambda: len(deliveries()) == 2)
+    single, repeated = deliveries()[True], deliveries()[False]
+    sender = request.get_span_context()
+    assert (single.context.trace_id, single.parent.span_id) == (sender.trace_id, sender.span_id)
+    assert repeated.parent is None
+    assert [link.context.span_id for link in repeated.links] == [sender.span_id]
 
 
 @pytest.mark.slow

@@ -82,6 +82,24 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "List the holders and waiters of locks, or break one.",
             ["quorate locks", "quorate locks --json", "quorate locks --break migrate"],
         ),
+        "outbox list": Command(
+            f"{SERVICE}.outbox:list_command",
+            "List the waiting, scheduled and dead messages.",
+            [
+                "quorate outbox list mail --database env:DATABASE_URL",
+                "quorate outbox list mail --database sqlite:///shop.db --state dead",
+            ],
+        ),
+        "outbox retry": Command(
+            f"{SERVICE}.outbox:retry_command",
+            "Retry messages that have failed.",
+            ["quorate outbox retry mail --dead --database env:DATABASE_URL"],
+        ),
+        "outbox drop": Command(
+            f"{SERVICE}.outbox:drop_command",
+            "Delete messages without delivering them.",
+            ["quorate outbox drop mail reminder-7 --database env:DATABASE_URL"],
+        ),
         "tx list": Command(
             f"{SERVICE}.transactions:list_command",
             "List transactions that are in doubt.",
@@ -440,6 +458,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
 """The commands by name, in the sections of `quorate --help`."""
 
 GROUPS = {
+    "outbox": "List, retry and drop the messages of an outbox.",
     "tx": "Inspect and resolve transactions across databases.",
     "member": "Manage the members of a cluster.",
     "cert": "Issue and renew certificates.",

@@ -13,17 +13,17 @@ from quorate._version import __version__
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.jobs.context import JobRun, SingletonRun
 from quorate.service.client.sync_client import Client
-from quorate.service.sql.outbox.table import OutboxMessage
+from quorate.service.sql.outbox.message import OutboxMessage
 
 try:
-    from opentelemetry import metrics, trace
+    from opentelemetry import metrics, propagate, trace
     from opentelemetry.context import Context
 except ImportError as error:
     raise ImportError(
         "tracing requires opentelemetry-api: pip install 'quorate[opentelemetry]'", name=error.name
     ) from error
 
-__all__ = ["instrument"]
+__all__ = ["instrument", "trace_headers"]
 
 BUCKETS_S = (0.005, 0.025, 0.1, 0.25, 1, 2.5, 10, 30, 60, 300, 900, 3600, 14_400)
 """The bounds of the histograms. OpenTelemetry's defaults are meant for milliseconds."""
@@ -57,6 +57,25 @@ def instrument(
     client.add_hook(_Telemetry(tracer, meter).observe)
 
 
+def trace_headers() -> dict[str, str]:
+    """Return the context of the current trace, for the `headers` of `Outbox.send`.
+
+    If the relay's client is instrumented, the delivery then continues this trace. Each time of a
+    repeating message starts a trace of its own instead, with a link to this one.
+
+    Returns:
+        The headers that OpenTelemetry's global propagator writes, such as `traceparent`.
+
+    Example:
+        >>> from quorate.contrib.opentelemetry import trace_headers
+        >>> trace_headers()  # outside any span
+        {}
+    """
+    headers: dict[str, str] = {}
+    propagate.inject(headers)
+    return headers
+
+
 class _Telemetry:
     def __init__(self, tracer: trace.Tracer, meter: metrics.Meter) -> None:
         def histogram(name: str, description: str) -> metrics.Histogram:
@@ -71,7 +90,7 @@ class _Telemetry:
         self._job_duration = histogram("quorate.job.duration", "Duration of an attempt.")
         self._job_delay = histogram("quorate.job.delay", "From a scheduled time to its start.")
         self._delivery = histogram("quorate.outbox.duration", "Duration of a delivery.")
-        self._message_delay = histogram("quorate.outbox.delay", "From sending to a delivery.")
+        self._message_delay = histogram("quorate.outbox.delay", "From being due to a delivery.")
 
     @contextlib.contextmanager
     def observe(self, subject: JobRun | SingletonRun | OutboxMessage) -> Iterator[None]:
@@ -101,9 +120,14 @@ class _Telemetry:
     def _delivering(self, message: OutboxMessage) -> contextlib.AbstractContextManager[None]:
         labels = {"messaging.system": "quorate", "messaging.destination.name": message.outbox}
         attributes = {**labels, "messaging.message.id": message.id}
-        self._message_delay.record(max(time.time() - message.created.timestamp(), 0), labels)
+        due = max(message.created, message.scheduled or message.created)
+        self._message_delay.record(max(time.time() - due.timestamp(), 0), labels)
+        parent, links = propagate.extract(message.headers, Context()), []
+        if message.name is not None:  # it repeats, and the sender's trace would never end
+            sender = trace.get_current_span(parent).get_span_context()
+            parent, links = Context(), [trace.Link(sender)] if sender.is_valid else []
         span = self._tracer.start_span(
-            f"process {message.outbox}", Context(), trace.SpanKind.CONSUMER, attributes
+            f"process {message.outbox}", parent, trace.SpanKind.CONSUMER, attributes, links
         )
         return _measured(span, self._delivery, labels, None)
 

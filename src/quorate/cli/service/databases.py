@@ -14,7 +14,7 @@ import typer
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
 
-DRIVERS = {"psycopg", "pymysql"}
+DRIVERS = {"psycopg", "pymysql", "sqlite3", "django"}
 _NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
 _PASSWORD = re.compile(r"://[^:/]*:(.*)@|[?&]\w*(?:password|passwd)=([^&]*)", re.DOTALL)
 

@@ -12,6 +12,8 @@ import random
 import signal
 import sqlite3
 import sys
+import threading
+import time
 from functools import partial
 from typing import Any
 from unittest import mock
@@ -26,6 +28,7 @@ from service.patches import patched
 from service.sql.outbox.promises import MUTANTS
 
 TTL_S = 1.0
+CONCURRENCY = 4
 FAILURE_SHARE = 0.1
 DELIVERIES_BEFORE_FAULT = 20
 
@@ -71,7 +74,11 @@ class Receiver:
         self._url = url
         self._fault = fault
         self._step = step
-        self._connection: Any = None
+        self._local = threading.local()
+        # No fault strikes in a transaction of the receiver, whose locks have no timeout; nor in
+        # one of the relay in SQLite, where a paused writer stops all others.
+        self.writing = threading.Lock()
+        self.relaying = threading.Lock() if url.startswith("sqlite") else contextlib.nullcontext()
         self._deliveries = 0
         self.has_struck = False
 
@@ -80,27 +87,40 @@ class Receiver:
         self.reach(Step.BEFORE_EFFECT)
         if random.random() < FAILURE_SHARE:
             raise ConnectionError("the receiver is busy")
-        connection, self._connection = self._connection or connect(self._url), None
-        if record_once(connection, message.id):
-            execute(connection, "INSERT INTO effects (id) VALUES (?)", message.id)
-        connection.commit()
-        self._connection = connection
+        called = time.time()
+        connection = vars(self._local).pop("connection", None) or connect(self._url)
+        with self.relaying, self.writing:
+            if message.scheduled is not None:
+                times = (round(message.scheduled.timestamp() * 1000), int(called * 1000))
+                insert = "INSERT INTO calls (id, name, scheduled, called) VALUES (?, ?, ?, ?)"
+                execute(connection, insert, message.id, message.key, *times)
+            elif record_once(connection, message.id):
+                execute(connection, "INSERT INTO effects (id) VALUES (?)", message.id)
+            connection.commit()
+        self._local.connection = connection
         self.reach(Step.AFTER_EFFECT)
 
     def reach(self, step: Step) -> None:
-        is_due = self._deliveries >= DELIVERIES_BEFORE_FAULT and not self.has_struck
-        if step is self._step and is_due:
-            self.has_struck = True
-            signal.raise_signal(self._fault.signal)
+        if step is not self._step or self._deliveries < DELIVERIES_BEFORE_FAULT:
+            return
+        is_relay = step is Step.BEHIND_FENCE
+        with contextlib.nullcontext() if is_relay else self.relaying, self.writing:
+            if not self.has_struck:
+                self.has_struck = True
+                signal.raise_signal(self._fault.signal)
 
 
 def main(endpoint: str, name: str, url: str, fault: str, step: str, mutant: str) -> None:
     receiver = Receiver(url, ProcessFault(fault), Step(step))
-    record, work = Relay._record, Relay._work
+    record, work, iterate = Relay._record, Relay._work, Relay._iterate
 
     async def record_after_fault(*arguments: Any) -> None:
         receiver.reach(Step.BEHIND_FENCE)
         await record(*arguments)
+
+    async def iterate_exclusively(*arguments: Any) -> bool:
+        with receiver.relaying:
+            return await iterate(*arguments)
 
     async def work_then_exit(relay: Relay) -> None:
         try:
@@ -110,12 +130,16 @@ def main(endpoint: str, name: str, url: str, fault: str, step: str, mutant: str)
                 os._exit(0)
 
     with (
-        mock.patch.multiple(Relay, _record=record_after_fault, _work=work_then_exit),
+        mock.patch.multiple(
+            Relay, _record=record_after_fault, _work=work_then_exit, _iterate=iterate_exclusively
+        ),
         patched(MUTANTS[mutant].patch) if mutant else contextlib.nullcontext(),
         Client([endpoint]) as client,
     ):
         options = {"attempts": 1000, "backoff": 0.05, "poll": 0.02, "ttl": TTL_S}
-        Outbox(name).relay(client, partial(connect, url), **options)(receiver.receive)
+        Outbox(name).relay(client, partial(connect, url), concurrency=CONCURRENCY, **options)(
+            receiver.receive
+        )
         client.run()
 
 

@@ -14,20 +14,28 @@ import uuid
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from quorate.service.sql.connection import adapt
-from quorate.service.sql.outbox.schema import _SERIAL
+from quorate.service.sql.outbox.schema import _SERIAL, now_ms
 from quorate.sql import Outbox, create_inbox, create_outbox
 from servers.drivers import DRIVERS
 from servers.process import ProcessFault
 from service.patches import patched
 from service.sql.outbox import faulty_relay
 from service.sql.outbox.faulty_relay import Step, connect, execute, fetch
-from service.sql.outbox.promises import MUTANTS, Promise, broken_promises
+from service.sql.outbox.promises import (
+    MUTANTS,
+    REPEATING,
+    Call,
+    Promise,
+    broken_promises,
+    broken_schedules,
+)
 from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -35,6 +43,7 @@ pytestmark = pytest.mark.slow
 Fault = tuple[ProcessFault, Step]
 KEYS = ("a", "A", "b", "c", "d")
 SENDERS = 3
+INTERVAL_MS = 200
 SHORT: list[Fault] = [
     (ProcessFault.KILL, Step.AFTER_EFFECT),
     (ProcessFault.PAUSE, Step.BEFORE_EFFECT),
@@ -51,10 +60,15 @@ class Trial:
         self._url = url
         self._mutant = mutant
         self._outbox = Outbox(uuid.uuid4().hex)
+        self._latest: dict[str, int] = {}
+        self._delayed: dict[str, int] = {}
 
     def run(self, faults: Sequence[Fault]) -> set[Promise]:
         with closing(connect(self._url)) as database, ExitStack() as relays:
             prepare(database)
+            repeat = {"repeat": INTERVAL_MS / 1000, "catch_up": 1000, "name": "tick"}
+            self._outbox.send(database, {}, key=REPEATING, **repeat)
+            database.commit()
             paused = None
             with self._sending():
                 for fault in faults:
@@ -63,13 +77,25 @@ class Trial:
                     finish(paused)  # only now, when its successor has been at work
                     paused = relay
             relays.enter_context(self._relay(ProcessFault.KILL, Step.NEVER))
-            wait_until(lambda: not committed_rows(database, "SELECT id FROM quorate_outbox"))
+            ticks = f"SELECT 1 FROM calls WHERE name = '{REPEATING}' AND scheduled > {now_ms()}"
+            wait_until(lambda: committed_rows(database, ticks))
+            assert self._outbox.cancel(database, "tick")
+            database.commit()
+            left = "SELECT id FROM quorate_outbox UNION SELECT id FROM quorate_outbox_scheduled"
+            wait_until(lambda: not committed_rows(database, left))
             finish(paused)
             sent = committed_rows(database, "SELECT id, name FROM sent ORDER BY number")
             effects = committed_rows(database, "SELECT id FROM effects ORDER BY number")
-        print(f"{len(faults)} faults, {len(sent)} messages, {len(effects)} effects")
+            query = "SELECT id, name, scheduled, called FROM calls ORDER BY number"
+            calls = [Call(*row) for row in committed_rows(database, query)]
+        print(
+            f"{len(faults)} faults, {len(sent)} messages, {len(effects)} effects, "
+            f"{len(self._delayed)} delayed, {len(calls)} calls for scheduled messages"
+        )
         assert len(sent) > len(KEYS)
-        return broken_promises(sent, [id for (id,) in effects])
+        assert self._delayed
+        broken = broken_promises(sent, [id for (id,) in effects])
+        return broken | broken_schedules(self._delayed, INTERVAL_MS, calls)
 
     @contextmanager
     def _relay(self, fault: ProcessFault, step: Step) -> Iterator[subprocess.Popen[bytes]]:
@@ -97,6 +123,8 @@ class Trial:
     def _send(self, draw: random.Random, stop: threading.Event) -> None:
         with closing(connect(self._url)) as database:
             while not stop.wait(0.03):
+                if draw.random() < 0.2:
+                    self._send_for_later(draw, database)
                 key = draw.choice(KEYS)
                 ids = [self._outbox.send(database, {}, key=key) for _ in range(draw.randint(1, 2))]
                 if draw.random() < 0.15:
@@ -111,6 +139,20 @@ class Trial:
                     execute(database, "INSERT INTO sent (id, name) VALUES (?, ?)", id, key)
                 database.commit()
 
+    def _send_for_later(self, draw: random.Random, database: Any) -> None:
+        time_ms = now_ms() + draw.randint(300, 1000)
+        # Order is promised only for messages that are committed before their times, which a busy
+        # machine may prevent. Each sender has a key, and its times increase, so that cannot matter.
+        key = f"later-{threading.get_ident()}"
+        time_ms = self._latest[key] = max(time_ms, self._latest.get(key, 0) + 1)
+        at = datetime.fromtimestamp(time_ms / 1000, UTC)
+        id = self._outbox.send(database, {}, key=key, at=at)
+        if draw.random() < 0.1:
+            database.rollback()
+        else:
+            database.commit()
+            self._delayed[id] = time_ms
+
 
 def prepare(database: Any) -> None:
     create_outbox(database)
@@ -118,6 +160,8 @@ def prepare(database: Any) -> None:
     serial = _SERIAL[adapt(database).dialect]
     execute(database, f"CREATE TABLE sent (number {serial}, id TEXT, name TEXT)")
     execute(database, f"CREATE TABLE effects (number {serial}, id TEXT)")
+    times = "scheduled BIGINT, called BIGINT"
+    execute(database, f"CREATE TABLE calls (number {serial}, id TEXT, name TEXT, {times})")
     execute(database, "CREATE TABLE turn (count INTEGER)")
     execute(database, "INSERT INTO turn VALUES (0)")
     database.commit()

@@ -270,6 +270,8 @@ def test_mistakes_are_explained() -> None:
             OUTBOX.send(database, {}, key=7)
         with pytest.raises(TypeError, match=r"id.*NoneType"):
             record_once(database, None)
+    with pytest.raises(ValueError, match=r"concurrency.*0"):
+        OUTBOX.relay(client, "default", concurrency=0)
     with pytest.raises(ValueError, match=r"attempts.*0"):
         OUTBOX.relay(client, "default", attempts=0)
     with pytest.raises(TypeError, match="<lambda>"):

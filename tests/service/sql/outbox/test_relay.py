@@ -3,122 +3,84 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import sqlite3
 import time
-import uuid
-from collections.abc import Awaitable, Callable, Iterator
 from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, fence
-from quorate.service.client.async_client import store_of
+from quorate import fence
 from quorate.service.sql.outbox.relay import Relay
-from quorate.service.sql.status import OutboxStatus, read_statuses
-from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox, record_once
-from quorate.testing import World, run_seed, start_service
-from service.mistakes.table import Immediate
+from quorate.service.sql.outbox.schema import now_ms
+from quorate.service.sql.status import OutboxStatus
+from quorate.sql import OutboxMessage, record_once
+from quorate.testing import World
 from service.patches import patched
-from service.sql.outbox.promises import MUTANTS, Promise, always, broken_promises
+from service.sql.outbox.promises import (
+    MUTANTS,
+    REPEATING,
+    Call,
+    Promise,
+    always,
+    broken_promises,
+    broken_schedules,
+)
+from service.sql.outbox.shop import OUTBOX, Shop, simulate
 
 pytestmark = pytest.mark.slow
-
-OUTBOX = Outbox("orders")
-Handler = Callable[[OutboxMessage], Awaitable[None]]
-
-
-class Shop:
-    """A database in memory, a store, and hosts that relay."""
-
-    def __init__(self, world: World, uri: str, database: sqlite3.Connection) -> None:
-        self._world = world
-        self._uri = uri
-        self.database = database
-        self.endpoints = start_service(world, ["n1"])
-
-    def send(self, payload: object, key: str | None = None) -> str:
-        with self.database:
-            return OUTBOX.send(self.database, payload, key=key)
-
-    def relay(self, host: str, handler: Handler, **options: Any) -> None:
-        async def connect() -> sqlite3.Connection:
-            return sqlite3.connect(self._uri, uri=True, factory=Immediate)
-
-        async def program() -> None:
-            client = AsyncClient(self.endpoints)
-            OUTBOX.relay(client, connect, ttl=1, **options)(handler)
-            await client.run()
-
-        self._world.host(host).run(program)
-
-    async def statuses(self) -> Any:
-        async with AsyncClient(self.endpoints) as client:
-            return await read_statuses(store_of(client))
-
-
-@contextlib.contextmanager
-def open_shop(world: World, uri: str) -> Iterator[Shop]:
-    with contextlib.closing(sqlite3.connect(uri, uri=True)) as database:
-        create_outbox(database)
-        create_inbox(database)
-        yield Shop(world, uri, database)
-
-
-@pytest.fixture
-def simulate() -> Any:
-    def run(scenario: Any, seed: int = 0) -> Any:
-        uri = f"file:{uuid.uuid4()}?mode=memory&cache=shared"
-
-        async def in_shop(world: World) -> Any:
-            with open_shop(world, uri) as shop:
-                return await scenario(world, shop)
-
-        result = run_seed(in_shop, seed)
-        assert result.error is None, result.error
-        return result.result
-
-    return run
 
 
 async def under_faults(world: World, shop: Shop) -> set[Promise]:
     effects = []
+    calls = []
 
     async def receive(message: OutboxMessage) -> None:
         await asyncio.sleep(0.02)
         if world.draw.random() < 0.1:
             raise ConnectionError("the request was lost")
         with shop.database:
-            if record_once(shop.database, message.id):
+            if message.scheduled is not None:
+                scheduled = round(message.scheduled.timestamp() * 1000)
+                calls.append(Call(message.id, message.key, scheduled, now_ms()))
+            elif record_once(shop.database, message.id):
                 effects.append(message.id)
         await asyncio.sleep(0.02)
         if world.draw.random() < 0.1:
             raise TimeoutError("the answer was lost")
 
+    concurrency = world.draw.choice([1, 4])
     for host in "ab":
-        shop.relay(host, receive, backoff=0.2)
+        shop.relay(host, receive, backoff=0.2, concurrency=concurrency)
     world.random_faults(["a", "b", "n1"], for_s=10, kinds=["crash", "pause", "isolation"])
-    sent = []
-    for _ in range(100):
+    shop.send({}, REPEATING, repeat=0.5, catch_up=1000, name="tick")
+    sent, delayed = [], {}
+    for number in range(100):
         key = world.draw.choice("xyz")
         sent.append((shop.send({}, key), key))
+        if number % 3 == 0:
+            delay_ms = world.draw.randrange(3000)
+            delayed[shop.send({}, key, delay=delay_ms / 1000)] = now_ms() + delay_ms
         await asyncio.sleep(0.1)
+    await asyncio.sleep(3)
+    end_ms = now_ms()
     for _ in range(600):
-        if not shop.database.execute("SELECT 1 FROM quorate_outbox").fetchall():
-            break
+        if any(call.key == REPEATING and call.scheduled > end_ms for call in calls):
+            with shop.database:
+                OUTBOX.cancel(shop.database, "tick")
+            if not shop.database.execute("SELECT 1 FROM quorate_outbox").fetchall():
+                break
         await asyncio.sleep(0.5)
-    return broken_promises(sent, effects)
+    return broken_promises(sent, effects) | broken_schedules(delayed, 500, calls)
 
 
-def test_the_promises_hold_under_faults_of_relays_and_store(simulate: Any, seeds: Any) -> None:
+def test_the_promises_hold_under_faults_of_relays_and_store(seeds: Any) -> None:
     for seed in range(seeds(3)):
         assert simulate(under_faults, seed) == set(), seed
 
 
 @pytest.mark.parametrize("name", [name for name in MUTANTS if name != "no-lock-on-keys"])
-def test_seeds_detect_a_missing_guard(name: str, simulate: Any) -> None:
+def test_seeds_detect_a_missing_guard(name: str) -> None:
     """SQLite has one writer at a time, so test_outbox.py has the mutant without the lock."""
     with patched(MUTANTS[name].patch):
         assert any(MUTANTS[name].breaks in simulate(under_faults, seed) for seed in range(5))
@@ -128,7 +90,7 @@ def test_seeds_detect_a_missing_guard(name: str, simulate: Any) -> None:
     ("mend", "then"), [(OUTBOX.requeue, ["bad", "next"]), (OUTBOX.discard, ["next"])]
 )
 def test_a_failing_message_backs_off_dies_and_holds_back_only_its_key(
-    mend: Any, then: list[str], simulate: Any
+    mend: Any, then: list[str]
 ) -> None:
     async def scenario(_: World, shop: Shop) -> None:
         failures: list[float] = []
@@ -167,7 +129,7 @@ def test_a_failing_message_backs_off_dies_and_holds_back_only_its_key(
     simulate(scenario)
 
 
-def test_the_status_shows_a_message_on_which_the_function_hangs(simulate: Any) -> None:
+def test_the_status_shows_a_message_on_which_the_function_hangs() -> None:
     async def scenario(_: World, shop: Shop) -> None:
         async def hang(_: OutboxMessage) -> None:
             await asyncio.Event().wait()
@@ -193,7 +155,52 @@ async def count_dead_after_takeover(_: World, shop: Shop) -> int:
     return len(OUTBOX.dead(shop.database))
 
 
-def test_a_former_relay_cannot_give_up_on_a_message(simulate: Any) -> None:
+def test_a_former_relay_cannot_give_up_on_a_message() -> None:
     assert simulate(count_dead_after_takeover) == 0
     with mock.patch.object(Relay, "_fence", always):
         assert simulate(count_dead_after_takeover) == 1
+
+
+def test_keys_are_delivered_concurrently_and_each_in_order() -> None:
+    async def scenario(_: World, shop: Shop) -> None:
+        running, peaks, delivered = set(), [], []
+
+        async def receive(message: OutboxMessage) -> None:
+            assert message.key not in running
+            running.add(message.key)
+            peaks.append(len(running))
+            await asyncio.sleep(3600 if message.key == "hangs" else 0.1)
+            running.remove(message.key)
+            delivered.append((message.key, message.payload))
+
+        for number in range(150):  # more than a batch, ahead of all others
+            shop.send(number, "hangs")
+        sent = [(str(key), number) for key in range(20) for number in range(5)]
+        for key, number in sent:
+            shop.send(number, key)
+        shop.relay("a", receive, concurrency=8, attempts=1)
+        await asyncio.sleep(5)  # one at a time would take 10 s
+        assert sorted(delivered, key=lambda each: int(each[0])) == sent
+        assert max(peaks) == 8
+
+    simulate(scenario)
+
+
+def test_a_relay_that_stops_gracefully_leaves_no_claim_and_no_duplicate() -> None:
+    async def scenario(_: World, shop: Shop) -> None:
+        delivered = []
+
+        async def receive(message: OutboxMessage) -> None:
+            await asyncio.sleep(0.05)
+            delivered.append(message.payload)
+
+        for number in range(200):
+            shop.send(number, str(number % 5))
+        async with shop.client(receive, concurrency=3).lifespan():
+            while len(delivered) < 50:
+                await asyncio.sleep(0.01)
+        left = shop.database.execute("SELECT payload, due FROM quorate_outbox").fetchall()
+        assert {due for _, due in left} == {0}
+        assert sorted([*delivered, *(int(payload) for payload, _ in left)]) == list(range(200))
+
+    simulate(scenario)

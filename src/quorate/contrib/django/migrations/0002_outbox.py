@@ -6,7 +6,7 @@ from django.db import migrations
 
 from quorate.service.sql.outbox.inbox import create_inbox
 from quorate.service.sql.outbox.outbox import create_outbox
-from quorate.service.sql.outbox.schema import INBOX, KEYS, MESSAGES
+from quorate.service.sql.outbox.schema import INBOX, KEYS, MESSAGES, SCHEDULED
 
 
 def _create(_: Any, editor: Any) -> None:
@@ -15,8 +15,8 @@ def _create(_: Any, editor: Any) -> None:
 
 
 def _drop(_: Any, editor: Any) -> None:
-    for table in (MESSAGES, KEYS, INBOX):
-        editor.execute(f"DROP TABLE {table}")
+    for table in (MESSAGES, SCHEDULED, KEYS, INBOX):
+        editor.execute(f"DROP TABLE IF EXISTS {table}")
 
 
 class Migration(migrations.Migration):

@@ -210,6 +210,8 @@ _MISSING_TABLE = re.compile(
 _TABLE_CREATORS = {
     "quorate_fence": "quorate.create_fence()",
     "quorate_outbox": "quorate.sql.create_outbox()",
+    "quorate_outbox_key": "quorate.sql.create_outbox()",
+    "quorate_outbox_scheduled": "quorate.sql.create_outbox()",
     "quorate_inbox": "quorate.sql.create_inbox()",
 }
 

@@ -4,8 +4,11 @@ A program cannot atomically commit a transaction and also send a message: it may
 two. So it inserts the message into a table as part of the transaction, and a relay delivers it.
 
 - `outbox` is the public API for senders and operators, and `inbox` the one for receivers.
-- `relay` is the singleton job that delivers messages, on its own `relay_connection`.
-- `table` has the statements on the message table, and `schema` creates the tables.
+- `relay` is the singleton job that claims messages and records the results, on its own
+  `relay_connection`. Its `worker_pool` calls the handler, and `isolation` decides which messages
+  must be delivered alone after a crash.
+- `table` has the statements on the messages that are due, and `scheduled` those on the messages
+  that wait for their `timing`. `message` has their types, and `schema` creates the tables.
 
 Invariants:
 
@@ -15,4 +18,8 @@ Invariants:
 3. The messages of a key are numbered in commit order, because senders lock the key. A message is
    delivered only after all earlier ones of its key have been delivered or discarded.
 4. The relay writes only behind a fence, so a former relay cannot change its successor's rows.
+5. A scheduled message enters the message table only when it is due by the database's clock, in the
+   transaction that deletes its schedule or advances it to the next time.
+6. A message is marked as claimed before it is delivered, so a relay's successor knows which
+   messages may have killed it.
 """

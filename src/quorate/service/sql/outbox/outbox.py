@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, TypeVar, overload
-
-import msgspec
 
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import Duration, seconds
@@ -19,8 +18,19 @@ from quorate.service.sql.connection import (
     resolve,
 )
 from quorate.service.sql.fence import create_fence
-from quorate.service.sql.outbox.schema import KEYS, MESSAGES, create_table, now_ms
-from quorate.service.sql.outbox.table import MessageTable, OutboxMessage
+from quorate.service.sql.outbox.message import Content, OutboxMessage
+from quorate.service.sql.outbox.scheduled import ScheduledTable
+from quorate.service.sql.outbox.schema import (
+    KEYS,
+    MESSAGES,
+    SCHEDULED,
+    add_columns,
+    create_table,
+    explaining_outdated_tables,
+    now_ms,
+)
+from quorate.service.sql.outbox.table import MessageTable
+from quorate.service.sql.outbox.timing import MessageTiming, check_name
 from quorate.service.sql.sources import Source, check_source, connector
 
 if TYPE_CHECKING:
@@ -67,19 +77,73 @@ class Outbox:
         self.name = name
 
     @overload
-    def send(self, connection: Blocking, payload: Any, *, key: str | None = None) -> str: ...
+    def send(
+        self,
+        connection: Blocking,
+        payload: Any,
+        *,
+        key: str | None = None,
+        headers: Mapping[str, str] | None = None,
+        delay: Duration | None = None,
+        at: datetime | None = None,
+        repeat: str | Duration | None = None,
+        tz: str = "UTC",
+        catch_up: int = 1,
+        name: str | None = None,
+    ) -> str: ...
     @overload
     def send(
-        self, connection: Asynchronous, payload: Any, *, key: str | None = None
+        self,
+        connection: Asynchronous,
+        payload: Any,
+        *,
+        key: str | None = None,
+        headers: Mapping[str, str] | None = None,
+        delay: Duration | None = None,
+        at: datetime | None = None,
+        repeat: str | Duration | None = None,
+        tz: str = "UTC",
+        catch_up: int = 1,
+        name: str | None = None,
     ) -> Awaited[str]: ...
     @overload
-    def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any: ...
-    def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any:
+    def send(
+        self,
+        connection: Any,
+        payload: Any,
+        *,
+        key: str | None = None,
+        headers: Mapping[str, str] | None = None,
+        delay: Duration | None = None,
+        at: datetime | None = None,
+        repeat: str | Duration | None = None,
+        tz: str = "UTC",
+        catch_up: int = 1,
+        name: str | None = None,
+    ) -> Any: ...
+    def send(
+        self,
+        connection: Any,
+        payload: Any,
+        *,
+        key: str | None = None,
+        headers: Mapping[str, str] | None = None,
+        delay: Duration | None = None,
+        at: datetime | None = None,
+        repeat: str | Duration | None = None,
+        tz: str = "UTC",
+        catch_up: int = 1,
+        name: str | None = None,
+    ) -> Any:
         """Add a message to the current transaction. This works even if the store is unreachable.
 
         Messages with the same key are delivered in the order in which their transactions commit,
         and within a transaction in the order in which they were sent. To ensure this, the call
         locks the key until the transaction ends, as an update locks a row.
+
+        With `delay`, `at` or `repeat`, the message is scheduled. It is delivered no earlier than
+        its time, by the database's clock. Until then it delays no other message and locks no key;
+        then it takes its place behind the messages with its key that are already waiting.
 
         Args:
             connection: The connection or session of the transaction.
@@ -87,26 +151,109 @@ class Outbox:
                 and decimals, which arrive as dictionaries and strings.
             key: The ordering key, such as the id of the order that the message is about. A message
                 without a key may be delivered in any order.
+            headers: Metadata for the handler and for hooks, such as the context of a trace.
+            delay: Seconds from this call until the message is due.
+            at: The time at which the message is due. It must have a time zone.
+            repeat: A cron expression as for `Client.cron`, or an interval in seconds as for
+                `Client.every`. The message is delivered at each time of that schedule, beginning
+                at `delay` or `at` if one is given. Each time has its own id. Requires `name`.
+            tz: The time zone of a cron expression, such as "Europe/Berlin".
+            catch_up: If several times of `repeat` have passed, for example because no relay was
+                running, how many of the latest are delivered. At most 1,000.
+            name: The name by which a scheduled message is replaced or cancelled. If the outbox has
+                a scheduled message with this name, this one replaces it.
 
         Returns:
-            The id of the message.
+            The id of the message; with `repeat`, the id for its next time.
 
         Raises:
-            UsageError: If the connection is not in a transaction. Nothing was sent.
-            InvalidType: If `key` is not a string or None, or the driver is not supported.
+            UsageError: If the connection is not in a transaction, or the tables need an upgrade by
+                `create_outbox`. Nothing was sent.
+            InvalidType: If an argument has the wrong type, or the driver is not supported.
+            InvalidValue: If a time or a schedule is invalid, or the options contradict each other.
             TypeError: If the payload cannot be encoded.
+
+        Example:
+            >>> import sqlite3, quorate.sql
+            >>> database = sqlite3.connect("shop.db")
+            >>> quorate.sql.create_outbox(database)
+            >>> outbox = quorate.sql.Outbox("mail")
+            >>> with database:
+            ...     id = outbox.send(database, {"survey": 7}, delay=3600)
+            ...     id = outbox.send(database, {"digest": 7}, repeat="0 9 * * mon", name="digest-7")
+            >>> with database:
+            ...     outbox.cancel(database, "digest-7")
+            True
+            >>> database.close()
         """
-        if not isinstance(key, str | None):
-            raise InvalidType(f"key must be str or None, got {type(key).__name__}")
-        encoded = msgspec.json.encode(payload).decode()
+        content = Content.encode(payload, key, headers)
+        timing = MessageTiming.parse(delay, at, repeat, tz, catch_up, name)
         sql = adapt(connection)
-        return sql.run(MessageTable(sql, self.name).insert(encoded, key))
+        if timing is None:
+            return _run(sql, lambda: MessageTable(sql, self.name).insert(content))
+        return _run(sql, lambda: ScheduledTable(sql, self.name).insert(content, timing))
+
+    @overload
+    def cancel(self, connection: Blocking, name: str) -> bool: ...
+    @overload
+    def cancel(self, connection: Asynchronous, name: str) -> Awaited[bool]: ...
+    @overload
+    def cancel(self, connection: Any, name: str) -> Any: ...
+    def cancel(self, connection: Any, name: str) -> Any:
+        """Cancel a scheduled message, as part of the current transaction.
+
+        After the commit, a repeating message is no longer delivered or retried, except for
+        deliveries that the relay has already taken up. A message that does not repeat can be
+        cancelled only until the relay has found it due.
+
+        Args:
+            connection: The connection or session of the transaction. You must commit afterwards.
+            name: The name that was passed to `send`.
+
+        Returns:
+            Whether there was a scheduled message with this name. If so, and it does not repeat, it
+            will never be delivered.
+
+        Raises:
+            UsageError: If the tables need an upgrade by `create_outbox`.
+            InvalidType: If `name` is not a string, or the driver is not supported.
+            InvalidValue: If `name` is empty.
+        """
+        check_name(name)
+        sql = adapt(connection)
+        return _run(sql, lambda: ScheduledTable(sql, self.name).cancel(name))
+
+    @overload
+    def scheduled(self, connection: Blocking, *, limit: int = 1000) -> list[OutboxMessage]: ...
+    @overload
+    def scheduled(
+        self, connection: Asynchronous, *, limit: int = 1000
+    ) -> Awaited[list[OutboxMessage]]: ...
+    @overload
+    def scheduled(self, connection: Any, *, limit: int = 1000) -> Any: ...
+    def scheduled(self, connection: Any, *, limit: int = 1000) -> Any:
+        """List the messages that wait for their time, including the repeating ones.
+
+        Args:
+            connection: A connection to the database of the outbox.
+            limit: The maximum number of messages to return.
+
+        Returns:
+            A list of `OutboxMessage`, earliest first. A repeating one appears with its next time.
+
+        Raises:
+            UsageError: If the tables need an upgrade by `create_outbox`.
+            InvalidType: If the driver or the database is not supported.
+        """
+        sql = adapt(connection)
+        return _run(sql, lambda: ScheduledTable(sql, self.name).messages(limit))
 
     def relay(
         self,
         client: Client | AsyncClient,
         database: Source,
         *,
+        concurrency: int = 1,
         attempts: int = 20,
         backoff: Duration = 1.0,
         poll: Duration = 0.2,
@@ -125,9 +272,12 @@ class Outbox:
             database: A URL, a Django alias, a SQLAlchemy engine, or a function that returns a new
                 connection. An `async def` handler needs a URL, or an asynchronous engine or
                 function. A plain `def` handler runs in a thread, and needs a blocking one.
-            attempts: The number of exceptions from the handler after which a message is dead. A
-                dead message stays in the outbox, and blocks later messages with its key, until you
-                call `requeue` or `discard`.
+            concurrency: The maximum number of messages that are delivered at the same time, each in
+                its own thread or task. Messages with the same key are delivered one at a time.
+            attempts: The number of failed deliveries after which a message is dead. A delivery
+                fails if the handler raises, or if it kills the process. A dead message stays in the
+                outbox, and blocks later messages with its key, until you call `requeue` or
+                `discard`.
             backoff: The maximum delay in seconds before the first retry. The delay then doubles, up
                 to five minutes.
             poll: The polling interval in seconds while no message is due.
@@ -150,6 +300,10 @@ class Outbox:
         from quorate.service.sql.outbox.relay import Relay, RelaySpec
 
         check_source(database)
+        if not isinstance(concurrency, int):
+            raise InvalidType(f"concurrency must be int, got {type(concurrency).__name__}")
+        if concurrency < 1:
+            raise InvalidValue(f"concurrency must be at least 1, got {concurrency}")
         if attempts < 1:
             raise InvalidValue(f"attempts must be at least 1, got {attempts}")
         if seconds(backoff) < 0:
@@ -167,6 +321,7 @@ class Outbox:
                 connect=connector(database, is_async=is_async, use_pool=True),
                 is_async=is_async,
                 function=function,
+                concurrency=concurrency,
                 attempts=attempts,
                 backoff_s=seconds(backoff),
                 poll_s=seconds(poll),
@@ -204,7 +359,7 @@ class Outbox:
             InvalidType: If the driver or the database is not supported.
         """
         sql = adapt(connection)
-        return sql.run(MessageTable(sql, self.name).dead(limit))
+        return _run(sql, lambda: MessageTable(sql, self.name).dead(limit))
 
     @overload
     def requeue(self, connection: Blocking, id: str) -> bool: ...
@@ -260,6 +415,8 @@ def create_outbox(connection: Any) -> Any: ...
 def create_outbox(connection: Any) -> Any:
     """Create the tables for outboxes and for `fence`, if missing. You must commit afterwards.
 
+    Tables of an earlier version are upgraded, and keep their messages.
+
     Args:
         connection: Any connection that `fence` accepts.
 
@@ -305,3 +462,15 @@ async def _create_tables(sql: SqlConnection, connection: Any) -> None:
     await resolve(create_fence(connection))
     await create_table(sql, MESSAGES)
     await create_table(sql, KEYS)
+    await add_columns(sql)
+    await create_table(sql, SCHEDULED)  # last, so that a relay that finds it has all it needs
+
+
+def _run(sql: SqlConnection, work: Callable[[], Awaited[Any]]) -> Any:
+    """Like `sql.run`, for work that needs the current layout of the tables."""
+
+    async def outbox_call() -> Any:
+        with explaining_outdated_tables():
+            return await work()
+
+    return sql.run(outbox_call())

@@ -1,7 +1,8 @@
 """The relay: the singleton job that delivers the messages of an outbox to the user's handler.
 
-The relay reads a batch, delivers it outside any transaction, and then records the results in a
-fenced transaction. A handler that hangs therefore holds none of the relay's database locks.
+In one fenced transaction, the relay records the results of finished deliveries, enqueues the
+scheduled messages that are due, and claims more messages. A worker pool delivers those outside any
+transaction. A handler that hangs therefore holds none of the relay's database locks.
 
 Ordering does not depend on there being only one relay. Every relay, even a former one that has just
 resumed from a pause, delivers a message only after all earlier ones with its key were delivered.
@@ -10,41 +11,50 @@ resumed from a pause, delivers a message only after all earlier ones with its ke
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import inspect
 import logging
 import math
 import time
 import zlib
-from collections.abc import Callable
-from dataclasses import dataclass, field
-from typing import NamedTuple
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
 from quorate._util.backoff import Backoff
-from quorate.errors import InvalidType, UsageError
+from quorate.errors import UsageError
 from quorate.service.client.core import ClientCore
 from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.hooks import Hooks
-from quorate.service.client.jobs.invocation import JobInvocation, describe, entered
+from quorate.service.client.jobs.invocation import JobInvocation, describe
 from quorate.service.sql.connection import resolve
+from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.fence import TABLE, claim, fence
+from quorate.service.sql.outbox.isolation import Isolation, is_to_blame
+from quorate.service.sql.outbox.message import OutboxMessage
 from quorate.service.sql.outbox.relay_connection import RelayConnection
+from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.schema import now_ms
-from quorate.service.sql.outbox.table import NEVER, MessageTable, OutboxMessage
+from quorate.service.sql.outbox.table import NEVER, Claim, MessageRow, MessageTable
+from quorate.service.sql.outbox.worker_pool import (
+    BATCH_MAX,
+    Results,
+    TaskWorkerPool,
+    ThreadWorkerPool,
+    run_blocking,
+)
 from quorate.service.sql.sources import Connect
 from quorate.service.sql.status import OutboxStatus, StatusPublisher
 
 log = logging.getLogger("quorate")
 
-BATCH_MAX = 100
-BATCH_MAX_S = 1.0
-"""The time after which a batch is cut short, so that a crash causes few duplicate deliveries."""
 BACKOFF_MAX_S = 300.0
 STATUS_INTERVAL_S = 1.0
+STOP_CHECK_S = 0.2
 ERROR_LENGTH_MAX = 1000
+CRASHED = (
+    "the relay stopped during the delivery; the handler may have killed or blocked its process"
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,33 +64,13 @@ class RelaySpec:
     name: str
     connect: Connect
     function: Callable[[OutboxMessage], object]
+    concurrency: int
     attempts: int
     backoff_s: float
     poll_s: float
     ttl_s: float
     is_async: bool
     """Whether the relay runs on the event loop, and not in a thread."""
-
-
-class Failure(NamedTuple):
-    """A delivery that raised an exception, and the time at which the message is due again."""
-
-    message: OutboxMessage
-    error: str
-    due: int
-
-
-@dataclass
-class Results:
-    """The outcome of a batch."""
-
-    delivered: list[OutboxMessage] = field(default_factory=list)
-    failed: list[Failure] = field(default_factory=list)
-
-    def holds_back(self, message: OutboxMessage) -> bool:
-        """Return whether an earlier message with the same key has failed in this batch."""
-        failed_keys = (failure.message.key for failure in self.failed)
-        return message.key is not None and message.key in failed_keys
 
 
 class Relay:
@@ -93,7 +83,10 @@ class Relay:
     def __init__(self, spec: RelaySpec, run: SingletonRun, hooks: Hooks) -> None:
         self._spec = spec
         self._run = run
-        self._hooks = hooks
+        kind = TaskWorkerPool if spec.is_async else ThreadWorkerPool
+        self._pool = kind(spec.function, spec.concurrency, run, hooks)
+        self._isolation = Isolation(spec.ttl_s)
+        self._next_enqueue_s = -math.inf
         self._status: OutboxStatus | None = None
         self._counted_s = -math.inf
         self._retrying: dict[str, str] = {}  # the id and the latest error of each such message
@@ -102,6 +95,7 @@ class Relay:
         """Deliver messages and publish the status until the singleton should stop."""
         self._progress = store.health.indicator(f"outbox {self._spec.name!r}")
         self._deliveries = store.health.indicator(f"outbox {self._spec.name!r}")
+        self._handler = store.health.indicator(f"outbox {self._spec.name!r}")
         publishing = asyncio.create_task(self._publish(StatusPublisher(store)))
         try:
             if self._spec.is_async:
@@ -115,6 +109,7 @@ class Relay:
     def _close_indicators(self) -> None:
         self._progress.close()
         self._deliveries.close()
+        self._handler.close()
 
     async def _publish(self, publisher: StatusPublisher) -> None:
         while True:
@@ -124,8 +119,7 @@ class Relay:
 
     def _work_in_thread(self) -> None:
         try:
-            with contextlib.suppress(StopIteration):
-                self._work().send(None)
+            run_blocking(self._work)
         finally:
             self._close_indicators()  # the thread may outlive `serve`
 
@@ -134,23 +128,127 @@ class Relay:
         self._expect_response()
         opening = RelayConnection.open(spec.connect, is_async=spec.is_async, idle_s=spec.ttl_s)
         async with opening as connection:
-            table = MessageTable(connection.sql, spec.name)
+            self._table = MessageTable(connection.sql, spec.name)
+            self._scheduled = ScheduledTable(connection.sql, spec.name)
             async with connection.transaction():
                 await self._fence(connection)
                 await self._claim_outbox(connection)
-            while not self._run.should_stop:
-                self._expect_response()
-                async with connection.transaction():
-                    batch = await table.due(BATCH_MAX)
-                    await self._count(table, batch)
-                if not batch:
-                    await self._wait_for_next_poll()
-                    continue
-                results = await self._deliver(batch)
-                self._expect_response()
-                async with connection.transaction():
-                    await self._fence(connection)
-                    await self._record(table, results)
+                await self._scheduled.has_due()  # so that outdated tables are reported as missing
+                await self._recover_claims()
+            try:
+                while not self._is_done():
+                    self._expect_response()
+                    self._report_slow_handler()
+                    if not await self._iterate(connection) and not self._is_done():
+                        await self._wait()
+            except (Exception, asyncio.CancelledError):
+                self._progress.close()
+                await self._pool.close(spec.ttl_s)
+                raise
+            await self._pool.close(spec.ttl_s)
+
+    def _is_done(self) -> bool:
+        """A relay that stops leaves no claims behind, which would look like a crash."""
+        return self._run.should_stop and self._isolation.is_idle
+
+    async def _iterate(self, connection: RelayConnection) -> bool:
+        """Do what there is to do in the database. Return whether there may be more at once."""
+        self._pool.reset_wakeup()
+        is_busy = not self._pool.demand() and not self._run.should_stop
+        if is_busy and connection.sql.dialect is Dialect.SQLITE:
+            # SQLite has one writer at a time, and the handler may be using the same file.
+            return False
+        results = self._pool.take_results()
+        if not results:
+            async with connection.transaction():  # an idle relay only reads
+                has_work = await self._has_work()
+                await self._count(has_news=False)
+            if not has_work:
+                return False
+        async with connection.transaction():
+            await self._fence(connection)
+            await self._record(results)
+            has_enqueued = await self._enqueue_scheduled()
+            due = await self._admissible()
+            messages = await self._claim(due)
+            await self._count(has_news=bool(messages))
+        self._pool.submit(messages)
+        return has_enqueued or bool(due and self._pool.demand())
+
+    async def _has_work(self) -> bool:
+        if self._run.should_stop:
+            return False
+        if await self._scheduled.has_due():
+            self._next_enqueue_s = -math.inf
+            return True
+        return bool(await self._admissible())
+
+    async def _enqueue_scheduled(self) -> bool:
+        """Enqueue scheduled messages, once per poll. Return whether more may be due."""
+        if self._run.should_stop or time.monotonic() < self._next_enqueue_s:
+            return False
+        if await self._scheduled.enqueue_due(BATCH_MAX) >= BATCH_MAX:
+            return True
+        self._next_enqueue_s = time.monotonic() + self._spec.poll_s
+        return False
+
+    async def _admissible(self) -> Sequence[MessageRow]:
+        limit = 0 if self._run.should_stop else self._pool.demand()
+        return self._isolation.admissible(await self._table.due_entries(limit)) if limit else []
+
+    async def _claim(self, due: Sequence[MessageRow]) -> list[OutboxMessage]:
+        """Claim messages and return them, but delete those of a cancelled repetition."""
+        entries = []
+        for entry in due:
+            name = entry.message.name
+            if name is None or await self._scheduled.is_repeating(name):
+                entries.append(entry)
+            else:
+                self._retrying.pop(entry.message.id, None)
+                await self._table.delete([entry.message.id])
+        if entries:
+            if self._isolation.alone is not None:
+                await self._table.claim([self._isolation.alone], Claim.SHARED)
+            ids = [entry.message.id for entry in entries]
+            await self._table.claim(ids, self._isolation.add(entries))
+        return [entry.message for entry in entries]
+
+    async def _recover_claims(self) -> None:
+        """Release the messages that a former relay had claimed when it stopped."""
+        suspects = []
+        for entry in await self._table.claimed():
+            if is_to_blame(entry):
+                await self._record_failure(entry.message, CRASHED, crashes=entry.crashes + 1)
+            else:
+                suspects.append(entry.message.id)
+        await self._table.note_crash(suspects)
+        if suspects:
+            log.warning(
+                "outbox %r: the previous relay stopped with %d message(s) in flight; "
+                "they are delivered again, one at a time",
+                *(self._spec.name, len(suspects)),
+            )
+
+    async def _wait(self) -> None:
+        """Wait for the next poll, for a worker that needs work, or for the request to stop."""
+        poll_s = self._spec.poll_s
+        is_idle = self._isolation.is_idle
+        deadline = time.monotonic() + (poll_s if is_idle else min(poll_s, STATUS_INTERVAL_S))
+        for _ in range(math.ceil((deadline - time.monotonic()) / STOP_CHECK_S) or 1):
+            timeout_s = min(deadline - time.monotonic(), STOP_CHECK_S)
+            if await self._pool.wait(timeout_s) or self._run.should_stop:
+                return
+
+    def _report_slow_handler(self) -> None:
+        delivery = self._pool.oldest_delivery()
+        if delivery is None or time.monotonic() < delivery.started_s + STALL_S:
+            return self._handler.recover()
+        others = "all other messages" if self._spec.concurrency == 1 else "its key and a worker"
+        self._handler.report(
+            HealthReason.RUN_OVERDUE,
+            f"the handler of message {delivery.message.id} is blocking {others}",
+            "give the handler's requests a timeout",
+        )
 
     def _expect_response(self) -> None:
         self._progress.expect_progress(
@@ -169,7 +267,7 @@ class Relay:
             remedy = "check the handler and the receiver"
         elif status.dead:
             cause = f"{status.dead} message(s) are dead after their last attempt"
-            remedy = "list them with Outbox.dead(), and then requeue or discard them"
+            remedy = "list them with `quorate outbox list` or Outbox.dead(), and retry or drop them"
         else:
             return self._deliveries.recover()
         self._deliveries.report(HealthReason.DELIVERY_FAILING, cause, remedy)
@@ -197,75 +295,43 @@ class Relay:
                 f"FROM {TABLE} WHERE name = '{row}'`"
             )
 
-    async def _count(self, table: MessageTable, batch: list[OutboxMessage]) -> None:
+    async def _count(self, *, has_news: bool) -> None:
         # Count again before delivering if the last count was 0. Otherwise a handler that hangs
-        # would leave a published status that says nothing is waiting.
-        is_outdated = batch and self._status is not None and not self._status.backlog
+        # could leave a published status that says nothing is waiting.
+        is_outdated = has_news and self._status is not None and not self._status.backlog
         if is_outdated or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
-            self._status = await table.status()
+            self._status = await self._table.status()
             self._counted_s = time.monotonic()
             self._report_deliveries(self._status)
 
-    async def _wait_for_next_poll(self) -> None:
-        if self._spec.is_async:
-            await asyncio.sleep(self._spec.poll_s)
-        else:
-            self._run.sleep(self._spec.poll_s)
+    async def _record(self, results: Results) -> None:
+        for message in results.delivered:
+            self._retrying.pop(message.id, None)
+        await self._table.delete([message.id for message in results.delivered])
+        await self._table.release([message.id for message in results.released])
+        for message, error in results.failed:
+            await self._record_failure(message, describe(error), error)
+        for message in *results.delivered, *results.released, *(each for each, _ in results.failed):
+            self._isolation.remove(message.id)
 
-    async def _deliver(self, batch: list[OutboxMessage]) -> Results:
-        results = Results()
-        with entered(() if self._spec.is_async else self._hooks.thread_wrappers):
-            deadline = time.monotonic() + BATCH_MAX_S
-            for message in batch:
-                if self._run.should_stop or time.monotonic() > deadline:
-                    break
-                if results.holds_back(message):
-                    continue
-                try:
-                    with entered(self._hooks.wrappers_for(message)):
-                        await self._call(message)
-                except Exception as error:
-                    results.failed.append(self._failure(message, error))
-                else:
-                    results.delivered.append(message)
-        return results
-
-    async def _call(self, message: OutboxMessage) -> None:
-        self._progress.expect_progress(
-            HealthReason.RUN_OVERDUE,
-            f"the handler of message {message.id} is delaying all other messages",
-            "give the handler's requests a timeout",
-        )
-        result = self._spec.function(message)
-        if inspect.isawaitable(result):
-            if not self._spec.is_async:
-                raise InvalidType("handler returned an awaitable; define it with `async def`")
-            await result
-
-    def _failure(self, message: OutboxMessage, error: Exception) -> Failure:
+    async def _record_failure(
+        self,
+        message: OutboxMessage,
+        text: str,
+        error: BaseException | None = None,
+        crashes: int = 0,
+    ) -> None:
         name = self._spec.name
         # PostgreSQL rejects text that contains NUL or lone surrogates.
-        text = describe(error).replace("\0", "").encode(errors="replace").decode()
+        text = text.replace("\0", "").encode(errors="replace").decode()[:ERROR_LENGTH_MAX]
+        self._retrying.pop(message.id, None)
         if message.failures + 1 >= self._spec.attempts:
-            log.error(
-                "outbox %r: message %s is dead after its last attempt",
-                name,
-                message.id,
-                exc_info=error,
-            )
+            template = "outbox %r: message %s is dead after its last attempt: %s"
+            log.error(template, name, message.id, text, exc_info=error)
             due = NEVER
         else:
             log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
             delay_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).delay_s(message.failures)
             due = now_ms() + int(delay_s * 1000)
-        return Failure(message, text[:ERROR_LENGTH_MAX], due)
-
-    async def _record(self, table: MessageTable, results: Results) -> None:
-        for message in results.delivered:
-            self._retrying.pop(message.id, None)
-            await table.delete(message.id)
-        for failure in results.failed:
-            self._retrying.pop(failure.message.id, None)
-            if failure.due != NEVER:
-                self._retrying[failure.message.id] = failure.error
-            await table.postpone(failure.message.id, failure.error, failure.due)
+            self._retrying[message.id] = text
+        await self._table.postpone(message.id, text, due, crashes=crashes)

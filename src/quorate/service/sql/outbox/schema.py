@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import contextlib
+import re
 import time
+from collections.abc import Iterator
 
 from quorate.errors import UsageError
 from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
 
 MESSAGES = "quorate_outbox"
+SCHEDULED = "quorate_outbox_scheduled"
 KEYS = "quorate_outbox_key"
 INBOX = "quorate_inbox"
 
@@ -16,6 +20,13 @@ _SERIAL = {
     Dialect.POSTGRESQL: "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
     Dialect.MYSQL: "BIGINT AUTO_INCREMENT PRIMARY KEY",
     Dialect.SQLITE: "INTEGER PRIMARY KEY AUTOINCREMENT",
+}
+# InnoDB also locks the gap before a row when an upsert finds it by a secondary index, so `slot` is
+# the primary key where it can be. SQLite numbers rows only by their primary key.
+_SLOT = {
+    Dialect.POSTGRESQL: "slot VARCHAR(250) PRIMARY KEY, number BIGINT GENERATED ALWAYS AS IDENTITY",
+    Dialect.MYSQL: "slot VARCHAR(250) PRIMARY KEY, number BIGINT AUTO_INCREMENT UNIQUE",
+    Dialect.SQLITE: "slot VARCHAR(250) NOT NULL UNIQUE, number INTEGER PRIMARY KEY AUTOINCREMENT",
 }
 # Names are stored as `storage_name` encodes them, so that no collation treats two as equal. Times
 # are Unix times in milliseconds. The UNIQUE constraint serves as an index, and is written that way
@@ -34,16 +45,93 @@ _COLUMNS = {
         error {text},
         UNIQUE (outbox, due, number)
     """,
+    SCHEDULED: """
+        {slot},
+        id VARCHAR(36) NOT NULL,
+        outbox VARCHAR(250) NOT NULL,
+        name {text},
+        message_key {text},
+        payload {text} NOT NULL,
+        headers {text},
+        created BIGINT NOT NULL,
+        scheduled BIGINT NOT NULL,
+        due BIGINT NOT NULL,
+        repetition {text},
+        error {text},
+        UNIQUE (outbox, due, number)
+    """,
     KEYS: "name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL",
     INBOX: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
+}
+_ADDED_COLUMNS = {
+    "headers": "{text}",
+    "scheduled": "BIGINT",
+    "repeat_name": "{text}",
+    "crashes": "INTEGER NOT NULL DEFAULT 0",
+}
+"""The columns that the first layout of the message table lacks."""
+_COLUMN_NAMES = {
+    Dialect.POSTGRESQL: "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('{}')",
+    Dialect.MYSQL: "SELECT column_name FROM information_schema.columns "
+    "WHERE table_schema = DATABASE() AND table_name = '{}'",
+    Dialect.SQLITE: "SELECT name FROM pragma_table_info('{}')",
+}
+_OUTDATED = re.compile(
+    rf"(no such column:|no column named|Unknown column) '?({'|'.join(_ADDED_COLUMNS)})\b"
+    rf'|column "({"|".join(_ADDED_COLUMNS)})" .*does not exist'
+    rf"|no such table: {SCHEDULED}|{SCHEDULED}['\"] does(n't| not) exist"
+)
+_CLOCK_MS = {
+    Dialect.POSTGRESQL: "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)",
+    # UNIX_TIMESTAMP(NOW()) would be ambiguous in the hour in which daylight saving time ends.
+    Dialect.MYSQL: "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000",
 }
 
 
 async def create_table(sql: SqlConnection, table: str) -> None:
     """Create one of the tables, unless it exists."""
-    text = "LONGTEXT" if sql.dialect is Dialect.MYSQL else "TEXT"
-    columns = _COLUMNS[table].format(serial=_SERIAL[sql.dialect], text=text)
+    dialect = sql.dialect
+    columns = _COLUMNS[table].format(serial=_SERIAL[dialect], slot=_SLOT[dialect], text=_text(sql))
     await sql.create_table(table, f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
+
+
+async def add_columns(sql: SqlConnection) -> None:
+    """Bring the message table up to the current layout. A table that has it is not locked."""
+
+    async def existing() -> set[str]:
+        return {name for (name,) in await sql.fetch(_COLUMN_NAMES[sql.dialect].format(MESSAGES))}
+
+    # Workers often start together, and all find a column missing. Only PostgreSQL has IF NOT EXISTS
+    # here, and only there would the error abort the transaction.
+    is_postgresql = sql.dialect is Dialect.POSTGRESQL
+    add = f"ALTER TABLE {MESSAGES} ADD COLUMN{' IF NOT EXISTS' if is_postgresql else ''}"
+    present = await existing()
+    for name, kind in _ADDED_COLUMNS.items():
+        if name in present:
+            continue
+        try:
+            await sql.execute(f"{add} {name} {kind.format(text=_text(sql))}")
+        except Exception:
+            if is_postgresql or name not in await existing():
+                raise
+
+
+def _text(sql: SqlConnection) -> str:
+    return "LONGTEXT" if sql.dialect is Dialect.MYSQL else "TEXT"
+
+
+@contextlib.contextmanager
+def explaining_outdated_tables() -> Iterator[None]:
+    """Turn a driver's error about something that `create_outbox` would add into a UsageError."""
+    try:
+        yield
+    except Exception as error:
+        if not _OUTDATED.search(str(error)):
+            raise
+        raise UsageError(
+            "the tables of the outbox are missing or outdated; call quorate.sql.create_outbox(), "
+            "or in Django run `manage.py migrate`. Both keep all messages"
+        ) from error
 
 
 async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:
@@ -61,3 +149,11 @@ async def require_transaction(sql: SqlConnection, table: str, call: str) -> None
 def now_ms() -> int:
     """Return the current Unix time in milliseconds, as the tables store it."""
     return int(time.time() * 1000)
+
+
+async def database_now_ms(sql: SqlConnection) -> int:
+    """Like `now_ms`, by the clock of the database, which all senders and relays share."""
+    if sql.dialect is Dialect.SQLITE:  # it runs in this process
+        return now_ms()
+    [(now,)] = await sql.fetch(_CLOCK_MS[sql.dialect])
+    return int(now)

@@ -1,4 +1,4 @@
-"""The rows of one outbox, and the statements that read and change them.
+"""The messages of one outbox that are due, and the statements that read and change them.
 
 The relay deletes each message after delivery, and always queries for the oldest remaining rows. It
 does not remember a position, because rows are numbered when inserted, not when committed. If sender
@@ -8,43 +8,49 @@ had moved its position past 8 would never deliver 7.
 
 from __future__ import annotations
 
+import enum
 import uuid
-from datetime import UTC, datetime
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from quorate._util.decoding import decode_json
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.sql.connection import Row, SqlConnection
+from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
+from quorate.service.sql.outbox.message import Content, OutboxMessage, StoredMessage
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
 from quorate.service.sql.status import OutboxStatus
 
 NEVER = 2**62
 """The due time of a dead message: one that has used up its delivery attempts."""
+IDS_MAX = 100
+"""The maximum number of ids in one statement."""
 
-_SELECT = f"SELECT id, message_key, payload, created, failures, error FROM {MESSAGES}"
+_COLUMNS = "id, message_key, payload, headers, created, scheduled, repeat_name, error, failures"
 
 
-class OutboxMessage(NamedTuple):
-    """A message from an outbox.
+class Claim(enum.IntEnum):
+    """The value of `due` while a relay has taken a message up.
 
-    Attributes:
-        id: A unique id that is the same in every delivery, for use as an idempotency key.
-        key: The ordering key that was passed to `send`, or None.
-        payload: The value that was sent, decoded from JSON.
-        created: When the message was sent, by the sender's clock.
-        failures: How many deliveries have raised an exception since it was sent or requeued.
-        error: A description of the most recent such exception, or None.
-        outbox: The name of the outbox.
+    These are times in the past, so that a relay of an earlier version still delivers the message.
     """
 
-    id: str
-    key: str | None
-    payload: Any
-    created: datetime
-    failures: int
-    error: str | None
-    outbox: str
+    SHARED = -1
+    ALONE = -2
+    """The relay is delivering no other message."""
+
+
+class MessageRow(NamedTuple):
+    """A message, with the state of its delivery.
+
+    Attributes:
+        message: The message.
+        due: The time of the next attempt, 0 if there has been none, `NEVER`, or a `Claim`.
+        crashes: How many relays in a row have stopped while they had claimed the message.
+    """
+
+    message: OutboxMessage
+    due: int
+    crashes: int
 
 
 class MessageTable:
@@ -57,19 +63,13 @@ class MessageTable:
 
     # For senders.
 
-    async def insert(self, payload: str, key: str | None) -> str:
+    async def insert(self, content: Content) -> str:
         """Add a message, and return its id."""
         await require_transaction(self._sql, MESSAGES, "send")
-        key_name = None
-        if key is not None:
-            key_name = storage_name(f"{self._outbox}/{key}")
+        if key_name := self._key_name(content.key):
             await self._lock_key(key_name)
         id = str(uuid.uuid4())
-        await self._sql.execute(
-            f"INSERT INTO {MESSAGES} (id, outbox, key_name, message_key, payload, created) "
-            "VALUES (?, ?, ?, ?, ?, ?)",
-            *(id, self._outbox, key_name, key, payload, now_ms()),
-        )
+        await self._insert(StoredMessage(id, *content, now_ms(), None, None))
         return id
 
     async def _lock_key(self, key_name: str) -> None:
@@ -84,66 +84,146 @@ class MessageTable:
         now = now_ms()
         await self._sql.execute(upsert, key_name, now, now)
 
+    async def _insert(self, message: StoredMessage) -> None:
+        values = {
+            "id": message.id,
+            "outbox": self._outbox,
+            "key_name": self._key_name(message.key),
+            "message_key": message.key,
+            "payload": message.payload,
+            "created": message.created,
+            "headers": message.headers,
+            "scheduled": message.scheduled,
+            "repeat_name": message.name,
+        }
+        # Without the unused columns, a plain message can be sent before the table is upgraded.
+        used = {column: value for column, value in values.items() if value is not None}
+        insert = f"INSERT INTO {MESSAGES} ({', '.join(used)}) VALUES ({_placeholders(len(used))})"
+        await self._sql.execute(insert, *used.values())
+
+    def _key_name(self, key: str | None) -> str | None:
+        return None if key is None else storage_name(f"{self._outbox}/{key}")
+
     # For the relay.
+
+    async def enqueue(self, message: StoredMessage) -> None:
+        """Add a scheduled message whose time has come, unless it is here already."""
+        # The key is not locked, because a slow sender would then stop the whole relay. The order
+        # between this message and those of uncommitted transactions is undefined anyway.
+        #
+        # The id of a repeating message follows from its name and time. It can be here already if
+        # the database's clock was set back, and the message was then sent again.
+        query = f"SELECT 1 FROM {MESSAGES} WHERE id = ?"
+        if message.name is None or not await self._sql.fetch(query, message.id):
+            await self._insert(message)
 
     async def due(self, limit: int) -> list[OutboxMessage]:
         """Return the oldest messages that can be delivered now, in order."""
+        return [entry.message for entry in await self.due_entries(limit)]
+
+    async def due_entries(self, limit: int) -> list[MessageRow]:
+        """Like `due`, with the state of each message."""
         now = now_ms()
-        rows = await self._sql.fetch(
-            f"{_SELECT} WHERE outbox = ? AND due <= ? AND {self._key_is_free()} "
-            f"ORDER BY number LIMIT {limit}",
-            *(self._outbox, now, self._outbox, now),
-        )
-        return [_message(row, self._name) for row in rows]
+        condition = f"due BETWEEN 0 AND ? AND {self._key_is_free()}"
+        return await self._select(condition, limit, now, self._outbox, now)
 
     def _key_is_free(self) -> str:
-        """Return the SQL condition that no message with the same key awaits a retry or is dead."""
-        held = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND due > ?"
+        """Return the SQL condition that no message of the key is claimed, postponed or dead."""
+        held = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND (due > ? OR due < 0)"
         return f"(key_name IS NULL OR key_name NOT IN ({held} AND key_name IS NOT NULL))"
 
-    async def delete(self, id: str) -> None:
-        """Remove a message that has been delivered."""
-        # One row per statement. For a list of ids, InnoDB might scan the table, and would then wait
-        # for the uncommitted rows of slow senders.
-        await self._sql.execute(f"DELETE FROM {MESSAGES} WHERE id = ?", id)
+    async def claim(self, ids: Sequence[str], claim: Claim) -> None:
+        """Record that the relay is about to deliver these messages."""
+        await self._change(f"UPDATE {MESSAGES} SET due = {claim.value}", ids)
 
-    async def postpone(self, id: str, error: str, due: int) -> None:
+    async def release(self, ids: Sequence[str]) -> None:
+        """Undo the claim of messages that were not passed to the handler."""
+        await self._change(f"UPDATE {MESSAGES} SET due = 0", ids)
+
+    async def claimed(self) -> list[MessageRow]:
+        """Return the messages that a relay has claimed."""
+        return await self._select("due < 0", NEVER)
+
+    async def note_crash(self, ids: Sequence[str]) -> None:
+        """Release messages that a former relay had claimed, and remember that."""
+        await self._change(f"UPDATE {MESSAGES} SET due = 0, crashes = crashes + 1", ids)
+
+    async def delete(self, ids: Sequence[str]) -> None:
+        """Remove messages that have been delivered."""
+        await self._change(f"DELETE FROM {MESSAGES}", ids)
+
+    async def postpone(self, id: str, error: str, due: int, *, crashes: int = 0) -> None:
         """Count a failure, and set the time of the next attempt."""
-        update = f"UPDATE {MESSAGES} SET failures = failures + 1, error = ?, due = ? WHERE id = ?"
-        await self._sql.execute(update, error, due, id)
+        changes = "failures = failures + 1, error = ?, due = ?, crashes = ?"
+        update = f"UPDATE {MESSAGES} SET {changes} WHERE id = ?"
+        await self._sql.execute(update, error, due, crashes, id)
+
+    async def _change(self, change: str, ids: Sequence[str]) -> None:
+        # For a list of ids, InnoDB might scan the table, and would then wait for the uncommitted
+        # rows of slow senders. So it gets one row per statement.
+        size = 1 if self._sql.dialect is Dialect.MYSQL else IDS_MAX
+        for start in range(0, len(ids), size):
+            some = ids[start : start + size]
+            await self._sql.execute(f"{change} WHERE id IN ({_placeholders(len(some))})", *some)
 
     # For operators.
 
     async def status(self) -> OutboxStatus:
-        """Count the messages."""
+        """Count the messages. A scheduled one has been waiting only since its time."""
+        since = "CASE WHEN scheduled > created THEN scheduled ELSE created END"
         [(total, backlog, oldest)] = await self._sql.fetch(
             f"SELECT count(*) AS total, count(CASE WHEN due < {NEVER} THEN 1 END), "
-            f"min(CASE WHEN due < {NEVER} THEN created END) FROM {MESSAGES} WHERE outbox = ?",
+            f"min(CASE WHEN due < {NEVER} THEN {since} END) FROM {MESSAGES} WHERE outbox = ?",
             self._outbox,
         )
         return OutboxStatus(self._name, backlog, oldest and oldest / 1000, total - backlog)
 
+    async def waiting(self, limit: int) -> list[MessageRow]:
+        """Return the oldest messages that are not dead."""
+        return await self._select(f"due < {NEVER}", limit)
+
     async def dead(self, limit: int) -> list[OutboxMessage]:
         """Return the oldest messages that have used up their delivery attempts."""
-        query = f"{_SELECT} WHERE outbox = ? AND due = {NEVER} ORDER BY number LIMIT ?"
-        return [
-            _message(row, self._name) for row in await self._sql.fetch(query, self._outbox, limit)
-        ]
+        return [entry.message for entry in await self._select(f"due = {NEVER}", limit)]
+
+    async def find(self, id: str) -> MessageRow | None:
+        """Return the message with this id, if there is one."""
+        return next(iter(await self._select("id = ?", 1, id)), None)
 
     async def requeue(self, id: str) -> bool:
         """Make a dead message due. Return whether there was one."""
-        return await self._change_dead(f"UPDATE {MESSAGES} SET due = 0, failures = 0", id)
+        change = f"UPDATE {MESSAGES} SET due = 0, failures = 0"
+        return await self._change_if(change, id, f"due = {NEVER}")
+
+    async def end_backoff(self, id: str) -> bool:
+        """Make a message due that awaits a retry. Return whether there was one."""
+        change = f"UPDATE {MESSAGES} SET due = 0"
+        return await self._change_if(change, id, f"due > 0 AND due < {NEVER}")
 
     async def discard(self, id: str) -> bool:
         """Delete a dead message. Return whether there was one."""
-        return await self._change_dead(f"DELETE FROM {MESSAGES}", id)
+        return await self._change_if(f"DELETE FROM {MESSAGES}", id, f"due = {NEVER}")
 
-    async def _change_dead(self, change: str, id: str) -> bool:
-        statement = f"{change} WHERE id = ? AND outbox = ? AND due = {NEVER}"
+    async def drop(self, id: str, *, is_claimed: bool) -> bool:
+        """Delete a message if it is claimed, or if it is not. Return whether there was one."""
+        condition = "due < 0" if is_claimed else "due >= 0"
+        return await self._change_if(f"DELETE FROM {MESSAGES}", id, condition)
+
+    async def _change_if(self, change: str, id: str, condition: str) -> bool:
+        statement = f"{change} WHERE id = ? AND outbox = ? AND {condition}"
         return await self._sql.execute(statement, id, self._outbox) == 1
 
+    async def _select(self, condition: str, limit: int, *parameters: object) -> list[MessageRow]:
+        rows = await self._sql.fetch(
+            f"SELECT due, crashes, {_COLUMNS} FROM {MESSAGES} WHERE outbox = ? AND {condition} "
+            f"ORDER BY number LIMIT {limit:d}",
+            *(self._outbox, *parameters),
+        )
+        return [
+            MessageRow(StoredMessage(*columns).decode(self._name), due, crashes)
+            for due, crashes, *columns in rows
+        ]
 
-def _message(row: Row, outbox: str) -> OutboxMessage:
-    id, key, payload, created, failures, error = row
-    sent = datetime.fromtimestamp(created / 1000, UTC)
-    return OutboxMessage(id, key, decode_json(payload, Any), sent, failures, error, outbox)
+
+def _placeholders(count: int) -> str:
+    return ", ".join("?" * count)

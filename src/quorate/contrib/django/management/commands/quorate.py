@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import sys
 from typing import Any
 
@@ -27,5 +28,6 @@ class Command(BaseCommand):
 
     def handle(self, *, command: list[str], **options: Any) -> None:
         export_settings()
+        os.environ.setdefault("QUORATE_OUTBOX_DATABASE", "default")
         if code := cli.run(command):
             sys.exit(code)

@@ -1,0 +1,270 @@
+"""`quorate outbox`: list, retry and drop the messages of an outbox, directly in its database."""
+
+from __future__ import annotations
+
+import enum
+import json as jsonlib
+import os
+from collections.abc import Awaitable, Callable
+from datetime import datetime
+from typing import Annotated, Any, NamedTuple, TypeVar
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.cli.service.databases import exit_on_database_error, read_url
+from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
+from quorate.errors import UsageError
+from quorate.service.sql.outbox.message import OutboxMessage, as_datetime
+from quorate.service.sql.outbox.relay_connection import RelayConnection
+from quorate.service.sql.outbox.scheduled import ScheduledTable
+from quorate.service.sql.outbox.schema import SCHEDULED, explaining_outdated_tables
+from quorate.service.sql.outbox.table import NEVER, MessageTable
+from quorate.service.sql.outbox.worker_pool import run_blocking
+from quorate.service.sql.sources import connector, source_dialect
+
+T = TypeVar("T")
+TEXT_MAX = 200
+IDLE_S = 60
+
+Name = Annotated[str, typer.Argument(metavar="OUTBOX", help="The name of the outbox.")]
+Database = Annotated[
+    str | None,
+    typer.Option(
+        envvar="QUORATE_OUTBOX_DATABASE",
+        metavar="URL",
+        help="The database of the outbox. env:VARIABLE reads the URL from the environment, which "
+        "keeps the password out of the process list. With `manage.py quorate`, this may be an "
+        "alias, and is `default` by default.",
+    ),
+]
+AllDead = Annotated[bool, typer.Option("--dead", help="Select all dead messages.")]
+
+
+class MessageState(enum.StrEnum):
+    """What a message is waiting for."""
+
+    DEAD = "dead"
+    WAITING = "waiting"
+    SCHEDULED = "scheduled"
+    REPEATING = "repeating"
+
+
+class _Listed(NamedTuple):
+    state: MessageState
+    message: OutboxMessage
+    due: datetime | None = None
+    repeat: str | None = None
+
+
+class _Change(NamedTuple):
+    """The result for one message. Unless `is_done`, the text says why nothing was changed."""
+
+    id: str
+    is_done: bool
+    result: str
+
+
+def list_command(
+    outbox: Name,
+    state: Annotated[
+        MessageState | None, typer.Option(help="List only the messages in this state.")
+    ] = None,
+    limit: Annotated[
+        int, typer.Option(min=1, metavar="N", help="The most messages to list in each state.")
+    ] = 20,
+    database: Database = None,
+    json: terminal.Json = False,
+) -> None:
+    """List the messages of an outbox. This changes nothing, and needs no relay and no store.
+
+    A waiting message is being delivered, is next in line, or awaits a retry. A scheduled or
+    repeating one waits for its time. A dead one has used up its attempts, and blocks its key.
+    Times are in UTC. With --json, the payloads and headers are included.
+    """
+    states = [state] if state else list(MessageState)
+
+    async def read(messages: MessageTable, scheduled: ScheduledTable) -> list[list[_Listed]]:
+        return [await _read(each, messages, scheduled, limit + 1) for each in states]
+
+    groups = _in_transaction(database, outbox, read, is_write=False)
+    listed = [each for group in groups for each in group[:limit]]
+    if json:
+        _print_json([_data(each) for each in listed])
+    elif listed:
+        terminal.table(("state", "id", "details"), map(_row, listed))
+    else:
+        kind = f"{state} messages" if state else "messages"
+        terminal.say(f"This database has no {kind} for the outbox {outbox!r}.")
+    for group in groups:
+        if len(group) > limit:
+            terminal.warn(f"There are more {group[0].state} messages; raise --limit to see them.")
+
+
+def retry_command(
+    outbox: Name,
+    ids: Annotated[
+        list[str] | None, typer.Argument(metavar="[ID]...", help="The ids of messages.")
+    ] = None,
+    dead: AllDead = False,
+    database: Database = None,
+    json: terminal.Json = False,
+) -> int:
+    """Retry messages at once. They keep their ids, and their places in the order of their keys.
+
+    A dead message gets a fresh count of attempts. For one that awaits a retry, the delay ends. The
+    exit code is 1 if some id belongs to neither kind; the other messages are still retried.
+    """
+
+    async def retry(id: str, messages: MessageTable, _: ScheduledTable) -> _Change:
+        if await messages.requeue(id) or await messages.end_backoff(id):
+            return _Change(id, True, "will be retried")
+        if await messages.find(id):
+            return _Change(id, False, "is already due, or waits for an earlier message of its key")
+        return _Change(id, False, f"is not the id of a failed message in outbox {outbox!r}")
+
+    return _change(database, outbox, ids, retry, dead=dead, json=json)
+
+
+def drop_command(
+    outbox: Name,
+    ids: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="[ID]...", help="The ids of messages, or names of scheduled ones."),
+    ] = None,
+    dead: AllDead = False,
+    database: Database = None,
+    json: terminal.Json = False,
+) -> int:
+    """Delete messages in any state. Later messages with their keys can then be delivered.
+
+    This cannot be undone. Dropping a repeating message cancels all of its times. The exit code is 1
+    if some message is not found; the others are still dropped.
+    """
+
+    async def drop(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
+        # In the order in which a message passes through the states, so that none slips by.
+        if await scheduled.drop(id) or await scheduled.cancel(id):
+            return _Change(id, True, "dropped")
+        if await messages.drop(id, is_claimed=False):
+            return _Change(id, True, "dropped")
+        if await messages.drop(id, is_claimed=True):
+            return _Change(id, True, "dropped, but a relay had taken it up and may deliver it")
+        return _Change(id, False, f"is not the id or name of a message in outbox {outbox!r}")
+
+    return _change(database, outbox, ids, drop, dead=dead, json=json)
+
+
+async def _read(
+    state: MessageState, messages: MessageTable, scheduled: ScheduledTable, limit: int
+) -> list[_Listed]:
+    if state is MessageState.DEAD:
+        return [_Listed(state, message) for message in await messages.dead(limit)]
+    if state is MessageState.WAITING:
+        return [
+            _Listed(state, entry.message, as_datetime(entry.due) if entry.due > 0 else None)
+            for entry in await messages.waiting(limit)
+        ]
+    entries = await scheduled.entries(limit, repeating=state is MessageState.REPEATING)
+    return [
+        _Listed(state, message, message.scheduled, None if repetition is None else str(repetition))
+        for message, repetition in entries
+    ]
+
+
+def _change(
+    database: str | None,
+    outbox: str,
+    ids: list[str] | None,
+    change: Callable[[str, MessageTable, ScheduledTable], Awaitable[_Change]],
+    *,
+    dead: bool,
+    json: bool,
+) -> int:
+    if bool(ids) == dead:
+        raise UsageError("pass either the ids of messages or --dead; see `quorate outbox list`")
+
+    async def change_all(messages: MessageTable, scheduled: ScheduledTable) -> list[_Change]:
+        selected = ids or [message.id for message in await messages.dead(NEVER)]
+        return [await change(id, messages, scheduled) for id in selected]
+
+    changes = _in_transaction(database, outbox, change_all, is_write=True)
+    if json:
+        _print_json([each._asdict() for each in changes])
+    elif not changes:
+        terminal.say(f"This database has no dead messages for the outbox {outbox!r}.")
+    for id, is_done, result in changes:
+        if not is_done:
+            fail(f"{_shown(id)} {result}", NOT_FOUND)
+        elif not json:
+            print(f"{_shown(id)}: {result}")
+    return 0 if all(each.is_done for each in changes) else NOT_FOUND
+
+
+def _in_transaction(
+    database: str | None,
+    outbox: str,
+    work: Callable[[MessageTable, ScheduledTable], Awaitable[T]],
+    *,
+    is_write: bool,
+) -> T:
+    if not database:
+        raise UsageError("no database given; pass --database URL, or set QUORATE_OUTBOX_DATABASE")
+    source = read_url(database)
+    source_dialect(source)  # rejects what is neither a URL nor an alias
+    path = source.removeprefix("sqlite:///")
+    if path != source and not os.path.exists(path):  # connecting would create it
+        raise UsageError(f"no such SQLite file: {path}")
+    results: list[T] = []
+
+    async def transact() -> None:
+        connect = connector(source, use_pool=True)
+        opening = RelayConnection.open(connect, is_async=False, idle_s=IDLE_S)
+        async with opening as connection, connection.transaction():
+            sql = connection.sql
+            with explaining_outdated_tables():
+                # For a change, this is a write: SQLite does not wait for its lock after a read.
+                await sql.execute(
+                    f"{'DELETE' if is_write else 'SELECT 1'} FROM {SCHEDULED} WHERE 0 = 1"
+                )
+                results.append(await work(MessageTable(sql, outbox), ScheduledTable(sql, outbox)))
+
+    try:
+        with exit_on_database_error([source]):
+            run_blocking(transact)
+    except typer.Exit:
+        if results and is_write:  # it was the commit that failed
+            raise typer.Exit(fail("the change may have been applied", UNKNOWN)) from None
+        raise
+    return results[0]
+
+
+def _row(listed: _Listed) -> tuple[str, str, str]:
+    message = listed.message
+    details = {
+        "name": message.name,
+        "key": message.key,
+        "repeat": listed.repeat,
+        "due": listed.due and f"{listed.due:%Y-%m-%d %H:%M:%S}",
+        "failures": message.failures or None,
+        "error": message.error,
+    }
+    lines = [f"{label}: {_shown(str(value))}" for label, value in details.items() if value]
+    return listed.state, _shown(message.id), "\n".join(lines)
+
+
+def _data(listed: _Listed) -> dict[str, Any]:
+    extra = {"state": listed.state, "due": listed.due, "repeat": listed.repeat}
+    return listed.message._asdict() | extra
+
+
+def _shown(text: str) -> str:
+    """Escape stored text. Keys and errors often quote what an application's users have typed."""
+    text = text if len(text) <= TEXT_MAX else text[:TEXT_MAX] + "…"
+    return text if text.isprintable() else repr(text)
+
+
+def _print_json(data: Any) -> None:
+    """Print ASCII, because JSON itself need not escape all characters that control a terminal."""
+    print(jsonlib.dumps(msgspec.to_builtins(data), indent=2).replace("\x7f", "\\u007f"))

@@ -1,0 +1,126 @@
+"""`quorate outbox`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import BAD_ARGUMENTS
+from quorate.cli.service.failures import NOT_FOUND, UNAVAILABLE, UNKNOWN
+from quorate.service.sql.connection import adapt
+from quorate.service.sql.outbox import relay_connection
+from quorate.service.sql.outbox.schema import now_ms
+from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
+from quorate.sql import Outbox, create_outbox
+from servers.drivers import DRIVERS
+from service.sql.outbox.faulty_relay import connect
+
+pytestmark = pytest.mark.slow
+
+HOSTILE = "a\x1b[2J\x9b\x7f\N{RIGHT-TO-LEFT OVERRIDE}\rb"
+
+
+@pytest.fixture
+def ids(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
+    """The ids of one message of each kind."""
+    url = DRIVERS[getattr(request, "param", "sqlite3")].new_database(request)
+    monkeypatch.setenv("QUORATE_OUTBOX_DATABASE", url)
+    outbox = Outbox("mail")
+    with closing(connect(url)) as database:
+        create_outbox(database)
+        found = {kind: outbox.send(database, HOSTILE, key=HOSTILE) for kind in ("dead", "failed")}
+        found["claimed"] = outbox.send(database, {})
+        found["later"] = outbox.send(database, {}, delay=3600)
+        found["repeats"] = outbox.send(database, {}, repeat="@yearly", name=HOSTILE)
+        Outbox("other").send(database, {})
+        sql = adapt(database)
+        table = MessageTable(sql, "mail")
+        sql.run(table.postpone(found["dead"], HOSTILE, NEVER))
+        sql.run(table.postpone(found["failed"], "busy", now_ms() + 3_600_000))
+        sql.run(table.claim([found["claimed"]], Claim.SHARED))
+        database.commit()
+        yield found
+
+
+def listed(quorate: Quorate, *options: str) -> list[dict[str, Any]]:
+    return json.loads(quorate("outbox", "list", "mail", "--json", *options)[1])
+
+
+@pytest.mark.parametrize("ids", ["sqlite3", "psycopg", "pymysql"], indirect=True)
+def test_messages_are_listed_retried_and_dropped(quorate: Quorate, ids: dict[str, str]) -> None:
+    states = ["dead", "waiting", "waiting", "scheduled", "repeating"]
+    assert [(it["id"], it["state"]) for it in listed(quorate)] == list(
+        zip(ids.values(), states, strict=True)
+    )
+    assert quorate("outbox", "retry", "other", ids["dead"])[0] == NOT_FOUND
+    assert quorate("outbox", "retry", "mail", "--dead")[0] == 0
+    assert quorate("outbox", "retry", "mail", ids["later"], ids["failed"])[0] == NOT_FOUND
+    waiting = listed(quorate, "--state", "waiting")
+    assert [(it["due"], it["failures"]) for it in waiting] == [(None, 0), (None, 1), (None, 0)]
+
+    assert quorate("outbox", "drop", "other", *ids.values())[0] == NOT_FOUND
+    code, out, _ = quorate("outbox", "drop", "mail", *list(ids.values())[:4], HOSTILE, "--json")
+    results = [it["result"] for it in json.loads(out)]
+    assert code == 0
+    assert [result == results[0] for result in results] == [True, True, False, True, True]
+    assert listed(quorate) == []
+
+
+def test_stored_text_is_escaped(quorate: Quorate, ids: dict[str, str]) -> None:
+    for options in [], ["--json"]:
+        out = quorate("outbox", "list", "mail", *options)[1]
+        assert ids["repeats"] in out
+        assert out.replace("\n", "").isprintable()
+    assert listed(quorate)[0]["error"] == HOSTILE
+
+
+@pytest.mark.usefixtures("ids")
+def test_a_list_that_is_cut_short_says_so(quorate: Quorate) -> None:
+    assert "--limit" in quorate("outbox", "list", "mail", "--limit", "1")[2]
+    assert quorate("outbox", "list", "mail", "--limit", "2")[2] == ""
+
+
+@pytest.mark.usefixtures("ids")
+def test_a_failed_commit_is_reported_as_unknown(quorate: Quorate) -> None:
+    transaction = relay_connection.RelayConnection.transaction
+
+    class LostResponse:
+        def __init__(self, connection: Any) -> None:
+            self._inner = transaction(connection)
+
+        async def __aenter__(self) -> None:
+            await self._inner.__aenter__()
+
+        async def __aexit__(self, *details: object) -> None:
+            await self._inner.__aexit__(*details)
+            raise TimeoutError
+
+    with mock.patch.object(
+        relay_connection.RelayConnection, "transaction", lambda self: LostResponse(self)
+    ):
+        assert quorate("outbox", "drop", "mail", "--dead")[0] == UNKNOWN
+
+
+def test_mistakes_are_explained(quorate: Quorate, tmp_path: Path) -> None:
+    (tmp_path / "empty").touch()
+    for arguments, expected, hint in [
+        (["list", "mail"], BAD_ARGUMENTS, "--database"),
+        (["drop", "mail", "--database", "sqlite://"], BAD_ARGUMENTS, "--dead"),
+        (["list", "mail", "--database", "shop.db"], BAD_ARGUMENTS, "postgresql://"),
+        (["list", "mail", "--database", f"sqlite:///{tmp_path}/typo"], BAD_ARGUMENTS, "typo"),
+        (
+            ["list", "a", "--database", f"sqlite:///{tmp_path}/empty"],
+            BAD_ARGUMENTS,
+            "create_outbox",
+        ),
+        (["list", "a", "--database", "postgresql://me:secret@127.0.0.1:1/a"], UNAVAILABLE, "127."),
+    ]:
+        code, _, error = quorate("outbox", *arguments)
+        assert (code, hint in error, "secret" in error) == (expected, True, False), error
