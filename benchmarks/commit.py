@@ -26,7 +26,7 @@ import quorate.sql
 from benchmarks.machine import describe_machine
 from servers.mariadb import MariaDB
 from servers.postgres import Postgres
-from servers.server import Database
+from servers.server import Database, Server
 
 ROUNDS = 5
 ROUND_S = 1.0
@@ -50,6 +50,7 @@ class Customer(NamedTuple):
 class Round(NamedTuple):
     per_s: float
     cpu_ms: float
+    cpu_ms_of: dict[str, float]
 
 
 class Method(NamedTuple):
@@ -97,7 +98,7 @@ def cpu_s(pid: int) -> float:
 
 
 def run_round(
-    pool: ThreadPoolExecutor, method: Method, threads: int, all_replicas: set[int]
+    pool: ThreadPoolExecutor, method: Method, threads: int, servers: dict[str, int]
 ) -> Round:
     def repeat(customer: Customer) -> int:
         count = 0
@@ -106,17 +107,20 @@ def run_round(
             count += 1
         return count
 
-    def used_s() -> float:
+    def used_s() -> dict[str, float]:
         """Idle replicas of other methods are left out, and so is this thread, which measures."""
-        others = sum(map(cpu_s, all_replicas - set(method.replicas)))
-        measuring = time.thread_time()
-        return cpu_s(os.getpid()) - others - measuring
+        return {
+            "program": time.process_time() - time.thread_time(),
+            **{name: cpu_s(pid) for name, pid in servers.items()},
+            "store": sum(map(cpu_s, method.replicas)),
+        }
 
-    cpu_before = used_s()
+    before = used_s()
     start = time.monotonic()
     count = sum(pool.map(repeat, method.customers[:threads]))
     seconds = time.monotonic() - start
-    return Round(count / seconds, 1000 * (used_s() - cpu_before) / count)
+    cpu_ms_of = {name: 1000 * (used - before[name]) / count for name, used in used_s().items()}
+    return Round(count / seconds, sum(cpu_ms_of.values()), cpu_ms_of)
 
 
 def open_bank(
@@ -134,10 +138,9 @@ def open_bank(
     ]
 
 
-def set_up(stack: contextlib.ExitStack) -> dict[str, Method]:
-    """Start the servers. Each method gets databases and connections of its own."""
+def set_up(stack: contextlib.ExitStack, servers: Sequence[Server]) -> dict[str, Method]:
+    """Start the stores. Each method gets databases and connections of its own."""
     enter = stack.enter_context
-    servers = (enter(Postgres()), enter(MariaDB()))
     folder = Path(enter(tempfile.TemporaryDirectory()))
     methods = {}
     for name, transfer in (BASELINE, plain_commits), ("two-phase, no log", two_phase_commit):
@@ -159,7 +162,7 @@ def set_up(stack: contextlib.ExitStack) -> dict[str, Method]:
     return methods
 
 
-def summarize(rounds: Sequence[Round], baseline: Sequence[Round]) -> dict[str, float]:
+def summarize(rounds: Sequence[Round], baseline: Sequence[Round]) -> dict[str, object]:
     ratios = [ours.per_s / plain.per_s for ours, plain in zip(rounds, baseline, strict=True)]
     return {
         "per_s": round(median(each.per_s for each in rounds)),
@@ -167,20 +170,25 @@ def summarize(rounds: Sequence[Round], baseline: Sequence[Round]) -> dict[str, f
         "ratio_min": round(min(ratios), 2),
         "ratio_max": round(max(ratios), 2),
         "cpu_ms": round(median(each.cpu_ms for each in rounds), 2),
+        "cpu_ms_of": {
+            name: round(median(each.cpu_ms_of[name] for each in rounds), 2)
+            for name in rounds[0].cpu_ms_of
+        },
     }
 
 
 def main() -> None:
     rounds: dict[tuple[int, str], list[Round]] = defaultdict(list)
     with contextlib.ExitStack() as stack, ThreadPoolExecutor(max(THREADS)) as pool:
-        methods = set_up(stack)
-        replicas = {pid for method in methods.values() for pid in method.replicas}
+        postgres, mariadb = stack.enter_context(Postgres()), stack.enter_context(MariaDB())
+        methods = set_up(stack, (postgres, mariadb))
+        servers = {"PostgreSQL": postgres.pid, "MariaDB": mariadb.pid}
         for method in methods.values():  # warm up
-            run_round(pool, method, max(THREADS), replicas)
+            run_round(pool, method, max(THREADS), servers)
         for _ in range(ROUNDS):
             for threads in THREADS:
                 for name, method in methods.items():
-                    rounds[threads, name].append(run_round(pool, method, threads, replicas))
+                    rounds[threads, name].append(run_round(pool, method, threads, servers))
     rows = [
         {"method": name, "threads": threads, **summarize(found, rounds[threads, BASELINE])}
         for (threads, name), found in rounds.items()

@@ -9,7 +9,7 @@ requests may arrive very late.
     quorate check examples/specs/decision_counters.py --mutants
     quorate check examples/specs/decision_counters.py --set transactions=2 --set agents=2
 
-The model leaves out one-phase commits, idempotency keys and `resolve(adopt=True)`.
+The model leaves out `resolve(adopt=True)`. idempotency_keys.py adds keys and one-phase commits.
 key_per_transaction.py shows why the obvious design does not work.
 """
 

@@ -6,12 +6,13 @@ from __future__ import annotations
 import pytest
 
 from examples.specs import decision_counters
+from examples.specs.idempotency_keys import IdempotencyKeys
 from examples.specs.key_per_transaction import KeyPerTransaction
 from quorate.workbench import check_spec
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.spec import Spec, broken_property
 
-MUTANTS = decision_counters.DecisionCounters.__subclasses__()
+MUTANTS = decision_counters.DecisionCounters.__subclasses__() + IdempotencyKeys.__subclasses__()
 
 
 def violated(spec: Spec, *, keep_going: bool = False) -> set[str]:
@@ -37,6 +38,12 @@ def test_the_protocol_is_safe_and_live(settings: dict[str, int]) -> None:
     assert result.stop_reason is None
     assert "nothing stays in doubt" in verdicts
     assert set(verdicts.values()) == {Status.HOLDS}
+
+
+def test_callers_with_one_key_are_told_the_truth() -> None:
+    result = check_spec(IdempotencyKeys())
+    assert result.stop_reason is None
+    assert {each.verdict for each in result.verdicts} == {Status.HOLDS}
 
 
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.__name__)
