@@ -311,12 +311,22 @@ def _atomic_commit() -> Parts:
         (row["rule"], ", ".join(row["without"]) or "nothing")
         for row in load_result("commit-guards")["rows"]
     ]
+    before = {
+        (row["method"], row["threads"]): f"{row['ratio']:.2f}"
+        for row in load_result("commit-before")["rows"]
+    }
+    profile = [
+        (row["method"], *(f"{ms:.2f}" for ms in row["cpu_ms_of"].values()))
+        for row in speed["rows"]
+        if row["threads"] == 1
+    ]
     speeds = [
         (
             row["method"],
             row["threads"],
             row["per_s"],
             f"{row['ratio']:.2f} ({row['ratio_min']:.2f}–{row['ratio_max']:.2f})",
+            before[row["method"], row["threads"]],
             f"{row['cpu_ms']:.2f}",
         )
         for row in speed["rows"]
@@ -327,7 +337,10 @@ def _atomic_commit() -> Parts:
         "steps": _commit_steps(steps["rows"]),
         "steps_load": steps["load"],
         "guards": table(("rule", "without it"), guards),
-        "speed": table(("", "threads", "transfers/s", "× two plain commits", "CPU ms"), speeds),
+        "speed": table(
+            ("", "threads", "transfers/s", "× two plain commits", "before", "CPU ms"), speeds
+        ),
+        "profile": table(("", *speed["rows"][0]["cpu_ms_of"]), profile),
     }
 
 

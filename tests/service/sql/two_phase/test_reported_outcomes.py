@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
+import itertools
+import logging
 import secrets
 from collections.abc import Iterator
 from typing import Any
@@ -21,7 +24,16 @@ from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt, Outco
 from servers.server import Database
 from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from service.sql.two_phase.test_commit import fail
-from service.sql.two_phase.test_frameworks import Here, There, aliases, async_engines, cut, move
+from service.sql.two_phase.test_frameworks import (
+    Here,
+    There,
+    aliases,
+    async_engines,
+    cut,
+    move,
+    settle,
+)
+from waiting import wait_until
 
 __all__ = ["aliases"]
 
@@ -292,3 +304,56 @@ def test_django_reconnects_for_a_retry(
     cut(accounts)
     pay()
     assert accounts.moved() == (2, 2)
+
+
+@pytest.mark.nightly
+@pytest.mark.filterwarnings("ignore")  # drivers complain about what a cancellation leaves half done
+@pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
+def test_a_cancellation_at_any_await_leaves_the_pools_usable(
+    accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch, driver: str
+) -> None:
+    # Captured log records would keep connections alive.
+    monkeypatch.setattr(logging.root.manager, "disable", logging.CRITICAL)
+
+    class CancelledAt:
+        """Cancels the current task the nth time that a coroutine suspends."""
+
+        def __init__(self, coroutine: Any, n: int) -> None:
+            self.steps, self.left = coroutine.__await__(), n
+
+        def __await__(self) -> Any:
+            return self
+
+        def __next__(self) -> Any:
+            future = next(self.steps)
+            self.left -= 1
+            if self.left == 0:
+                asyncio.current_task().cancel()
+            return future
+
+        def throw(self, *error: Any) -> Any:
+            return self.steps.throw(*error)
+
+    async def cancelled_transfer(engines: Any, n: int) -> None:
+        await CancelledAt(transfer(coordinator, engines, n % 99 + 1), n)
+
+    async def main() -> None:
+        async with async_engines(accounts, driver) as engines:
+            for n in itertools.count(1):
+                await transfer(coordinator, engines)
+                task = asyncio.create_task(cancelled_transfer(engines, n))
+                await asyncio.wait([task])
+                await asyncio.to_thread(settle, coordinator)
+                if not task.cancelled():
+                    task.result()
+                    break
+                del task
+                gc.collect()
+            assert n > 10
+            # If a Session is cancelled while it closes one connection, SQLAlchemy leaves its other
+            # connections to the garbage collector.
+            gc.collect()
+            assert [engine.pool.checkedout() for engine in engines] == [0, 0]
+
+    asyncio.run(main())
+    wait_until(lambda: settle(coordinator) or len(set(accounts.moved())) == 1)
