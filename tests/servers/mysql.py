@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from servers.mariadb import MariaDB
+from servers.server import Database
 
 INSTALLED = Path(__file__).parents[2] / "build/mysql/bin/mysqld"
 
@@ -44,3 +45,14 @@ class MySQL(MariaDB):
 
     def _command(self) -> list[str]:
         return self._command_of(program(), self.directory / "data")
+
+
+def with_password(database: Database, *privileges: str) -> str:
+    """Create a user with all privileges on a database and these global ones. Return its URL."""
+    user = f"{database.name}_user"
+    database.sql(
+        f"CREATE USER {user} IDENTIFIED WITH caching_sha2_password BY 'secret'",
+        f"GRANT ALL ON {database.name}.* TO {user}",
+        *(f"GRANT {privilege} ON *.* TO {user}" for privilege in privileges),
+    )
+    return database.url().replace("//root@", f"//{user}:secret@")

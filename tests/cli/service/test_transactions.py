@@ -12,6 +12,7 @@ from cli.runner import Quorate
 from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
+from servers.mysql import with_password
 from servers.server import Database, Server
 from service.sql.two_phase.harness.site import Servers, Site
 from service.sql.two_phase.harness.steps import Step
@@ -21,14 +22,15 @@ from waiting import wait_until
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture
+@pytest.fixture(params=["mariadb", "mysql"])
 def site(
-    mariadb_server: Server, postgres_server: Server, monkeypatch: pytest.MonkeyPatch
+    request: pytest.FixtureRequest, postgres_server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Site]:
+    server = request.getfixturevalue(f"{request.param}_server")
     settings = Settings(idle_timeout=60, store_timeout=60)
-    with Site(Servers(postgres_server, mariadb_server), settings) as site:
+    with Site(Servers(postgres_server, server), settings) as site:
         monkeypatch.setenv("QUORATE", site.store.endpoints[0])
-        monkeypatch.setenv("LEDGER", site.bank.mariadb.url())
+        monkeypatch.setenv("LEDGER", site.bank.xa.url())
         orders = site.bank.postgres.url()
         monkeypatch.setenv("QUORATE_DATABASES", f"orders={orders} ledger=env:LEDGER")
         yield site
@@ -84,21 +86,36 @@ def test_without_databases_the_reports_of_recovery_are_listed(
     assert "--database" in quorate("tx", "list")[1]
     assert json.loads(quorate("tx", "list", "--json")[1]) == []
     site.survivor()
-    wait_until(lambda: "mariadb" in quorate("tx", "list")[1])
+    wait_until(lambda: "postgres" in quorate("tx", "list")[1])
     assert quorate("tx", "resolve", "q1.1.1.1")[0] == BAD_ARGUMENTS
 
 
+@pytest.mark.parametrize("kind", ["mariadb", "mysql"])
 def test_doctor_names_what_to_change(
-    quorate: Quorate, mariadb: Database, monkeypatch: pytest.MonkeyPatch
+    quorate: Quorate, kind: str, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("LEDGER", mariadb.url())
+    database: Database = request.getfixturevalue(kind)
+    monkeypatch.setenv("LEDGER", database.url())
     assert quorate("doctor", "env:LEDGER")[0] == 0
-    mariadb.sql("CREATE TABLE old (n INT) ENGINE = MyISAM")
+    database.sql("CREATE TABLE old (n INT) ENGINE = MyISAM")
     code, output, _ = quorate("doctor", "env:LEDGER", "--json")
     assert code == 1
     assert "ENGINE = InnoDB" in json.loads(output)[0]["advice"]
     assert "outbox" in quorate("doctor", "sqlite:///shop.db")[1]
     assert quorate("doctor", "env:NO_SUCH_VARIABLE")[0] == BAD_ARGUMENTS
+
+
+def test_commands_name_the_privilege_that_mysql_requires(
+    quorate: Quorate, mysql: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    url = with_password(mysql)
+    monkeypatch.setenv("QUORATE", str(tmp_path))
+    with Client(tmp_path) as client:
+        client.put("new", "store")
+        for command in ("doctor", url), ("tx", "list", "--database", f"ledger={url}"):
+            code, output, error = quorate(*command)
+            assert code != 0
+            assert "XA_RECOVER_ADMIN" in output + error
 
 
 @pytest.mark.parametrize(

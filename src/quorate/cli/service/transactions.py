@@ -39,7 +39,7 @@ def list_command(
     """List the prepared transactions that hold locks in databases. This changes nothing.
 
     With --database, the command queries the databases, and shows the decision for each branch. The
-    list includes commits that are in progress. MariaDB does not report the age of a branch.
+    list includes commits that are in progress. MySQL and MariaDB do not report a branch's age.
 
     Without --database, it shows what recovery in running programs last reported to the store.
     """
@@ -171,7 +171,7 @@ def _decision(branch: PreparedBranch) -> str:
 
 
 def _age(seconds: float) -> str:
-    """A branch in MariaDB has the age 0 when a process first sees it."""
+    """A branch in MySQL or MariaDB has the age 0 when a process first sees it."""
     return f"{seconds:,.1f}s" if seconds > 0 else ""
 
 

@@ -24,7 +24,10 @@ class Crash(BaseException):
 
 
 class Accounts:
-    """Tables `here` in PostgreSQL and `there` in MariaDB, each with 100 accounts that hold 0."""
+    """Tables `here` in PostgreSQL and `there` in MariaDB, each with 100 accounts that hold 0.
+
+    At night, each test runs a second time with a MySQL database as `mariadb`.
+    """
 
     def __init__(
         self, postgres: Database, mariadb: Database, client: quorate.Client, stack: Any
@@ -83,7 +86,7 @@ class Accounts:
         """The names of the prepared branches, those in PostgreSQL first."""
         query = "SELECT gid FROM pg_prepared_xacts WHERE database = current_database()"
         names = [name for (name,) in self.postgres.sql(query)]
-        return names + [row[3].decode() for row in self.mariadb.sql("XA RECOVER")]
+        return names + xa_branches(self.mariadb)
 
     def leave_behind(self, step: str, *, client: Any = None, key: str | None = None) -> str:
         """Stop a transfer after a step of its commit, as if its process had died."""
@@ -107,6 +110,12 @@ class Accounts:
             self.move(tx)
         assert tx.id is not None
         return tx.id
+
+
+def xa_branches(database: Database) -> list[str]:
+    """The names of the prepared branches, which MariaDB returns as bytes, and MySQL as text."""
+    names = [row[3] for row in database.sql("XA RECOVER")]
+    return [name.decode() if isinstance(name, bytes) else name for name in names]
 
 
 @contextlib.contextmanager

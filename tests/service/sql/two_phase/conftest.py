@@ -20,10 +20,11 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[quorate.LocalClu
         yield cluster
 
 
-@pytest.fixture(scope="package")
-def databases(postgres_server: Server, mariadb_server: Server) -> tuple[Database, Database]:
+@pytest.fixture(scope="package", params=["mariadb", "mysql"])
+def databases(postgres_server: Server, request: pytest.FixtureRequest) -> tuple[Database, Database]:
     """The tests share them, because a new database costs more than most of these tests."""
-    return postgres_server.create_database(), mariadb_server.create_database()
+    server = request.getfixturevalue(f"{request.param}_server")
+    return postgres_server.create_database(), server.create_database()
 
 
 @pytest.fixture

@@ -6,6 +6,9 @@ from collections.abc import Iterator
 
 import pytest
 
+from servers.mariadb import MariaDB
+from servers.mysql import MySQL
+from service.sql.two_phase.harness.bank import Answer, Entry, Order, Told, false_answers
 from service.sql.two_phase.harness.faults import AT_RANDOM, Fault
 from service.sql.two_phase.harness.guards import GUARDS, problems
 from service.sql.two_phase.harness.random_faults import RandomFaults
@@ -13,13 +16,14 @@ from service.sql.two_phase.harness.site import Servers, Site, start_servers
 from service.sql.two_phase.harness.step_faults import run_trial
 from service.sql.two_phase.harness.steps import COMMIT_STEPS, Step
 from service.sql.two_phase.harness.teller import Method, Settings
+from service.sql.two_phase.harness.transfers import Style
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture(scope="module")
-def servers() -> Iterator[Servers]:
-    with start_servers() as started:
+@pytest.fixture(scope="module", params=[MariaDB, MySQL], ids=["mariadb", "mysql"])
+def servers(request: pytest.FixtureRequest) -> Iterator[Servers]:
+    with start_servers(request.param) as started:
         yield started
 
 
@@ -50,13 +54,39 @@ def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
     ]
 
 
-def test_300_transfers_under_random_faults(servers: Servers) -> None:
-    faults = [
-        fault for fault in AT_RANDOM if fault not in (Fault.KILL_POSTGRES, Fault.KILL_MARIADB)
+def test_the_harness_catches_the_result_of_an_attempt_that_was_rolled_back(
+    servers: Servers,
+) -> None:
+    name = "A committed key may be another call's"
+    assert problems(name, servers, is_removed=True) == ["false answer"]
+
+
+def test_each_kind_of_false_answer_is_recognized() -> None:
+    winner, loser, other = Order(0, "key"), Order(0, "key"), Order(0, "other key")
+    journal = [Entry("second", winner.call, "key", 2)]
+    true = [
+        Answer(winner, Told.COMMITTED, "second"),
+        Answer(loser, Told.REPEATED),
+        Answer(loser, Told.ABORTED),
+        Answer(other, Told.IN_DOUBT),
     ]
+    false = [
+        Answer(winner, Told.COMMITTED, "first"),
+        Answer(loser, Told.COMMITTED, "second"),
+        Answer(other, Told.COMMITTED),
+        Answer(other, Told.REPEATED),
+        Answer(winner, Told.ABORTED),
+        Answer(winner, Told.DAMAGED),
+    ]
+    assert false_answers(true + false, journal) == false
+
+
+def test_300_transfers_under_random_faults(servers: Servers) -> None:
+    faults = [fault for fault in AT_RANDOM if fault not in (Fault.KILL_POSTGRES, Fault.KILL_XA)]
     faults.remove(Fault.KILL_LEADER)  # with one replica, this is an outage
-    with Site(servers, Settings(retention=2.0)) as site:
+    with Site(servers, Settings(keys=True, retention=2.0)) as site:
         run = RandomFaults(site, seed=1).run(faults, transfers=300, gap=12)
     assert run.problems == [], run
     assert run.audit.committed >= 300
+    assert run.styles.keys() == set(Style)
     assert run.struck.keys() == set(faults)

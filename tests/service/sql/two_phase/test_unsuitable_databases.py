@@ -9,7 +9,11 @@ import pytest
 import sqlalchemy as sa
 
 from quorate.service.sql.two_phase import check_database
-from quorate.service.sql.two_phase.requirements import mariadb_problems, postgresql_problems
+from quorate.service.sql.two_phase.requirements import (
+    mariadb_problems,
+    mysql_problems,
+    postgresql_problems,
+)
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable
 from servers.mariadb import MariaDB
 from servers.postgres import Postgres
@@ -47,7 +51,6 @@ def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
 @pytest.mark.parametrize(
     ("change", "text"),
     [
-        ({"version": "8.4.3"}, "MySQL (8.4.3)"),
         ({"version": "10.4.34-MariaDB"}, "10.11.14"),
         ({"version": "10.11.13-MariaDB"}, "MDEV-37141"),
         ({"version": "11.2.6-MariaDB"}, "MDEV-37141"),
@@ -59,6 +62,23 @@ def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
 def test_settings_of_mariadb(change: dict[str, str], text: str) -> None:
     [problem] = mariadb_problems(MARIADB | change, [])
     assert text in str(problem)
+
+
+@pytest.mark.parametrize(
+    ("change", "setting"),
+    [
+        ({"version": "5.7.44-log"}, "version"),
+        ({"version": "8.0.43"}, "version"),
+        ({"xa_detach_on_prepare": "OFF"}, "xa_detach_on_prepare"),
+        ({"binlog_format": "STATEMENT"}, "binlog_format"),
+        ({"binlog_format": "STATEMENT", "log_bin": "OFF", "read_only": "ON"}, "read_only"),
+        ({"version": "9.6.0", "sync_binlog": "0"}, "sync_binlog"),
+        ({"innodb_flush_log_at_trx_commit": "2"}, "innodb_flush_log_at_trx_commit"),
+    ],
+)
+def test_settings_of_mysql(change: dict[str, str], setting: str) -> None:
+    safe = MARIADB | {"version": "8.4.0", "xa_detach_on_prepare": "ON", "read_only": "OFF"}
+    assert [problem.setting for problem in mysql_problems(safe | change, [])] == [setting]
 
 
 @pytest.mark.nightly
@@ -108,12 +128,12 @@ def test_sqlite_is_sent_to_the_outbox(accounts: Accounts, coordinator: Coordinat
         tx.enlist(connection)
 
 
-def test_a_connection_to_mysql_is_rejected_by_name(
+def test_a_connection_to_an_old_mysql_is_rejected_by_name(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     connection = accounts.connect(accounts.mariadb)
-    connection.server_version = "8.4.3"
-    with pytest.raises(DatabaseUnsuitable, match="MySQL"), coordinator.transaction() as tx:
+    connection.server_version = "8.0.43"
+    with pytest.raises(DatabaseUnsuitable, match=r"8\.0\.43"), coordinator.transaction() as tx:
         tx.enlist(connection)
 
 

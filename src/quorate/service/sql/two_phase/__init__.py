@@ -1,4 +1,4 @@
-"""Two-phase commit across PostgreSQL and MariaDB databases, with the decision in the store.
+"""Two-phase commit across PostgreSQL, MySQL and MariaDB, with the decision in the store.
 
 Plain two-phase commit blocks when its coordinator dies, because no other process knows the
 decision. Here the decision is one conditional write to the replicated store, so any process can
@@ -46,7 +46,7 @@ Start with `decision_log` and `commit`, then read `recovery` and `garbage_collec
 - `enlistment` keeps SQLAlchemy and Django in step with a transaction.
 - `branch` tracks the state of one branch, on the application's connection.
 - `databases` has the coordinator's own connections, which `background_threads` use for recovery.
-- `dialects` has the SQL for PostgreSQL and for MariaDB.
+- `dialects` has the SQL for PostgreSQL, MariaDB and MySQL.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The SQL statements of two-phase commit, for PostgreSQL and for MariaDB.
+"""The SQL statements of two-phase commit, for PostgreSQL, MariaDB and MySQL.
 
 Statements are batched where the server allows it, because round trips are most of a commit's cost.
 They have no parameters: every interpolated value is a name that Quorate generated or validated.
@@ -16,6 +16,7 @@ from typing import Any, ClassVar, NamedTuple
 from quorate.errors import InvalidType
 from quorate.service.sql.connection import Row, SqlConnection, adapt, wait
 from quorate.service.sql.drivers import Dialect, driver_of, error_code, in_transaction
+from quorate.service.sql.mysql_version import MySqlVersion
 from quorate.service.sql.two_phase import requirements
 from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
@@ -279,13 +280,8 @@ class Psycopg(PostgreSql):
         self.sql.driver_connection.pgconn.send_query("; ".join(statements).encode())
 
 
-class MariaDb(TwoPhaseDialect):
-    """MariaDB, with XA transactions.
-
-    A prepared branch stays attached to its connection, and no other connection can finish it until
-    that one ends. So each branch holds a named lock (`GET_LOCK`), through which recovery finds the
-    connection of a paused coordinator, and kills it.
-    """
+class Xa(TwoPhaseDialect):
+    """What MariaDB and MySQL have in common: XA transactions in InnoDB."""
 
     table_options = " ENGINE = InnoDB"
     now = "UNIX_TIMESTAMP()"
@@ -294,13 +290,42 @@ class MariaDb(TwoPhaseDialect):
     duplicate_key = 1062
     conflicts = 1020, 1205, 1213
     _OUTSIDE_XA = 1400
+    _ROLLED_BACK = 1402, 1613, 1614  # XA_RBROLLBACK, XA_RBTIMEOUT and XA_RBDEADLOCK
+
+    def has_rolled_back(self, error: BaseException) -> bool:
+        return error_code(error) in (*self.conflicts, *self._ROLLED_BACK)
+
+    def configure_for_recovery(self) -> None:
+        self.sql.dbapi.autocommit(True)
+        self.sql.execute_raw("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
+
+    def finish(self, name: str, *, commit: bool) -> None:
+        self.sql.execute_raw(f"XA {_verb(commit)} '{name}'")
+
+    def _settings(self) -> dict[str, str]:
+        names = ", ".join(f"'{name}'" for name in requirements.XA_SETTINGS)
+        return dict(self.sql.execute_raw(f"SHOW GLOBAL VARIABLES WHERE variable_name IN ({names})"))
+
+    def _tables_outside_innodb(self) -> list[str]:
+        rows = self.sql.execute_raw(
+            "SELECT table_name FROM information_schema.tables"
+            " WHERE table_schema = DATABASE() AND engine <> 'InnoDB' ORDER BY 1"
+        )
+        return [name for (name,) in rows]
+
+
+class MariaDb(Xa):
+    """MariaDB.
+
+    A prepared branch stays attached to its connection, and no other connection can finish it until
+    that one ends. So each branch holds a named lock (`GET_LOCK`), through which recovery finds the
+    connection of a paused coordinator, and kills it.
+    """
+
     _SIGNALLED = 1644
     _database_id = ""
 
     def begin(self, name: str, timeouts: Timeouts) -> None:
-        version = self.sql.driver_connection.get_server_info()
-        if "MariaDB" not in version:
-            raise DatabaseUnsuitable(str(requirements.mysql_problem(version)))
         try:
             [(self._database_id,)] = self._run_all(
                 f"XA START '{name}'",  # from here on, the server rejects a plain COMMIT
@@ -345,23 +370,8 @@ class MariaDb(TwoPhaseDialect):
     def end_prepared(self, name: str, *, commit: bool) -> None:
         self._run_all(f"XA {_verb(commit)} '{name}'", _restore(name))
 
-    def has_rolled_back(self, error: BaseException) -> bool:
-        return error_code(error) in self.conflicts
-
-    def configure_for_recovery(self) -> None:
-        self.sql.dbapi.autocommit(True)
-        self.sql.execute_raw("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
-
     def problems(self) -> list[Problem]:
-        settings = self.sql.execute_raw(
-            "SHOW GLOBAL VARIABLES WHERE variable_name IN"
-            " ('version', 'innodb_flush_log_at_trx_commit', 'log_bin', 'sync_binlog', 'wsrep_on')"
-        )
-        tables = self.sql.execute_raw(
-            "SELECT table_name FROM information_schema.tables"
-            " WHERE table_schema = DATABASE() AND engine <> 'InnoDB' ORDER BY 1"
-        )
-        return list(requirements.mariadb_problems(dict(settings), [name for (name,) in tables]))
+        return list(requirements.mariadb_problems(self._settings(), self._tables_outside_innodb()))
 
     def prepared(self) -> dict[str, float | None]:
         # This lists the branches of all databases on the server. That is safe, because the outcome
@@ -379,9 +389,6 @@ class MariaDb(TwoPhaseDialect):
         if free:
             time.sleep(DETACH_S)
         return free
-
-    def finish(self, name: str, *, commit: bool) -> None:
-        self.sql.execute_raw(f"XA {_verb(commit)} '{name}'")
 
     def with_short_lock_timeout(self, statement: str) -> str:
         return f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {statement}"
@@ -414,6 +421,106 @@ class MariaDb(TwoPhaseDialect):
         return self.sql.execute_raw(f"BEGIN NOT ATOMIC {'; '.join(statements)}; END")
 
 
+class MySql(Xa):
+    """MySQL 8.4 and later.
+
+    With `xa_detach_on_prepare`, a branch leaves its connection as soon as it is prepared, so
+    recovery can finish it without killing anything. MySQL has no compound statements outside stored
+    programs, so each statement is a round trip.
+    """
+
+    _RESOURCE_MANAGER_ERROR = 1401
+
+    def __init__(self, sql: SqlConnection, version: MySqlVersion) -> None:
+        super().__init__(sql)
+        self._version = version
+
+    def begin(self, name: str, timeouts: Timeouts) -> None:
+        if self._version.is_old_mysql:
+            raise DatabaseUnsuitable(str(requirements.old_mysql(self._version)))
+        try:
+            self.sql.execute_raw(f"XA START '{name}'")  # from here on, a plain COMMIT is rejected
+        except Exception as error:
+            if error_code(error) == self._OUTSIDE_XA:
+                raise DatabaseUnsuitable(IN_TRANSACTION) from error
+            raise
+        self.sql.execute_raw(
+            "SET @quorate_lock = @@innodb_lock_wait_timeout, @quorate_idle = @@wait_timeout,"
+            f" @@innodb_lock_wait_timeout = {math.ceil(timeouts.lock_s)},"
+            f" @@wait_timeout = {math.ceil(timeouts.idle_s)}"
+        )
+
+    def examine(self, name: str) -> tuple[str, bool]:
+        # A session may have its own value of this setting, which cannot change within a
+        # transaction. If it were off and the coordinator were paused after PREPARE, recovery would
+        # be told "unknown XID", and the rows would stay locked until the connection timed out.
+        query = "SELECT id, @@xa_detach_on_prepare FROM quorate_database"
+        [(database_id, detaches)] = self.sql.execute_raw(query)
+        if not detaches:
+            raise DatabaseUnsuitable(str(requirements.STAYS_ATTACHED))
+        return database_id, True  # like MariaDB, it cannot cheaply tell whether it has written
+
+    def prepare(self, name: str, id: TransactionId) -> None:
+        self.sql.execute_raw(
+            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
+            f" ON DUPLICATE KEY UPDATE number = {id.number}"
+        )
+        self.sql.execute_raw(f"XA END '{name}'")
+        self.sql.execute_raw(f"XA PREPARE '{name}'")
+
+    def end_unprepared(self, name: str, *, commit: bool) -> None:
+        if commit:
+            self.sql.execute_raw(f"XA END '{name}'")
+            self.sql.execute_raw(f"XA COMMIT '{name}' ONE PHASE")
+        else:
+            with contextlib.suppress(Exception):  # after a deadlock, only XA ROLLBACK is allowed
+                self.sql.execute_raw(f"XA END '{name}'")
+            self.finish(name, commit=False)
+        self._restore_timeouts()
+
+    def end_prepared(self, name: str, *, commit: bool) -> None:
+        self.finish(name, commit=commit)
+        self._restore_timeouts()
+
+    def configure_for_recovery(self) -> None:
+        super().configure_for_recovery()
+        self.sql.execute_raw("SET SESSION innodb_lock_wait_timeout = 1")
+
+    def with_short_lock_timeout(self, statement: str) -> str:
+        return statement  # MySQL can set it only for the session; see `configure_for_recovery`
+
+    def problems(self) -> list[Problem]:
+        problems = list(
+            requirements.mysql_problems(self._settings(), self._tables_outside_innodb())
+        )
+        try:
+            self.prepared()
+        except DatabaseUnsuitable:
+            problems.append(requirements.CANNOT_RECOVER)
+        return problems
+
+    def prepared(self) -> dict[str, float | None]:
+        # As in MariaDB, this lists the whole server's branches. Their names are requested in
+        # hexadecimal, because the driver would fail to decode a binary one from another program.
+        try:
+            rows = self.sql.execute_raw("XA RECOVER CONVERT XID")
+        except Exception as error:
+            if error_code(error) == self._RESOURCE_MANAGER_ERROR:
+                raise DatabaseUnsuitable(str(requirements.CANNOT_RECOVER)) from error
+            raise
+        names = (bytes.fromhex(row[3].removeprefix("0x")) for row in rows)
+        return {name.decode(errors="replace"): None for name in names}
+
+    def detach(self, names: Collection[str]) -> list[str]:
+        return list(names)
+
+    def _restore_timeouts(self) -> None:
+        # `wait_timeout` would otherwise close the connection while it is idle in its pool.
+        self.sql.execute_raw(
+            "SET @@innodb_lock_wait_timeout = @quorate_lock, @@wait_timeout = @quorate_idle"
+        )
+
+
 def dialect_of(connection: Any) -> TwoPhaseDialect:
     """Return the dialect for a connection. Raises DatabaseUnsuitable if it is not supported."""
     try:
@@ -427,7 +534,8 @@ def dialect_of(connection: Any) -> TwoPhaseDialect:
         raise DatabaseUnsuitable(str(requirements.SQLITE))
     if driver.dialect is Dialect.POSTGRESQL:
         return Psycopg(sql) if hasattr(sql.driver_connection, "pgconn") else PostgreSql(sql)
-    return MariaDb(sql)
+    version = MySqlVersion(sql.driver_connection.get_server_info())  # needs no round trip
+    return MariaDb(sql) if version.is_mariadb else MySql(sql, version)
 
 
 def unsupported_connection(connection: object) -> DatabaseUnsuitable:
@@ -440,7 +548,7 @@ def unsupported_connection(connection: object) -> DatabaseUnsuitable:
 
 def is_conflict(error: BaseException) -> bool:
     """Return whether an error is a deadlock, a lock timeout or a serialization failure."""
-    return error_code(error) in (*PostgreSql.conflicts, *MariaDb.conflicts)
+    return error_code(error) in (*PostgreSql.conflicts, *Xa.conflicts)
 
 
 def _verb(commit: bool) -> str:

@@ -77,7 +77,7 @@ class _SqlAlchemyResource(Resource):
         if connection in self._branches:
             return
         branch = self._branches[connection] = self._commit.add(connection)
-        # A failed flush sends ROLLBACK, which MariaDB rejects in an XA transaction.
+        # A failed flush sends ROLLBACK, which is rejected in an XA transaction.
         self._listen(connection, "rollback", lambda _: branch.roll_back())
         self._commit.begin(branch)
 

@@ -64,8 +64,8 @@ class PreparedBranch:
         database: The name of the database.
         id: The id of the transaction.
         name: The name of the branch in the database.
-        age: Seconds since the branch was prepared. MariaDB does not report this, so there the age
-            counts from when this process first saw the branch.
+        age: Seconds since the branch was prepared. MySQL and MariaDB do not report this, so there
+            the age counts from when this process first saw the branch.
         outcome: The decision in the store so far.
         foreign: Whether the transaction began with another store, so this store cannot decide it.
     """
@@ -154,7 +154,7 @@ class Recovery:
                 outcome = OUTCOMES.get(decision, Outcome.UNKNOWN)
                 foreign = decision is Decision.FOREIGN
                 branch = PreparedBranch(database.name, str(id), name, age, outcome, foreign)
-                found.setdefault(name, branch)  # MariaDB lists a whole server's branches
+                found.setdefault(name, branch)  # XA RECOVER lists a whole server's branches
         return sorted(found.values(), key=lambda branch: -branch.age)
 
     def resolve(self, id: TransactionId, *, adopt: bool) -> Outcome:

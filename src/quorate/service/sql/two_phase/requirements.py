@@ -6,13 +6,25 @@ for example because it had not synced it to disk, the other databases would comm
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+
+from quorate.service.sql.mysql_version import MySqlVersion
 
 POSTGRESQL_MIN = 13
 MARIADB_MIN = (10, 11, 14), (11, 4, 8), (11, 8, 3)
 """The first release of each maintained series with the fix for MDEV-37141."""
+XA_SETTINGS = (
+    "version",
+    "innodb_flush_log_at_trx_commit",
+    "log_bin",
+    "sync_binlog",
+    "binlog_format",
+    "read_only",
+    "wsrep_on",
+    "xa_detach_on_prepare",
+)
+"""The settings that `mariadb_problems` and `mysql_problems` read, if the server has them."""
 
 
 @dataclass(frozen=True)
@@ -20,7 +32,8 @@ class Problem:
     """A reason why a database is unsuitable for two-phase commit.
 
     Attributes:
-        setting: The name of the server setting, or else "version", "engine" or "database".
+        setting: The name of the server setting, or else "version", "engine", "privileges" or
+            "database".
         reason: What could go wrong.
         remedy: What to change.
     """
@@ -36,17 +49,23 @@ class Problem:
 SQLITE = Problem(
     "database",
     "SQLite does not support two-phase commit",
-    "use the outbox, or PostgreSQL or MariaDB",
+    "use the outbox, or PostgreSQL, MySQL or MariaDB",
+)
+STAYS_ATTACHED = Problem(
+    "xa_detach_on_prepare",
+    "recovery could not finish the prepared transactions of a paused program",
+    "set xa_detach_on_prepare = ON, which is the default, for the server and for each session",
+)
+CANNOT_RECOVER = Problem(
+    "privileges",
+    "the database user may not list prepared transactions",
+    "execute GRANT XA_RECOVER_ADMIN ON *.* TO that user",
 )
 
 
-def mysql_problem(version: str) -> Problem:
-    """Return the problem to report for a MySQL server."""
-    return Problem(
-        "database",
-        f"MySQL ({version}) is not supported, because its recovery has not been tested",
-        "use MariaDB or PostgreSQL",
-    )
+def old_mysql(version: MySqlVersion) -> Problem:
+    """Return the problem to report for a MySQL server that is too old."""
+    return Problem("version", f"MySQL {version.text} is too old", "upgrade to 8.4 or later")
 
 
 def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
@@ -74,17 +93,41 @@ def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
 
 def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
     """Yield the problems of a MariaDB server with these settings and these non-InnoDB tables."""
-    version = settings["version"]
-    if "MariaDB" not in version:
-        yield mysql_problem(version)
-        return
-    if not _is_recent(version):
+    version = MySqlVersion(settings["version"])
+    if not _is_recent(version.release):
         releases = ", ".join(".".join(map(str, release)) for release in MARIADB_MIN)
         yield Problem(
             "version",
-            f"{version} has known bugs in XA transactions (MDEV-37141)",
+            f"{version.text} has known bugs in XA transactions (MDEV-37141)",
             f"upgrade to at least one of {releases}",
         )
+    yield from _xa_problems(settings, other_tables)
+
+
+def mysql_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
+    """Yield the problems of a MySQL server with these settings and these non-InnoDB tables."""
+    version = MySqlVersion(settings["version"])
+    if version.is_old_mysql:
+        yield old_mysql(version)
+        return
+    if settings["xa_detach_on_prepare"] != "ON":
+        yield STAYS_ATTACHED
+    if settings["log_bin"] == "ON" and settings.get("binlog_format") == "STATEMENT":
+        yield Problem(
+            "binlog_format",
+            "a replica could deadlock on XA transactions that are logged as statements",
+            "set binlog_format = ROW",
+        )
+    if settings["read_only"] == "ON":
+        yield Problem(
+            "read_only",
+            "the server is read-only, so it is probably a replica",
+            "connect to the primary",
+        )
+    yield from _xa_problems(settings, other_tables)
+
+
+def _xa_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
     if settings["innodb_flush_log_at_trx_commit"] not in ("1", "3"):
         yield Problem(
             "innodb_flush_log_at_trx_commit",
@@ -111,7 +154,6 @@ def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -
         )
 
 
-def _is_recent(version: str) -> bool:
-    release = tuple(map(int, re.findall(r"\d+", version)[:3]))
+def _is_recent(release: tuple[int, ...]) -> bool:
     is_fixed = any(release[:2] == first[:2] and release >= first for first in MARIADB_MIN)
     return is_fixed or release >= MARIADB_MIN[-1]

@@ -1,7 +1,8 @@
 """The long runs of `make nightly-commit`. Each writes its figures to benchmarks/results/.
 
-    PYTHONPATH=tests python -m service.sql.two_phase.harness.campaigns [steps] [transfers] [guards]
+    PYTHONPATH=tests python -m service.sql.two_phase.harness.campaigns [NAME ...]
 
+The names choose campaigns (steps, guards, transfers) and servers (mysql, mariadb).
 The exit code is 1 if Quorate fails a trial, or if something that should fail does not.
 """
 
@@ -11,6 +12,7 @@ import json
 import os
 import random
 import sys
+import time
 from collections.abc import Sequence
 from dataclasses import replace
 from statistics import median
@@ -18,20 +20,23 @@ from typing import Any
 
 from benchmarks.machine import describe_machine
 from meta.source import ROOT
+from servers.mariadb import MariaDB
+from servers.mysql import MySQL
 from service.sql.two_phase.harness.bank import Audit
 from service.sql.two_phase.harness.faults import AT_A_STEP, AT_RANDOM, OF_THE_STORE, Fault
-from service.sql.two_phase.harness.guards import GUARDS, problems
+from service.sql.two_phase.harness.guards import GUARDS, is_needed, problems
 from service.sql.two_phase.harness.random_faults import RandomFaults
 from service.sql.two_phase.harness.site import LIMIT_S, STUCK_S, Servers, Site, start_servers
 from service.sql.two_phase.harness.step_faults import run_trial
 from service.sql.two_phase.harness.steps import COMMIT_STEPS
 from service.sql.two_phase.harness.teller import Method, Settings
+from service.sql.two_phase.harness.transfers import Style
 
 TRANSFERS = 10_000
 GAP = 80
 # The recovery delay is the default. Decisions are deleted soon, so that deletion meets the faults.
-QUORATE = Settings(recovery_delay=1.0, retention=4.0, store_timeout=2.0)
-TWOPHASE = replace(QUORATE, method=Method.TWOPHASE)
+QUORATE = Settings(keys=True, recovery_delay=1.0, retention=4.0, store_timeout=2.0)
+TWOPHASE = replace(QUORATE, method=Method.TWOPHASE, keys=False)
 
 Figures = dict[str, Any]
 
@@ -49,6 +54,7 @@ def summarize(audits: Sequence[Audit], free_s: Sequence[float | None]) -> Figure
     times = [seconds for seconds in free_s if seconds is not None]
     return {
         "halves": sum(len(audit.halves) for audit in audits),
+        "doubled": sum(len(audit.doubled) for audit in audits),
         "lies": sum(len(audit.lies) for audit in audits),
         "prepared": sum(len(audit.prepared) for audit in audits),
         "money": sum(abs(audit.money) for audit in audits),
@@ -59,12 +65,16 @@ def summarize(audits: Sequence[Audit], free_s: Sequence[float | None]) -> Figure
 
 
 def steps(servers: Servers) -> tuple[Figures, bool]:
-    """Each fault at each step."""
+    """Each fault at each step. With Quorate, each style meets each fault and each step twice."""
     rows = []
     for settings, replicas in (QUORATE, 3), (TWOPHASE, 1):
         with open_site(servers, settings, replicas) as site:
-            for fault in faults_for(settings, AT_A_STEP):
-                trials = [run_trial(site, fault, step) for step in COMMIT_STEPS]
+            styles = list(Style) if settings is QUORATE else [Style.BLOCKING]
+            for row_number, fault in enumerate(faults_for(settings, AT_A_STEP)):
+                trials = [
+                    run_trial(site, fault, step, styles[number % len(styles)])
+                    for number, step in enumerate(COMMIT_STEPS, row_number)
+                ]
                 for trial in trials:
                     print(settings.method, fault, trial.step, trial.free_s, trial.problems)
                 row = {"method": settings.method, "fault": fault, "trials": len(trials)}
@@ -85,6 +95,7 @@ def transfers(servers: Servers) -> tuple[Figures, bool]:
         print(f"SEED={seed}", settings.method, run)
         row = {"method": settings.method, "replicas": replicas, "failed": bool(run.problems)}
         row |= {"committed": run.audit.committed, "struck": run.struck, "told": run.told}
+        row["styles"] = run.styles
         rows.append(row | summarize([run.audit], run.free_s))
     return {"seed": seed, "rows": rows}, only_twophase_fails(rows)
 
@@ -93,6 +104,8 @@ def guards(servers: Servers) -> tuple[Figures, bool]:
     """The scenario of each guard, with the guard and without."""
     rows = []
     for name in GUARDS:
+        if not is_needed(name, servers.xa):
+            continue
         row = {"rule": name, "with": problems(name, servers, is_removed=False)}
         rows.append(row | {"without": problems(name, servers, is_removed=True)})
         print(rows[-1])
@@ -104,21 +117,31 @@ def only_twophase_fails(rows: Sequence[Figures]) -> bool:
 
 
 CAMPAIGNS = {campaign.__name__: campaign for campaign in (steps, guards, transfers)}
+SERVERS = {kind.scheme: kind for kind in (MySQL, MariaDB)}
+
+
+def run(name: str, server: str) -> bool:
+    """Run a campaign on PostgreSQL and one other server, and return whether it has passed."""
+    started = time.monotonic()
+    with start_servers(SERVERS[server]) as servers:
+        [(version,)] = servers.xa.create_database().sql("SELECT VERSION()")
+        figures, has_passed = CAMPAIGNS[name](servers)
+    figures |= {"version": version.partition("-")[0], "seconds": round(time.monotonic() - started)}
+    figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
+    path = ROOT / "benchmarks" / "results" / f"commit-{name}-{server}.json"
+    path.write_text(json.dumps(figures, indent=1) + "\n")
+    print(name, "on", server, "passed" if has_passed else "FAILED")
+    return has_passed
 
 
 def main(names: Sequence[str]) -> int:
     sys.stdout.reconfigure(line_buffering=True)
-    failed = []
-    for name in names or CAMPAIGNS:
-        with start_servers() as servers:
-            figures, has_passed = CAMPAIGNS[name](servers)
-        figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
-        path = ROOT / "benchmarks" / "results" / f"commit-{name}.json"
-        path.write_text(json.dumps(figures, indent=1) + "\n")
-        print(name, "passed" if has_passed else "FAILED")
-        if not has_passed:
-            failed.append(name)
-    return 1 if failed else 0
+    if not {*names} <= {*CAMPAIGNS, *SERVERS}:
+        sys.exit(__doc__)
+    campaigns = [name for name in names if name in CAMPAIGNS] or CAMPAIGNS
+    servers = [name for name in names if name in SERVERS] or SERVERS
+    results = [run(name, server) for server in servers for name in campaigns]
+    return 0 if all(results) else 1
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ class Fault(enum.StrEnum):
     STORE_OUTAGE = "all replicas of the store killed"
     KILL_LEADER = "store's leader killed"
     KILL_POSTGRES = "PostgreSQL killed"
-    KILL_MARIADB = "MariaDB killed"
+    KILL_XA = "MySQL or MariaDB killed"
     KILL_WITH_LEADER = "coordinator and store's leader killed"
 
 
@@ -26,7 +26,7 @@ AT_A_STEP = (
     Fault.KILL,
     Fault.PAUSE,
     Fault.KILL_POSTGRES,
-    Fault.KILL_MARIADB,
+    Fault.KILL_XA,
     Fault.KILL_LEADER,
     Fault.KILL_WITH_LEADER,
 )

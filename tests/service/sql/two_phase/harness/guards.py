@@ -12,20 +12,25 @@ import msgspec
 
 import quorate
 from quorate.service.client.operations import Key
-from quorate.service.sql.two_phase import recovery
+from quorate.service.sql.two_phase import recovery, retries
+from quorate.service.sql.two_phase.branch import Branch
 from quorate.service.sql.two_phase.commit import Commit
 from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
 from quorate.service.sql.two_phase.dialects import MariaDb
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.recovery import Outcome
+from servers.server import Server
 from service.patches import Patch, nothing, patched, replaced_by, returns
-from service.sql.two_phase.harness.site import DECISION, LIMIT_S, STUCK_S, Servers, Site
+from service.sql.two_phase.harness.bank import Order
+from service.sql.two_phase.harness.site import ACCOUNT, DECISION, LIMIT_S, STUCK_S, Servers, Site
 from service.sql.two_phase.harness.steps import Step
 from service.sql.two_phase.harness.teller import Settings, Teller
+from waiting import wait_until
 
 # No database ends an idle branch during a scenario, which would hide what recovery fails to do.
 REMEMBERING = Settings(idle_timeout=600, store_timeout=3)
 FORGETTING = replace(REMEMBERING, retention=2.0)
+WITH_KEYS = replace(REMEMBERING, keys=True, store_timeout=0.5)
 
 # Scenarios. When one returns, its transfers have ended, and some process runs recovery.
 
@@ -144,7 +149,46 @@ def store_is_restored(site: Site) -> None:
     finish(teller, Step.PREPARED_BOTH)
 
 
+def key_is_used_again(site: Site) -> None:
+    teller = site.teller()
+    for _ in range(2):
+        teller.begin(Order(ACCOUNT, "key"))
+        teller.answer()
+
+
+def another_call_commits_the_key(site: Site) -> None:
+    teller = site.teller()
+    site.xa_wire.cut_at(b"ONE PHASE", arrives_s=None)
+    teller.hold(Step.UNCONFIRMED)
+    teller.begin(Order(ACCOUNT, "key", ("xa",)))
+    teller.wait_at(Step.UNCONFIRMED)
+    other = site.teller()
+    other.begin(Order(ACCOUNT, "key", ("xa",)))
+    other.answer()
+    finish(teller, Step.UNCONFIRMED)
+
+
+def retries_fail_after_a_commit(site: Site) -> None:
+    teller = site.teller()
+    site.xa_wire.cut_at(b"ONE PHASE", arrives_s=0, stays_down=True)
+    teller.begin(Order(ACCOUNT, "key", ("xa",)))
+    teller.answer()
+    wait_until(lambda: site.bank.xa.sql("SELECT 1 FROM journal"))
+
+
 # Mutations.
+
+
+def takes_any_key_for_its_own(self: Commit, database: Any, own_key_id: str) -> bool:
+    return database.has_key(self._key_id)
+
+
+def forgets_doubts(update: Any) -> Any:
+    def mutant(self: Any, *attempt: Any) -> None:
+        self._doubts.clear()
+        update(self, *attempt)
+
+    return mutant
 
 
 def exists(self: DecisionLog, key: Key, counter: Any) -> Any:
@@ -187,11 +231,12 @@ def reuses_the_counter(self: Commit) -> None:
 
 
 class Guard(NamedTuple):
-    """How a guard is removed, and the scenario that needs it."""
+    """How a guard is removed, and the scenario that needs it, on all servers or `only_on` one."""
 
     patch: Patch
     scenario: Callable[[Site], None]
     settings: Settings = REMEMBERING
+    only_on: str | None = None
 
 
 GUARDS = {
@@ -231,12 +276,30 @@ GUARDS = {
         FORGETTING,
     ),
     "Recovery kills the owner of a MariaDB branch": Guard(
-        (MariaDb, "_kill", nothing), coordinator_stays_paused
+        (MariaDb, "_kill", nothing), coordinator_stays_paused, only_on="mariadb"
     ),
     "`HeuristicMixed` needs the store's word": Guard(
         (Commit, "_is_remembered", returns(True)), forgotten_at(Step.DECIDED), FORGETTING
     ),
+    "A committed key is not applied again": Guard(
+        (Branch, "claim", returns(True)), key_is_used_again, WITH_KEYS
+    ),
+    "A committed key may be another call's": Guard(
+        (Commit, "_has_committed_key", replaced_by(takes_any_key_for_its_own)),
+        another_call_commits_the_key,
+        WITH_KEYS,
+    ),
+    "A failed retry does not end a doubt": Guard(
+        (retries._Attempts, "_update_doubts", forgets_doubts),
+        retries_fail_after_a_commit,
+        WITH_KEYS,
+    ),
 }
+
+
+def is_needed(name: str, server: Server) -> bool:
+    """Whether the scenario of a guard fails on this kind of server if the guard is removed."""
+    return GUARDS[name].only_on in (None, server.scheme)
 
 
 def remove(name: str) -> None:

@@ -1,4 +1,4 @@
-"""Faults at random moments, while three tellers make transfers.
+"""Faults at random moments, while three tellers make transfers, one in each `Style`.
 
 A seed chooses the faults and the accounts. The timing is that of real processes, and differs.
 """
@@ -12,13 +12,14 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from servers.wire import Wire
-from service.sql.two_phase.harness.bank import Audit, Told
+from service.sql.two_phase.harness.bank import BOTH, Answer, Audit, Told
 from service.sql.two_phase.harness.faults import Fault
 from service.sql.two_phase.harness.site import DECISION, Site
 from service.sql.two_phase.harness.teller import Method, Teller
+from service.sql.two_phase.harness.transfers import Style
 from waiting import seconds_until, wait_until
 
-TELLERS = 3
+TELLERS = len(Style)
 CUT_WAIT_S = 20.0
 
 
@@ -29,12 +30,14 @@ class Run:
     Attributes:
         struck: How often each fault has struck.
         told: How often callers got each answer. Doubts that were cleared up count as their outcome.
+        styles: How many of the transfers that count towards the goal each style has made.
         free_s: For each fault, the seconds from its end until no branch was left that was prepared
             then. None if some stayed.
     """
 
     struck: Counter[Fault]
     told: Counter[Told]
+    styles: Counter[Style]
     free_s: list[float | None]
     audit: Audit
 
@@ -58,11 +61,11 @@ class RandomFaults:
         fault has struck. The run ends early if rows stay locked."""
         site = self._site
         site.survivor()
-        self._tellers = [self._hire() for _ in range(TELLERS)]
+        self._tellers = [self._hire(index) for index in range(TELLERS)]
         struck: Counter[Fault] = Counter()
         for fault in self._shuffled(faults):
             self._wait_for_commits(gap)
-            if self._committed() >= transfers and struck.keys() == set(faults):
+            if len(self._committed()) >= transfers and struck.keys() == set(faults):
                 break
             if self._strike(fault):
                 struck[fault] += 1
@@ -73,23 +76,33 @@ class RandomFaults:
             teller.kill()
         seconds_until(site.bank.is_free, site.limit_s)  # a last PREPARE may be on its way
         audit = site.audit()
-        return Run(struck, Counter(site.answers.values()), self._free_s, audit)
+        told = Counter(answer.told for answer in site.answers.values())
+        styles = Counter(answer.style for answer in self._committed())
+        return Run(struck, told, styles, self._free_s, audit)
 
     def _shuffled(self, faults: Collection[Fault]) -> Iterator[Fault]:
         while True:
             yield from self._chance.sample(list(faults), len(faults))
 
-    def _hire(self) -> Teller:
-        teller = self._site.teller(recover=True)
+    def _hire(self, index: int) -> Teller:
+        has_styles = self._site.settings.method is Method.QUORATE
+        teller = self._site.teller(recover=True, style=list(Style)[index] if has_styles else None)
         teller.work(self._chance.getrandbits(32))
         return teller
 
-    def _committed(self) -> int:
-        return list(self._site.answers.values()).count(Told.COMMITTED)
+    def _committed(self) -> list[Answer]:
+        """The commits across both databases; if the site uses keys, only those with a key."""
+        return [
+            answer
+            for answer in list(self._site.answers.values())
+            if answer.told is Told.COMMITTED
+            and answer.order.databases == BOTH
+            and bool(answer.order.key) == self._site.settings.keys
+        ]
 
     def _wait_for_commits(self, count: int) -> None:
-        goal = self._committed() + count
-        wait_until(lambda: self._committed() >= goal)
+        goal = len(self._committed()) + count
+        wait_until(lambda: len(self._committed()) >= goal)
 
     def _strike(self, fault: Fault) -> bool:
         """Cause a fault, repair it, and return whether it has struck."""
@@ -99,7 +112,7 @@ class RandomFaults:
         match fault:
             case Fault.KILL:
                 self._tellers[index].kill()
-                self._tellers[index] = self._hire()
+                self._tellers[index] = self._hire(index)
             case Fault.PAUSE:
                 self._tellers[index].pause()
                 self._measure()
@@ -123,8 +136,8 @@ class RandomFaults:
                 site.store.start()
             case Fault.KILL_POSTGRES:
                 site.servers.postgres.restart()
-            case Fault.KILL_MARIADB:
-                site.servers.mariadb.restart()
+            case Fault.KILL_XA:
+                site.servers.xa.restart()
         self._measure()
         return has_struck
 
@@ -133,9 +146,11 @@ class RandomFaults:
         requests = [
             (site.postgres_wire, b"PREPARE TRANSACTION"),
             (site.postgres_wire, b"COMMIT PREPARED"),
-            (site.mariadb_wire, b"XA PREPARE"),
-            (site.mariadb_wire, b"XA COMMIT"),
+            (site.xa_wire, b"XA PREPARE"),
+            (site.xa_wire, b"XA COMMIT"),
         ]
+        if site.settings.keys:  # a transfer within one database commits in one phase
+            requests += [(site.postgres_wire, b"COMMIT\0"), (site.xa_wire, b"ONE PHASE")]
         # With several replicas, a follower tells the client the leader's own address.
         if site.settings.method is Method.QUORATE and len(site.store_wires) == 1:
             requests += 2 * [(site.store_wires[0], DECISION)]

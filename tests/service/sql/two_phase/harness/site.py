@@ -3,22 +3,26 @@
 from __future__ import annotations
 
 import contextlib
+import secrets
 import tempfile
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple, Self
 
 import quorate
 import quorate.sql
 from quorate.service.sql.two_phase.decision_log import PREFIX
+from quorate.service.sql.two_phase.ids import is_key_id
 from servers.mariadb import MariaDB
 from servers.ports import HOST
 from servers.postgres import Postgres
 from servers.server import Server
 from servers.wire import Wire
-from service.sql.two_phase.harness.bank import ACCOUNTS, Audit, Bank, Told
+from service.sql.two_phase.harness.bank import ACCOUNTS, Answer, Audit, Bank, Order, Told
 from service.sql.two_phase.harness.steps import Step
-from service.sql.two_phase.harness.teller import Addresses, Answer, Method, Settings, Teller
+from service.sql.two_phase.harness.teller import Addresses, Method, Settings, Teller
+from service.sql.two_phase.harness.transfers import Style, Urls
 from waiting import seconds_until, wait_until
 
 LIMIT_S = 60.0
@@ -35,21 +39,22 @@ class Servers(NamedTuple):
     """The database servers. They are killed, so other tests cannot share them."""
 
     postgres: Server
-    mariadb: Server
+    xa: Server
+    """MariaDB or MySQL."""
 
 
 @contextlib.contextmanager
-def start_servers() -> Iterator[Servers]:
+def start_servers(kind: type[Server] = MariaDB) -> Iterator[Servers]:
     """Run both servers during a `with` block."""
-    with Postgres() as postgres, MariaDB() as mariadb:
-        yield Servers(postgres, mariadb)
+    with Postgres() as postgres, kind() as xa:
+        yield Servers(postgres, xa)
 
 
 class Site:
     """A new bank and a new store, during a `with` block.
 
     Attributes:
-        answers: What the caller of each transfer was told.
+        answers: What each caller was told, by `Order.call`.
         limit_s: How long rows may stay locked before they count as locked for good.
     """
 
@@ -59,7 +64,7 @@ class Site:
         self.servers = servers
         self.settings = settings
         self.limit_s = limit_s
-        self.answers: dict[str, Told] = {}
+        self.answers: dict[str, Answer] = {}
         self._replicas = replicas
         self._tellers: list[Teller] = []
         self._in_doubt: list[Answer] = []
@@ -72,7 +77,7 @@ class Site:
             self.store = enter(quorate.LocalCluster(self.directory / "store", self._replicas, 0))
             self._client = enter(self.store.client(timeout=LIMIT_S))
             self.postgres_wire = enter(Wire(self.servers.postgres.port))
-            self.mariadb_wire = enter(Wire(self.servers.mariadb.port))
+            self.xa_wire = enter(Wire(self.servers.xa.port))
             self.store_wires = [
                 enter(Wire(int(each.rpartition(":")[2]))) for each in self.store.endpoints
             ]
@@ -85,25 +90,26 @@ class Site:
     def __exit__(self, *_: object) -> None:
         self._cleanup.close()
 
-    def teller(self, *, recover: bool = False) -> Teller:
+    def teller(self, *, recover: bool = False, style: Style | None = None) -> Teller:
         """Start a process that reaches everything through the wires."""
         store = [f"{HOST}:{wire.port}" for wire in self.store_wires]
-        addresses = self._addresses(store, self.postgres_wire.port, self.mariadb_wire.port)
-        return self._hire(addresses, recover=recover)
+        addresses = self._addresses(store, self.postgres_wire.port, self.xa_wire.port)
+        settings = replace(self.settings, style=style or self.settings.style)
+        return self._hire(addresses, settings, recover=recover)
 
     def survivor(self, *, hold: Collection[Step] = (), store: list[str] | None = None) -> Teller:
         """Start a process that only runs recovery, and whose connections are never cut."""
         ports = (server.port for server in self.servers)
         addresses = self._addresses(store or self.store.endpoints, *ports)
-        return self._hire(addresses, recover=True, hold=hold)
+        return self._hire(addresses, self.settings, recover=True, hold=hold)
 
-    def teller_at(self, step: Step) -> Teller:
+    def teller_at(self, step: Step, style: Style | None = None) -> Teller:
         """Start a process, and hold it at a step of a transfer. One has committed before."""
-        teller = self.teller()
+        teller = self.teller(style=style)
         wait_until(lambda: self.transfer(teller) is Told.COMMITTED)
         while True:
             teller.hold(step)
-            teller.begin(ACCOUNT)
+            teller.begin(self._order(ACCOUNT))
             wait_until(lambda: teller.has_reached(step) or teller.has_answer())
             if not teller.has_answer():
                 teller.wait_at(step)
@@ -113,7 +119,7 @@ class Site:
 
     def transfer(self, teller: Teller) -> Told:
         """Make a transfer on an account that no trial disturbs."""
-        teller.begin(ACCOUNTS - 1)
+        teller.begin(self._order(ACCOUNTS - 1))
         return teller.answer()
 
     def seconds_until_free(self, limit_s: float | None = None) -> float | None:
@@ -136,15 +142,19 @@ class Site:
             while self._in_doubt:
                 answer = self._in_doubt.pop()
                 outcome = coordinator.outcome(answer.transaction)
-                if outcome is not quorate.sql.Outcome.UNKNOWN:
-                    self.answers[answer.transfer] = Told(outcome.value)
+                if outcome is quorate.sql.Outcome.UNKNOWN:
+                    continue
+                told = Told(outcome.value)
+                if told is Told.COMMITTED and is_key_id(answer.transaction):
+                    told = Told.REPEATED  # the outcome is that of the key, whichever call it was
+                self.answers[answer.order.call] = answer._replace(told=told)
 
     def audit(self) -> Audit:
         """Give recovery time to finish, and audit the bank. No transfer may be running."""
         has_recovery = self.settings.method is Method.QUORATE
         seconds_until(lambda: not self.bank.prepared(), self.limit_s if has_recovery else 0)
         self.ask_about_doubts()
-        return self.bank.audit(self.answers)
+        return self.bank.audit(list(self.answers.values()))
 
     def dismiss_tellers(self) -> None:
         """Kill all tellers, and roll back what they have left."""
@@ -158,24 +168,33 @@ class Site:
         self.bank.reset()
         self.answers.clear()
 
+    def _order(self, account: int) -> Order:
+        return Order(account, secrets.token_hex(8) if self.settings.keys else None)
+
     def _coordinator(self) -> quorate.sql.Coordinator:
-        databases = {"postgres": self.bank.postgres.connect, "mariadb": self.bank.mariadb.connect}
+        databases = {"postgres": self.bank.postgres.connect, "xa": self.bank.xa.connect}
         return quorate.sql.Coordinator(self._client, databases, recover=False)
 
-    def _addresses(self, store: list[str], postgres: int, mariadb: int) -> Addresses:
-        # A proxy can only recognize requests that are not encrypted.
-        return Addresses(
-            store,
-            f"postgresql+psycopg://postgres@{HOST}:{postgres}/{self.bank.postgres.name}",
-            f"mariadb+pymysql://root@{HOST}:{mariadb}/{self.bank.mariadb.name}?ssl_disabled=true",
+    def _addresses(self, store: list[str], *ports: int) -> Addresses:
+        urls = (
+            database.url().replace(f":{database.server.port}/", f":{port}/")
+            for database, port in zip(self.bank.databases, ports, strict=True)
         )
+        return Addresses(store, Urls(*urls))
 
-    def _hire(self, addresses: Addresses, *, recover: bool, hold: Collection[Step] = ()) -> Teller:
-        teller = Teller(addresses, self.settings, self._record, recover=recover, hold=hold)
+    def _hire(
+        self,
+        addresses: Addresses,
+        settings: Settings,
+        *,
+        recover: bool,
+        hold: Collection[Step] = (),
+    ) -> Teller:
+        teller = Teller(addresses, settings, self._record, recover=recover, hold=hold)
         self._tellers.append(teller)
         return teller
 
     def _record(self, answer: Answer) -> None:
-        self.answers[answer.transfer] = answer.told
+        self.answers[answer.order.call] = answer
         if answer.told is Told.IN_DOUBT:
             self._in_doubt.append(answer)

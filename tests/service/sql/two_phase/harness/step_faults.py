@@ -8,6 +8,7 @@ from service.sql.two_phase.harness.bank import Audit
 from service.sql.two_phase.harness.faults import AT_A_STEP, Fault
 from service.sql.two_phase.harness.site import LIMIT_S, Site
 from service.sql.two_phase.harness.steps import Step
+from service.sql.two_phase.harness.transfers import Style
 from waiting import seconds_until
 
 
@@ -32,12 +33,12 @@ class Trial:
         return self.audit.problems + (["rows stay locked"] if self.free_s is None else [])
 
 
-def run_trial(site: Site, fault: Fault, step: Step) -> Trial:
+def run_trial(site: Site, fault: Fault, step: Step, style: Style | None = None) -> Trial:
     """Strike one transfer. Another process runs recovery; a killed coordinator never returns."""
     assert fault in AT_A_STEP
     site.reset()
     survivor = site.survivor(hold=[Step.SWEEPING])  # so that it cannot abort the transfer early
-    teller = site.teller_at(step)
+    teller = site.teller_at(step, style)
     is_killed = fault in (Fault.KILL, Fault.KILL_WITH_LEADER)
     if fault in (Fault.KILL_LEADER, Fault.KILL_WITH_LEADER):
         site.store.crash("leader")
@@ -48,7 +49,7 @@ def run_trial(site: Site, fault: Fault, step: Step) -> Trial:
     elif fault is Fault.KILL_LEADER:
         teller.release(step)
     else:
-        server = site.servers.postgres if fault is Fault.KILL_POSTGRES else site.servers.mariadb
+        server = site.servers.postgres if fault is Fault.KILL_POSTGRES else site.servers.xa
         server.kill()
         teller.release(step)
         seconds_until(teller.has_answer, LIMIT_S)

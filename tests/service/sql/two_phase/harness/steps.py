@@ -24,6 +24,7 @@ class Step(enum.StrEnum):
     COMMITTED_ONE = "one committed"
     COMMITTED_BOTH = "both committed"
     UNANSWERED = "the decision got no answer"
+    UNCONFIRMED = "a commit in one phase got no answer"
     SWEEPING = "recovery is about to list branches"
     CLOSING = "a counter is about to be closed"
     COLLECTED = "the collector has tried to delete a counter"
@@ -52,6 +53,7 @@ class Tracer:
         self._wrap(Commit, "_commit_branch", before=[Step.DECIDED], after=COMMITTED[:1])
         self._wrap(Commit, "_commit", before=[], after=COMMITTED[1:])
         self._wrap(Commit, "_resolve_unconfirmed_decision", before=[Step.UNANSWERED])
+        self._wrap(Commit, "_has_committed_key", before=[Step.UNCONFIRMED])
         self._wrap_always(Recovery, "sweep", before=Step.SWEEPING)
         self._wrap_always(DecisionLog, "close", before=Step.CLOSING)
         self._wrap_always(GarbageCollector, "_forget", after=Step.COLLECTED)

@@ -18,27 +18,29 @@ from dataclasses import dataclass
 from multiprocessing.connection import Connection
 from typing import Any, NamedTuple
 
-from sqlalchemy import create_engine, text
-from sqlalchemy.orm import Session
-
 import quorate
 import quorate.sql
-from service.sql.two_phase.harness.bank import ACCOUNTS, Told
+from service.sql.two_phase.harness.bank import ACCOUNTS, BOTH, Answer, Order, Told
 from service.sql.two_phase.harness.steps import Step, Tracer
+from service.sql.two_phase.harness.transfers import STYLES, Style, Urls
 from waiting import HANG_S
 
-UPDATE = text("UPDATE accounts SET balance = balance + :change WHERE id = :account")
-RECORD = text("INSERT INTO journal VALUES (:transfer)")
+SHARED_KEY_S = 0.1
+"""For this long, all tellers use the same shared key."""
 
 # Tellers are killed by the dozen, and importing takes most of the time that one needs to start.
 PROCESSES = multiprocessing.get_context("forkserver")
 PROCESSES.set_forkserver_preload(
     [
+        "aiomysql",
+        "asyncpg",
+        "django.db.models",
         "psycopg",
         "pymysql",
         "quorate.service.sql.two_phase.coordinator",
         "sqlalchemy.dialects.mysql",
         "sqlalchemy.dialects.postgresql",
+        "sqlalchemy.ext.asyncio",
         "sqlalchemy.orm",
     ]
 )
@@ -56,11 +58,14 @@ class Settings:
     """How the tellers work. Durations are those of `Coordinator`, and short by default.
 
     Attributes:
+        keys: Whether transfers have idempotency keys.
         store_timeout: The timeout of the store's client.
         mutate: Is called first in each process, to remove a guard.
     """
 
     method: Method = Method.QUORATE
+    style: Style = Style.BLOCKING
+    keys: bool = False
     idle_timeout: float = 2.0
     recovery_delay: float = 0.3
     retention: float = 3600.0
@@ -72,16 +77,7 @@ class Addresses(NamedTuple):
     """Where a teller finds the store and the databases."""
 
     store: list[str]
-    postgres: str
-    mariadb: str
-
-
-class Answer(NamedTuple):
-    """What the caller of a transfer was told, with the id of a transaction in doubt."""
-
-    transfer: str
-    told: Told
-    transaction: str | None = None
+    databases: Urls
 
 
 class Teller:
@@ -106,9 +102,9 @@ class Teller:
         self._reader = threading.Thread(target=self._read, args=(record,), daemon=True)
         self._reader.start()
 
-    def begin(self, account: int) -> None:
+    def begin(self, order: Order) -> None:
         """Begin one transfer."""
-        self._pipe.send((_Program.transfer, account))
+        self._pipe.send((_Program.transfer, order))
 
     def work(self, seed: int) -> None:
         """Make transfers until the process is killed."""
@@ -177,10 +173,7 @@ class _Program:
         self._sending = threading.Lock()
         self._holds: dict[Step, threading.Event] = {}
         self._tracer = Tracer(self._reach)
-        self._engines = {
-            "postgres": create_engine(addresses.postgres),
-            "mariadb": create_engine(addresses.mariadb),
-        }
+        self._transfers = STYLES[settings.style](addresses.databases)
 
     def start(self, *, recover: bool) -> None:
         settings = self._settings
@@ -192,7 +185,7 @@ class _Program:
         self._tracer.trace_coordinator()
         self._coordinator = quorate.sql.Coordinator(
             quorate.Client(self._addresses.store, timeout=settings.store_timeout),
-            self._engines,
+            self._transfers.databases,
             idle_timeout=settings.idle_timeout,
             recovery_delay=settings.recovery_delay,
             retention=settings.retention,
@@ -205,53 +198,58 @@ class _Program:
     def release(self, step: Step) -> None:
         self._holds.pop(step).set()
 
-    def transfer(self, account: int) -> None:
-        threading.Thread(target=self._transfer, args=(account,), daemon=True).start()
+    def transfer(self, order: Order) -> None:
+        threading.Thread(target=self._transfer, args=(order,), daemon=True).start()
 
     def work(self, seed: int) -> None:
         threading.Thread(target=self._work, args=(random.Random(seed),), daemon=True).start()
 
     def _work(self, chance: random.Random) -> None:
+        order = self._draw(chance)
         while True:
-            if self._transfer(chance.randrange(ACCOUNTS)) is not Told.COMMITTED:
+            told = self._transfer(order)
+            if told not in (Told.COMMITTED, Told.REPEATED):
                 time.sleep(0.1)
+            if told is Told.IN_DOUBT and order.key:  # as the guide advises
+                order = Order(order.account, order.key, order.databases)
+            else:
+                order = self._draw(chance)
 
-    def _transfer(self, account: int) -> Told:
-        transfer = secrets.token_hex(8)
+    def _draw(self, chance: random.Random) -> Order:
+        """With keys, some orders have none, some share one, and some write to one database."""
+        if not self._settings.keys or chance.random() < 0.05:
+            return Order(chance.randrange(ACCOUNTS))
+        is_shared = chance.random() < 0.2
+        key = f"at {time.time() // SHARED_KEY_S:.0f}" if is_shared else secrets.token_hex(8)
+        of_key = random.Random(key)
+        databases = BOTH if of_key.random() < 0.85 else (of_key.choice(BOTH),)
+        return Order(of_key.randrange(ACCOUNTS), key, databases)
+
+    def _transfer(self, order: Order) -> Told:
         self._tracer.begin_transfer()
         if self._settings.method is Method.TWOPHASE:
-            answer = self._with_twophase(transfer, account)
+            answer = self._with_twophase(order)
         else:
-            answer = self._with_quorate(transfer, account)
-        self._send(answer)
+            answer = self._with_quorate(order)
+        self._send(answer._replace(style=self._settings.style))
         return answer.told
 
-    def _with_quorate(self, transfer: str, account: int) -> Answer:
+    def _with_quorate(self, order: Order) -> Answer:
         try:
-            with Session() as session, self._coordinator.transaction() as tx:
-                self._move_money(tx.enlist(session), transfer, account)
+            result = self._transfers.make(self._coordinator, order)
         except quorate.sql.InDoubt as error:
-            return Answer(transfer, Told.IN_DOUBT, error.id)
+            return Answer(order, Told.IN_DOUBT, transaction=error.id)
         except quorate.sql.HeuristicMixed:
-            return Answer(transfer, Told.DAMAGED)
-        except Exception:  # any other error promises that nothing is committed
-            return Answer(transfer, Told.ABORTED)
-        return Answer(transfer, Told.COMMITTED)
+            return Answer(order, Told.DAMAGED)
+        except Exception:  # any other error promises that the call has committed nothing
+            return Answer(order, Told.ABORTED)
+        return Answer(order, Told.REPEATED if result is None else Told.COMMITTED, result)
 
-    def _with_twophase(self, transfer: str, account: int) -> Answer:
+    def _with_twophase(self, order: Order) -> Answer:
         try:
-            with Session(twophase=True) as session, session.begin():
-                self._move_money(session, transfer, account)
+            return Answer(order, Told.COMMITTED, self._transfers.make_without_quorate(order))
         except Exception:
-            return Answer(transfer, Told.ERROR)
-        return Answer(transfer, Told.COMMITTED)
-
-    def _move_money(self, session: Session, transfer: str, account: int) -> None:
-        amount = random.randint(1, 9)
-        for engine, change in zip(self._engines.values(), (-amount, amount), strict=True):
-            connection = session.connection(bind_arguments={"bind": engine})
-            connection.execute(UPDATE, {"change": change, "account": account})
-            connection.execute(RECORD, {"transfer": transfer})
+            return Answer(order, Told.ERROR)
 
     def _reach(self, step: Step) -> None:
         if released := self._holds.get(step):
