@@ -210,6 +210,23 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
     asyncio.run(body())
 
 
+def test_a_copy_is_another_store_before_its_first_read(tmp_path: Path) -> None:
+    """The read index may be confirmed before the entry that changes the id is decided."""
+
+    async def body() -> None:
+        leader, node = restored_leader(tmp_path)
+        client = FakeClient()
+        leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
+        leader.query(client, QUERY)
+        await asyncio.sleep(0)
+        leader.on_output("n1", multi_paxos.ReadIndexReady(1, 0))
+        assert client.received == []
+        leader.on_output("n1", Decided(1, node.proposed()[0]))
+        assert [response.id for response in client.received] == [QUERY.id]
+
+    asyncio.run(body())
+
+
 def test_a_copy_is_another_store_though_its_original_was_a_copy_too(tmp_path: Path) -> None:
     """Before it leads, it may learn from others what has made the original another store."""
 

@@ -90,6 +90,11 @@ class Proposals:
         return bool(self._queue) and not self.in_flight
 
     @property
+    def needs_store_id(self) -> bool:
+        """Whether the store is a copy that still has the id of its original."""
+        return not self._changed_store_id and self._is_restored_copy()
+
+    @property
     def pending(self) -> int:
         """The number of write batches that are queued or in flight."""
         return len(self._queue) + len(self._proposed)
@@ -158,7 +163,7 @@ class Proposals:
         The original may have issued revisions and fencing tokens after the copy was taken. Under
         the same id, the copy would issue them again, to different writes and lock holders.
         """
-        if not self._changed_store_id and self._is_restored_copy():
+        if self.needs_store_id:
             self._propose(EntryKind.RESTORED)
 
     def _propose(

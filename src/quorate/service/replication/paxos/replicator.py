@@ -431,6 +431,11 @@ class PaxosReplicator(Replicator, RequestServer):
         # for a day would show a lock whose holder died yesterday.
         if self._reads.in_flight and self._lease_clock.has_overdue_leases:
             return
+        # A copy must not respond under its original's id. Suppose the original decides to commit a
+        # transaction after the copy was taken. Recovery reads from the copy, finds no decision in
+        # what seems to be the same store, and rolls back a branch of the committed transaction.
+        if self._proposals.needs_store_id:
+            return
         if self._reads.release(self.machine.slot, self._serve_read) and self._reads.ready:
             self._flush_soon()
 
