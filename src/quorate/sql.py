@@ -1,7 +1,7 @@
 """Two-phase commit across SQL databases, and the transactional outbox and inbox.
 
-- `Coordinator` commits one transaction in several PostgreSQL or MariaDB databases: in all of
-  them, or in none.
+- `Coordinator` commits one transaction in several PostgreSQL, MySQL or MariaDB databases: in
+  all of them, or in none.
 - `Outbox` sends a message if and only if your database transaction commits. `record_once` lets
   the receiver skip a message that is delivered twice.
 

@@ -60,7 +60,9 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
         raise
     except Exception as error:
         is_of_driver = type(error).__module__.partition(".")[0] in DRIVERS
-        if not (is_of_driver or isinstance(error, ValueError | TypeError | TimeoutError)):
+        # PyMySQL raises RuntimeError if a login needs the package cryptography, and it is missing.
+        is_expected = isinstance(error, ValueError | TypeError | TimeoutError | RuntimeError)
+        if not (is_of_driver or is_expected):
             raise
         reason = _without_passwords(" ".join(str(error).split()), urls)
         raise typer.Exit(fail(f"cannot use the database: {reason}", UNAVAILABLE)) from None

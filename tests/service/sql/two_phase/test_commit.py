@@ -16,6 +16,7 @@ import pytest
 
 import quorate
 import quorate.sql
+from quorate.service.sql.mysql_version import MySqlVersion
 from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import PREFIX, DecisionLog
 from quorate.service.sql.two_phase.dialects import PostgreSql
@@ -23,7 +24,7 @@ from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed
 from servers.ports import HOST
 from servers.wire import Wire
 from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
-from waiting import wait_until
+from waiting import HANG_S, wait_until
 
 
 def fail(error: BaseException) -> Any:
@@ -45,20 +46,23 @@ def test_each_commit_is_one_write_and_leaves_the_connections_as_they_were(
     [counter] = accounts.client.range(prefix=PREFIX)
     assert counter.version == 1 + 8
     cursor = other.cursor()
-    cursor.execute("SELECT @@innodb_lock_wait_timeout, @@idle_transaction_timeout")
-    assert cursor.fetchone() == (50, 0)
+    timeouts = (
+        f"SELECT @@innodb_lock_wait_timeout, @@{MySqlVersion(other.server_version).idle_timeout}"
+    )
+    cursor.execute(timeouts)
+    assert [cursor.fetchone()] == accounts.mariadb.sql(timeouts)
     assert not one.autocommit
 
 
-@pytest.mark.parametrize(("key", "expected"), [(None, [5, 4]), ("order 7", [7, 5])])
+@pytest.mark.parametrize(("key", "expected"), [(None, (5, 4, 9)), ("order 7", (7, 5, 11))])
 def test_the_number_of_round_trips(
     accounts: Accounts,
     coordinator: Coordinator,
     monkeypatch: pytest.MonkeyPatch,
     key: str | None,
-    expected: list[int],
+    expected: tuple[int, int, int],
 ) -> None:
-    """One of them in each database is the application's UPDATE."""
+    """In PostgreSQL, MariaDB and MySQL. One of them in each is the application's UPDATE."""
     requests: Counter[int] = Counter()
     take_cut = Wire._take_cut
 
@@ -83,7 +87,8 @@ def test_the_number_of_round_trips(
         requests.clear()
         with coordinator.transaction(key=key) as tx:
             accounts.move(tx, one, other)
-        assert [requests[first.port], requests[second.port]] == expected
+        assert requests[first.port] == expected[0]
+        assert requests[second.port] == expected[2 if mariadb.server.scheme == "mysql" else 1]
 
 
 def test_a_branch_has_the_transaction_settings_of_its_connection(
@@ -102,6 +107,7 @@ def test_a_branch_has_the_transaction_settings_of_its_connection(
         assert settings == [level, *["on" if is_on else "off"] * 2]
 
 
+@pytest.mark.parametrize("databases", ["mariadb"], indirect=True)
 @pytest.mark.parametrize("statement", ["USE {}", "DO RELEASE_ALL_LOCKS()"])
 def test_a_session_of_mariadb_that_has_changed_votes_no(
     accounts: Accounts, coordinator: Coordinator, statement: str
@@ -110,6 +116,21 @@ def test_a_session_of_mariadb_that_has_changed_votes_no(
     with pytest.raises(DatabaseUnsuitable, match="GET_LOCK"), coordinator.transaction() as tx:
         accounts.move(tx)[1].cursor().execute(statement.format(other.name))
     assert (accounts.moved(), accounts.prepared()) == ((0, 0), [])
+
+
+def test_a_swallowed_deadlock_in_innodb_commits_nothing(accounts: Accounts) -> None:
+    """InnoDB has rolled back the deposit, so the branch must not vote yes for what follows."""
+    coordinator = accounts.coordinator(lock_timeout=HANG_S)
+    rival = accounts.connect(accounts.mariadb).cursor()
+    rival.execute("UPDATE there SET balance = 7 WHERE id > 1")  # the smaller transaction loses
+    with ThreadPoolExecutor() as pool, pytest.raises(Aborted), coordinator.transaction() as tx:
+        cursor = accounts.move(tx)[1].cursor()
+        pool.submit(rival.execute, DEPOSIT.format(0))
+        for account in 2, 1:
+            with contextlib.suppress(pymysql.Error):
+                cursor.execute(DEPOSIT.format(account))
+    rival.connection.rollback()
+    assert accounts.moved() == (0, 0)
 
 
 def test_an_error_of_the_block_is_raised_and_commits_nothing(

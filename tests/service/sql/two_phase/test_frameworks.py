@@ -251,7 +251,7 @@ def test_a_task_may_be_cancelled_anywhere(
                     break
             settle(coordinator)
             accounts.postgres.sql("SET lock_timeout = '20s'", "SELECT * FROM here FOR UPDATE")
-            accounts.mariadb.sql("SELECT * FROM there FOR UPDATE WAIT 20")
+            accounts.mariadb.sql("SELECT * FROM there FOR UPDATE")  # waits for at most 50 s
             outcomes.extend(
                 coordinator.outcome(tx.id) if tx.id else tx.outcome for tx in transactions
             )
