@@ -57,6 +57,8 @@ class StoreTarget(ABC):
             prevent it from taking effect later. Two-phase commit depends on this.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
+        aligns_renewals: Whether a process renews its leases at common times, so that they share
+            one request. That pays where each request is a transaction in a database.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
     """
 
@@ -64,6 +66,7 @@ class StoreTarget(ABC):
     endpoints: tuple[str, ...]
     has_sessions = True
     renewal_validity_s = math.inf
+    aligns_renewals = False
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
 
     # For clients.

@@ -25,6 +25,7 @@ class PostgresDatabase(StoreTarget):
         url: The parsed URL.
     """
 
+    aligns_renewals = True
     remedies = {  # noqa: RUF012 (the base class declares it read-only)
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: "then restart this program",

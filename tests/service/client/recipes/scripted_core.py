@@ -47,7 +47,7 @@ class ScriptedCore:
     closed = False
 
     def __init__(self) -> None:
-        self.target = SimpleNamespace(renewal_validity_s=math.inf)
+        self.target = SimpleNamespace(renewal_validity_s=math.inf, aligns_renewals=False)
         self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None

@@ -257,3 +257,22 @@ async def test_ending_waits_for_a_grant_that_arrived_after_its_caller_left(world
         await asyncio.wait_for(lease.begin(b"queue/", b""), 1)
     await asyncio.sleep(2)
     assert await seconds_to_end(lease) == core.timeout
+
+
+@simulate(seeds=3)
+async def test_aligned_renewals_are_sent_together_and_never_late(world: World) -> None:
+    core = scripted_core()
+    core.target.aligns_renewals = True
+    granted_at: list[float] = []
+    sent_at: list[list[float]] = [[], [], []]
+    core.keep_alive.side_effect = lambda id: sent_at[id].append(round(clock.now(), 2)) or True
+    for id in range(3):
+        granted_at.append(clock.now())
+        Renewal(core, id, TTL_S, clock.now(), mock.Mock())
+        await asyncio.sleep(TTL_S / 10)
+    await asyncio.sleep(2 * TTL_S)
+    for start, times in zip(granted_at, sent_at, strict=True):
+        assert times[0] - start <= 1.04 * TTL_S / 3
+        assert times[-4:] == pytest.approx(
+            [sent_at[0][-4] + n * TTL_S / 3 for n in range(4)], abs=0.02
+        )

@@ -62,12 +62,12 @@ CREATE OR REPLACE FUNCTION quorate_clock() RETURNS bigint LANGUAGE sql AS $$
     SELECT (date_part('epoch', clock_timestamp()) * 1000)::bigint
 $$;
 
--- Identifies this database in this run of this server.
-CREATE OR REPLACE FUNCTION quorate_instance() RETURNS text LANGUAGE plpgsql STABLE AS $$
-BEGIN
-    RETURN (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint || '/'
-        || (SELECT oid FROM pg_database WHERE datname = current_database());
-END $$;
+-- Identifies this database in this run of this server. Each request calls it, so it runs no query:
+-- the folder of any catalog is named after the OID of its database.
+CREATE OR REPLACE FUNCTION quorate_instance() RETURNS text LANGUAGE sql STABLE AS $$
+    SELECT (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint::text || '/'
+        || rtrim(pg_relation_filepath('pg_catalog.pg_am'), '0123456789')
+$$;
 
 -- Identifies this database across restarts, but not across the promotion of a standby.
 -- NULL if the server denies that information: then each restart counts as a failover.
@@ -116,8 +116,8 @@ DECLARE
     clock bigint;
     here text := quorate_instance();
     channel text;
+    ignored text := quorate_begin(); -- PERFORM would start the executor, and an assignment does not
 BEGIN
-    PERFORM quorate_begin();
     SELECT xmin, * INTO head FROM quorate_head WHERE store = _store FOR UPDATE;
     clock := quorate_clock();
     IF NOT FOUND OR head.format > _format OR head.epoch <> _epoch
@@ -149,7 +149,7 @@ BEGIN
     INSERT INTO quorate_log
     VALUES (_store, head.slot, head.chain, head.log_bytes, head.now_ms, _entry);
     FOREACH channel IN ARRAY _channels LOOP
-        PERFORM pg_notify(channel, head.slot::text);
+        ignored := pg_notify(channel, head.slot::text);
     END LOOP;
     RETURN head.slot;
 END $$;

@@ -17,6 +17,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import os
 from collections.abc import Callable
 from urllib.parse import quote, unquote
 
@@ -76,6 +77,14 @@ def name_in(key: bytes) -> str:
     return unquote(key.decode(errors="replace").split("/")[2])
 
 
+def _since_common_renewal_s(time_s: float, ttl_s: float) -> float:
+    """How long before `time_s` this process last renews all of its leases that have this TTL."""
+    period_s = (SAFE_FRACTION - RENEW_FRACTION) * ttl_s
+    phase_s = 0.618 * os.getpid() * period_s  # so that the processes of a host are spread out
+    slack_s = MIN_DELAY_FRACTION * ttl_s  # a timer that fired early must not cost a whole period
+    return (time_s + slack_s - phase_s) % period_s - slack_s
+
+
 class Renewal:
     """Renews a lease in the background until `stop` is called or the lease expires.
 
@@ -132,7 +141,10 @@ class Renewal:
     def _delay_s(self) -> float:
         """Seconds until the next renewal attempt."""
         remaining_s = self.remaining_s
-        delay_s = max(remaining_s - RENEW_FRACTION * self._ttl_s, MIN_DELAY_FRACTION * self._ttl_s)
+        delay_s = remaining_s - RENEW_FRACTION * self._ttl_s
+        if self._store.target.aligns_renewals:
+            delay_s -= _since_common_renewal_s(clock.now() + delay_s, self._ttl_s)
+        delay_s = max(delay_s, MIN_DELAY_FRACTION * self._ttl_s)
         return delay_s if self._outlasts_outages else min(delay_s, remaining_s)
 
     def _start(self) -> None:
