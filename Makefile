@@ -34,7 +34,7 @@ check: $(READY)
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-campaigns nightly-seeds nightly-live nightly-soak nightly-commit nightly-etcd \
-	nightly-byzantine nightly-mutation nightly-package first-hour
+	nightly-postgres nightly-byzantine nightly-mutation nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
@@ -75,6 +75,15 @@ nightly-commit: $(READY) mysql
 	PYTHONPATH=tests $(PY) -m service.sql.two_phase.harness.campaigns
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
+nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
+	bash scripts/postgres-versions
+	for version in oldest newest; do \
+		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
+		tests/service/conformance tests/service/postgres_live \
+		-k "postgres-calm or pgbouncer-calm or postgres_live" || exit; \
+	done
+	PYTHONPATH=tests $(PY) -m service.postgres_live.faults 1200 $(SEED)
+	PYTHONPATH=tests $(PY) -m service.postgres_live.soak 480
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)

@@ -372,20 +372,19 @@ def run(
     return counts
 
 
-def main(
-    test: Callable[[FaultyCluster, float, int], Mapping[str, object]], *, etcd: bool = False
-) -> None:
-    """Run a test as the command line says, and print its result. A failure keeps data and logs."""
+def main(test: Callable[[Path, float, int], Mapping[str, object]]) -> None:
+    """Run a test in a new folder, for the seconds and with the seed that the command line gives,
+    and print its result. A failure keeps data and logs."""
     seconds = float(sys.argv[1])
     seed = int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32)
     directory = Path(tempfile.mkdtemp(prefix="quorate-live-"))
     print(f"seed {seed}; data and logs are in {directory}", file=sys.stderr, flush=True)
     began_s = time.monotonic()
-    result = test(new_cluster(directory, etcd=etcd), seconds, seed)
+    result = test(directory, seconds, seed)
     shutil.rmtree(directory)
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
     print(json.dumps({"seed": seed, **took, "result": dict(sorted(result.items()))}, indent=1))
 
 
 if __name__ == "__main__":
-    main(run, etcd=True)
+    main(lambda directory, *rest: run(new_cluster(directory, etcd=True), *rest))

@@ -37,4 +37,4 @@ def run(
 
 
 if __name__ == "__main__":
-    live_faults.main(run)
+    live_faults.main(lambda directory, *rest: run(live_faults.new_cluster(directory), *rest))

@@ -1,17 +1,25 @@
-"""The four kinds of service that a client can use, and how they differ."""
+"""The kinds of service that a client can use, and how they differ."""
 
 from __future__ import annotations
 
 import contextlib
 import shutil
+import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import Enum, auto
+from functools import partial
 from pathlib import Path
 
 from quorate import LocalCluster
 from servers.etcd import Etcd
+from servers.pgbouncer import PgBouncer
+from servers.postgres import Postgres, role_url
+from servers.process import Process, ProcessFault
 from service.counting import server_of
+
+PAUSES_S = {ProcessFault.PAUSE: 12.0, ProcessFault.BLINK: 1.0}
+"""How long a database is paused. Clients abandon their connections during the longer pause."""
 
 
 class Feature(Enum):
@@ -41,6 +49,8 @@ DIFFERENCES = {
     "folder": Differences(),
     "paxos": Differences(),
     "pbft": Differences(),
+    "postgres": Differences(),
+    "pgbouncer": Differences(),
     "etcd": Differences(unsupported=frozenset(Feature), has_sessions=False),
 }
 
@@ -53,11 +63,13 @@ class Backend:
         where: The value of $QUORATE.
         differences: Its row of the table.
         find_leader: Returns the process id of the leader, the primary or the folder's server.
+        interrupt: For a server that nothing replaces, causes a fault and also ends it.
     """
 
     where: str
     differences: Differences
     find_leader: Callable[[], int]
+    interrupt: Callable[[ProcessFault], None] | None = None
 
 
 @contextlib.contextmanager
@@ -69,6 +81,12 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
             yield Backend(str(directory), differences, lambda: server_of(directory))
         finally:
             shutil.rmtree(directory, ignore_errors=True)  # which ends its server
+    elif name in ("postgres", "pgbouncer"):
+        with contextlib.ExitStack() as stack:
+            server = stack.enter_context(Postgres(max_connections=200))
+            entrance = stack.enter_context(PgBouncer(server)) if name == "pgbouncer" else server
+            url = role_url(server.create_role_database(), entrance.port)
+            yield Backend(url, differences, lambda: server.pid, partial(_interrupt, server))
     elif name == "etcd":
         with Etcd(3) as etcd:
             yield Backend(etcd.url, differences, lambda: etcd.leader().pid)
@@ -77,3 +95,12 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
         with LocalCluster(directory, port=0, protocol=protocol) as cluster:
             where = str(cluster.cluster_file) if name == "pbft" else cluster.connection_string
             yield Backend(where, differences, lambda: cluster.processes[cluster.leader()].pid)
+
+
+def _interrupt(server: Process, fault: ProcessFault) -> None:
+    if fault is ProcessFault.KILL:
+        server.restart()
+    else:
+        server.pause()
+        time.sleep(PAUSES_S[fault])
+        server.resume()

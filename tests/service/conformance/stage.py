@@ -55,7 +55,7 @@ class Outage:
         self._awaited.discard(scenario)
 
     async def cause(self) -> None:
-        """Strike the leader, and wait until another has taken over."""
+        """Strike the leader, and wait until another has taken over, or it is back."""
         if self.fault is None:
             self.is_near.set()
             self.is_over.set()
@@ -64,7 +64,10 @@ class Outage:
         self._victim = await asyncio.to_thread(self._backend.find_leader)
         self.is_near.set()
         await asyncio.sleep(random.uniform(0.02, 0.2))  # so that requests are under way
-        self.fault.strike(self._victim)
+        if self._backend.interrupt is None:
+            self.fault.strike(self._victim)
+        else:
+            await asyncio.to_thread(self._backend.interrupt, self.fault)
         log.info("the leader is struck")
         async with AsyncClient(self._backend.where, timeout=HANG_S) as client:
             await client.lease(HANG_S).grant()  # etcd's client can repeat this write

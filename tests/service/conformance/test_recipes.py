@@ -40,6 +40,7 @@ SHORT_FORM = {
     ("folder", None),
     ("paxos", ProcessFault.KILL),
     ("pbft", None),
+    ("pgbouncer", ProcessFault.KILL),
     ("etcd", ProcessFault.PAUSE),
 }
 MATRIX = [

@@ -33,6 +33,7 @@ from service.workload.journal import Journal
 from service.workload.leases import Leases
 from service.workload.locks import Locks
 from service.workload.registers import Registers
+from service.workload.remote_client import RemoteClient
 from service.workload.setting import Setting, Violated
 from service.workload.watchers import LAST_KEY, Watchers
 
@@ -58,6 +59,7 @@ class Workload:
         parts: Which of PARTS to use. Two clients watch in any case. Clients of etcd's API, if the
             setting has them, use the registers and watch.
         others: Further clients, by name.
+        remote: Clients in other processes, by name, which use the registers too.
         without: The names of clients that are left out.
     """
 
@@ -69,6 +71,7 @@ class Workload:
         has_folders: bool = False,
         parts: Collection[str] = PARTS,
         others: Mapping[str, Client] | None = None,
+        remote: Mapping[str, RemoteClient] | None = None,
         without: Collection[str] = (),
     ) -> None:
         self._setting = setting
@@ -85,6 +88,8 @@ class Workload:
             self._followers["etcd-watcher"] = watchers.watch_through_etcd
         if "registers" in parts or setting.etcd is not None:
             self._workers |= dict.fromkeys(WRITERS, self._registers.work)
+        for name, client in (remote or {}).items():
+            self._workers[name] = partial(self._registers.work_through, client)
         if "bank" in parts:
             accounts = bank.Bank(setting, self._journal)
             self._workers |= dict.fromkeys(TELLERS, accounts.transfer)

@@ -14,6 +14,7 @@ from quorate.service.api.errors import outcome_of
 from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
 from service.workload.etcd_client import EtcdClient
 from service.workload.journal import Journal
+from service.workload.remote_client import RemoteClient
 from service.workload.setting import Setting, Violated
 
 KINDS = ("get", "get", "put", "put", "cas", "delete")
@@ -93,7 +94,11 @@ class Registers:
         with contextlib.closing(EtcdClient(self._setting)) as client:
             await self._setting.repeat(name, step, self._setting.think_s)
 
-    async def _step(self, client: AsyncClient | EtcdClient) -> None:
+    async def work_through(self, client: RemoteClient, name: str) -> None:
+        """Run a client whose calls are made by another process, on the same keys."""
+        await self._setting.repeat(name, lambda _: self._step(client), self._setting.think_s)
+
+    async def _step(self, client: AsyncClient | EtcdClient | RemoteClient) -> None:
         number = next(self._steps)
         generation = number // GENERATION
         recorder = self._recorders[generation]
@@ -114,10 +119,8 @@ class Registers:
             swap = client.compare_and_set(key, old, value)
             revision = await _record(recorder, me, kind, (key, old and _writer_of(old), me), swap)
         if revision:
-            if isinstance(client, AsyncClient):
-                self._setting.counts["native changes of registers"] += 1
-            else:
-                self._setting.counts["etcd changes of registers"] += 1
+            way = {EtcdClient: "etcd", RemoteClient: "remote"}.get(type(client), "native")
+            self._setting.counts[f"{way} changes of registers"] += 1
             self._journal.written(revision, {key.encode(): None if kind == "delete" else value})
 
     def check(self) -> None:
