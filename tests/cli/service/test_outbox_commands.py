@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
@@ -71,6 +72,16 @@ def test_messages_are_listed_retried_and_dropped(quorate: Quorate, ids: dict[str
     assert code == 0
     assert [result == results[0] for result in results] == [True, True, False, True, True]
     assert listed(quorate) == []
+
+
+def test_a_time_of_a_cancelled_message_is_not_retried(
+    quorate: Quorate, ids: dict[str, str]
+) -> None:
+    with closing(connect(os.environ["QUORATE_OUTBOX_DATABASE"])) as database, database:
+        database.execute("UPDATE quorate_outbox SET repeat_name = ?", [HOSTILE])
+    assert quorate("outbox", "retry", "mail", ids["failed"])[0] == 0
+    assert quorate("outbox", "drop", "mail", HOSTILE)[0] == 0
+    assert quorate("outbox", "retry", "mail", ids["dead"])[0] == NOT_FOUND
 
 
 def test_stored_text_is_escaped(quorate: Quorate, ids: dict[str, str]) -> None:

@@ -117,12 +117,15 @@ def retry_command(
     exit code is 1 if some id belongs to neither kind; the other messages are still retried.
     """
 
-    async def retry(id: str, messages: MessageTable, _: ScheduledTable) -> _Change:
+    async def retry(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
+        row = await messages.find(id)
+        if row is None:
+            return _Change(id, False, f"is not the id of a failed message in outbox {outbox!r}")
+        if row.message.name is not None and not await scheduled.is_repeating(row.message.name):
+            return _Change(id, False, "is a time of a cancelled message, and can only be dropped")
         if await messages.requeue(id) or await messages.end_backoff(id):
             return _Change(id, True, "will be retried")
-        if await messages.find(id):
-            return _Change(id, False, "is already due, or waits for an earlier message of its key")
-        return _Change(id, False, f"is not the id of a failed message in outbox {outbox!r}")
+        return _Change(id, False, "is already due, or waits for an earlier message of its key")
 
     return _change(database, outbox, ids, retry, dead=dead, json=json)
 
@@ -139,7 +142,8 @@ def drop_command(
 ) -> int:
     """Delete messages in any state. Later messages with their keys can then be delivered.
 
-    This cannot be undone. Dropping a repeating message cancels all of its times. The exit code is 1
+    This cannot be undone. To cancel a repeating message, give its name: an id belongs to one of its
+    times, and once that time has come, dropping the id leaves the later times. The exit code is 1
     if some message is not found; the others are still dropped.
     """
 

@@ -99,7 +99,9 @@ async def delete_up_to(self: MessageTable, ids: Sequence[str]) -> None:
 
 def any_key(_: MessageTable) -> str:
     """Let a key wait only for its claimed messages, with the parameters of the real condition."""
-    claimed = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND ? > 0 AND due < 0"
+    claimed = (
+        f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND outbox = ? AND ? > 0 AND due < 0"
+    )
     return f"key_name NOT IN ({claimed})"
 
 

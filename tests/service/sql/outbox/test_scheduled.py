@@ -347,3 +347,19 @@ def test_mistakes_are_explained() -> None:
         for options, kind, pattern in MISTAKES:
             with pytest.raises(kind, match=pattern):
                 OUTBOX.send(database, {}, **options)
+
+
+def test_the_work_of_a_delivery_does_not_grow_with_the_outbox() -> None:
+    def steps(count: int) -> int:
+        """Count the instructions of SQLite's virtual machine."""
+        with closing(sqlite3.connect(":memory:")) as database:
+            create_outbox(database)
+            for number in range(count):
+                OUTBOX.send(database, {}, key=str(number))
+                OUTBOX.send(database, {}, delay=DAY_S)
+            executed = []
+            database.set_progress_handler(lambda: executed.append(1), 10)
+            assert len(enqueue(database)) == 10
+            return len(executed)
+
+    assert steps(1000) < 1.5 * steps(20)

@@ -370,6 +370,8 @@ class Outbox:
     def requeue(self, connection: Any, id: str) -> Any:
         """Retry a dead message with a fresh count of attempts. It keeps its id and its order.
 
+        If it is a time of a cancelled repeating message, the relay deletes it instead.
+
         Args:
             connection: A connection to the database of the outbox. You must commit afterwards.
             id: The id of the message.

@@ -96,12 +96,13 @@ class ScheduledTable:
 
     async def _lock_for_replacement(self, slot: str) -> tuple[int, Repetition] | None:
         """Lock a row, or insert a blank one. If it repeats, return its next time and schedule."""
+        # A blank row is never due and never listed, in case the caller commits after an error.
         is_mysql = self._sql.dialect is Dialect.MYSQL
         otherwise = "ON DUPLICATE KEY UPDATE" if is_mysql else "ON CONFLICT (slot) DO UPDATE SET"
         await self._sql.execute(
             f"INSERT INTO {SCHEDULED} (slot, outbox, id, payload, created, scheduled, due) "
-            f"VALUES (?, ?, '', '', 0, 0, {NEVER}) {otherwise} created = 0",
-            *(slot, self._outbox),
+            f"VALUES (?, ?, '', '', 0, 0, {NEVER}) {otherwise} outbox = ?",
+            *(slot, self._outbox, self._outbox),
         )
         query = f"SELECT scheduled, repetition FROM {SCHEDULED} WHERE slot = ?{self._locking()}"
         [(time, repetition)] = await self._sql.fetch(query, slot)
@@ -200,7 +201,7 @@ class ScheduledTable:
     async def _select(self, condition: str, limit: int) -> list[ScheduledRow]:
         rows = await self._sql.fetch(
             f"SELECT repetition, {_COLUMNS} FROM {SCHEDULED} WHERE outbox = ? {condition} "
-            f"ORDER BY due, number LIMIT {limit:d}",
+            f"AND due < {NEVER} ORDER BY due, number LIMIT {limit:d}",
             self._outbox,
         )
         return [

@@ -124,13 +124,25 @@ class MessageTable:
     async def due_entries(self, limit: int) -> list[MessageRow]:
         """Like `due`, with the state of each message."""
         now = now_ms()
-        condition = f"due BETWEEN 0 AND ? AND {self._key_is_free()}"
-        return await self._select(condition, limit, now, self._outbox, now)
+        is_free = self._key_is_free()
+        outbox, keys = self._outbox, (self._outbox, self._outbox, now)
+        if self._sql.dialect is Dialect.MYSQL:  # it would store a union in temporary tables
+            return await self._select(f"due BETWEEN 0 AND ? AND {is_free}", limit, now, *keys)
+        # Most messages have never failed, and the index has those in order. With one condition for
+        # both kinds, SQLite would sort the whole backlog each time. Two statements would not do:
+        # an operator's retry in between could hide a message from both, and let its key go on.
+        parts = [
+            f"SELECT * FROM ({_query(f'{condition} AND {is_free}', limit)}) AS {alias}"
+            for alias, condition in (("untried", "due = ?"), ("retried", "due BETWEEN 1 AND ?"))
+        ]
+        query = f"{' UNION ALL '.join(parts)} ORDER BY number LIMIT {limit:d}"
+        return await self._fetch(query, outbox, 0, *keys, outbox, now, *keys)
 
     def _key_is_free(self) -> str:
         """Return the SQL condition that no message of the key is claimed, postponed or dead."""
-        held = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND (due > ? OR due < 0)"
-        return f"(key_name IS NULL OR key_name NOT IN ({held} AND key_name IS NOT NULL))"
+        keys = f"SELECT key_name FROM {MESSAGES} WHERE outbox = ? AND key_name IS NOT NULL"
+        is_free = f"key_name NOT IN ({keys} AND due < 0) AND key_name NOT IN ({keys} AND due > ?)"
+        return f"(key_name IS NULL OR ({is_free}))"
 
     async def claim(self, ids: Sequence[str], claim: Claim) -> None:
         """Record that the relay is about to deliver these messages."""
@@ -214,15 +226,21 @@ class MessageTable:
         return await self._sql.execute(statement, id, self._outbox) == 1
 
     async def _select(self, condition: str, limit: int, *parameters: object) -> list[MessageRow]:
-        rows = await self._sql.fetch(
-            f"SELECT due, crashes, {_COLUMNS} FROM {MESSAGES} WHERE outbox = ? AND {condition} "
-            f"ORDER BY number LIMIT {limit:d}",
-            *(self._outbox, *parameters),
-        )
+        return await self._fetch(_query(condition, limit), self._outbox, *parameters)
+
+    async def _fetch(self, query: str, *parameters: object) -> list[MessageRow]:
         return [
             MessageRow(StoredMessage(*columns).decode(self._name), due, crashes)
-            for due, crashes, *columns in rows
+            for _, due, crashes, *columns in await self._sql.fetch(query, *parameters)
         ]
+
+
+def _query(condition: str, limit: int) -> str:
+    """Return a query for the oldest rows of an outbox, whose name is the first parameter."""
+    return (
+        f"SELECT number, due, crashes, {_COLUMNS} FROM {MESSAGES} "
+        f"WHERE outbox = ? AND {condition} ORDER BY number LIMIT {limit:d}"
+    )
 
 
 def _placeholders(count: int) -> str:
