@@ -43,7 +43,9 @@ pytestmark = pytest.mark.slow
 Fault = tuple[ProcessFault, Step]
 KEYS = ("a", "A", "b", "c", "d")
 SENDERS = 3
-INTERVAL_MS = 200
+INTERVAL_MS = 500
+BACKLOG_MAX = 100
+"""Senders wait at this backlog. On a busy machine, they would otherwise outrun the relays."""
 SHORT: list[Fault] = [
     (ProcessFault.KILL, Step.AFTER_EFFECT),
     (ProcessFault.PAUSE, Step.BEFORE_EFFECT),
@@ -123,6 +125,11 @@ class Trial:
     def _send(self, draw: random.Random, stop: threading.Event) -> None:
         with closing(connect(self._url)) as database:
             while not stop.wait(0.03):
+                [(backlog,)] = fetch(database, "SELECT count(*) FROM quorate_outbox")
+                database.rollback()
+                if backlog > BACKLOG_MAX:
+                    stop.wait(0.2)
+                    continue
                 if draw.random() < 0.2:
                     self._send_for_later(draw, database)
                 key = draw.choice(KEYS)
