@@ -264,7 +264,7 @@ def _workload(world: World, plan: Plan, setting: Setting, witness: Witness) -> W
 async def _examine(setting: Setting, plan: Plan, _: str) -> None:
     """Raise Violated if `quorate doctor` calls a correct replica faulty."""
     await asyncio.sleep(plan.busy_s)
-    findings, _reports = await find_target(setting.admin).examine()
+    findings = (await find_target(setting.admin).examine()).findings
     for finding in findings:
         if finding.code is FindingCode.FAULTY_REPLICA and not finding.problem.startswith(plan.seat):
             raise Violated("doctor", finding.problem)

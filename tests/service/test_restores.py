@@ -237,7 +237,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
         await client.put("other", "write")
     world.host(leader).restart()
     await asyncio.sleep(5)
-    findings, _ = await find_target(ENDPOINTS).examine()
+    findings = (await find_target(ENDPOINTS).examine()).findings
     assert any(f"{leader} against" in finding.problem for finding in findings), findings
 
 

@@ -210,6 +210,8 @@ def _exit_by_sigint() -> None:
 
 def _fail(message: str, code: int) -> int:
     message = re.sub(r"(?<=quorate://)(?!TOKEN@)[^@/\s]+@", "***@", message)  # may quote arguments
+    message = re.sub(r"(\w:/+[^\s:/@]*:)(?!PASSWORD@)\S+@", r"\1***@", message)
+    message = re.sub(r"(?<=password=)[^&\s]+", "***", message)
     lines = [terminal.wrapped(line) for line in f"quorate: {message}".splitlines()]
     print("\n".join(lines), file=sys.stderr)
     return code

@@ -172,7 +172,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
     "Cluster": {
         "status": Command(
             f"{SERVICE}.status:status_command",
-            "Show the status of each replica.",
+            "Show the status of each replica, or of the database.",
             ["quorate status --endpoints host1,host2,host3"],
         ),
         "doctor": Command(
@@ -188,6 +188,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
             f"{SERVICE}.ui:ui_command",
             "Open a live dashboard in the browser.",
             ["quorate ui", "quorate ui --endpoints ./quorate-data --port 7400 --no-browser"],
+        ),
+        "schema": Command(
+            f"{SERVICE}.schema:schema_command",
+            "Print the SQL for a store in PostgreSQL.",
+            ["quorate schema", "quorate schema --grant shop > quorate.sql"],
         ),
         "init": Command(
             f"{SERVICE}.init:init_command",
@@ -247,14 +252,16 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Back up a store to a file.",
             [
                 "quorate backup monday.backup --endpoints host1,host2,host3",
+                "quorate backup moving.backup --retire",
                 "quorate backup rescued.backup --survivor quorate-data/n2",
             ],
         ),
         "restore": Command(
             f"{SERVICE}.backup:restore_command",
-            "Restore a backup as a new folder or cluster.",
+            "Restore a backup to a folder, PostgreSQL or a cluster.",
             [
                 "quorate restore monday.backup ./restored",
+                "quorate restore monday.backup postgresql://db.example.com/shop",
                 "quorate restore monday.backup ./cluster host1 host2 host3",
             ],
         ),

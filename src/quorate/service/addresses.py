@@ -11,11 +11,13 @@ from quorate.service.api.auth_tokens import PREFIX as TOKEN_PREFIX
 
 DEFAULT_PORT = 7001
 HOST = re.compile(
-    r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
+    r"(?!\d+$)[^\s:/,;=]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
 )
 """A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
 ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
 """Text that is meant as an address although it contains a slash, such as a URL."""
+URL = re.compile(r"[a-z][\w+]+:/+", re.IGNORECASE)
+"""The start of a URL, even with only one slash. A single letter would be a drive on Windows."""
 Address = tuple[str, int]
 """Host and port; or the path of a folder that is used instead of a cluster, and 0."""
 
@@ -45,6 +47,11 @@ def client_address(endpoint: str) -> Address:
 
 def is_path(text: str) -> bool:
     """Whether text names a file or a folder, and not a replica. Raises UsageError if neither."""
+    if url := URL.match(text):  # the rest is not quoted, because it may contain a password
+        raise UsageError(
+            "a store must be a folder, host:port, or a URL that starts with postgresql://, "
+            f"quorate:// or etcd://, got a URL that starts with {url[0]}"
+        )
     if ADDRESS_AND_SLASH.match(text):
         address(text)  # raises UsageError, because no address has a slash
     return "/" in text or text.startswith(".") or text.endswith(".toml")
@@ -67,6 +74,6 @@ def needs_tls(host: str, *, insecure: bool) -> bool:
 def redact(text: str) -> str:
     """Return the text with tokens and passwords replaced by ***."""
     text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
-    text = re.sub(r"(postgres[\w+]*://).*(?=@)", r"\1***", text)
+    text = re.sub(r"(postgres[\w+]*:/+).*(?=@)", r"\1***", text)
     text = re.sub(r"(?<=password=)[^&\s]+", "***", text)
     return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)

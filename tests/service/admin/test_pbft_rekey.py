@@ -94,8 +94,9 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed
                     assert event.item is not None
                     assert event.item.value == value
         await asyncio.sleep(2)
-        findings, reports = await find_target(where).examine()
-        assert findings == []
+        examination = await find_target(where).examine()
+        assert examination.findings == []
+        reports = examination.reports
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
 
     result_of(scenario)

@@ -33,11 +33,16 @@ def test_a_retired_store_serves_nothing_but_backups() -> None:
         target = find_target(None)
         async with AsyncClient() as running, AsyncClient() as new:
             await running.put("colour", "green")
+            changes = running.watch("colour")
+            await anext(changes)
             await target.retire(10)
+            with pytest.raises(StoreRetired):
+                await asyncio.wait_for(anext(changes), 10)
             await target.retire(10)
             for client in (running, new):
                 for call in (
                     client.lock("report").acquire,
+                    client.jobs.list,
                     lambda client=client: client.put("colour", "red"),
                     lambda client=client: client.get("colour"),
                     lambda client=client: client.range(prefix="c"),

@@ -16,6 +16,7 @@ from quorate import Client, LocalCluster
 from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
+from servers.postgres import PASSWORD, Postgres, role_url
 from waiting import HANG_S
 
 pytestmark = pytest.mark.slow
@@ -207,3 +208,15 @@ def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
             expect(page.locator("#keys")).to_contain_text("Not up to date")
         finally:
             cluster.start(wait=False)
+
+
+def test_a_store_in_postgresql_has_a_card_instead_of_replicas(
+    browser: Browser, postgres_server: Postgres
+) -> None:
+    url = role_url(postgres_server.create_role_database())
+    with Client(url) as client, client.lock("invoices"), dashboard(browser, url) as page:
+        expect(page.locator("#health")).to_have_text("Healthy")
+        expect(page.locator("#replicas")).to_contain_text(str(postgres_server.port))
+        expect(page.locator("#locks")).to_contain_text("invoices")
+        expect(page.locator("#latency")).to_be_hidden()
+        assert PASSWORD not in page.content()

@@ -10,14 +10,17 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
+from msgspec.structs import replace
 
 from quorate._util import terminal
 from quorate._util.progress import progress_on_stderr
+from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
 from quorate.cli.service.init import COPY_FILES, Insecure, print_next_steps
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
+from quorate.service.addresses import URL
 from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.cluster_init import replicas_on
@@ -27,6 +30,7 @@ from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.core import ClientCore
 from quorate.service.config import DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
+from quorate.service.targets.kinds import find_target
 
 BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup file.")]
 
@@ -75,7 +79,7 @@ def backup_command(
             if retire:
                 asyncio.run(target.retire(timeout))
             info = asyncio.run(target.backup(file, timeout, on_progress=on_progress))
-    _print(f"{file} has", info, json)
+    _print(f"{file} has", replace(info, retired=retire), json)
     if retire and not json:
         print("The store is retired. Create its successor with `quorate restore`.")
 
@@ -94,9 +98,14 @@ def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
 
 def restore_command(
     file: BackupFile,
-    folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="The new folder.")] = Path(
-        DEFAULT_FOLDER
-    ),
+    destination: Annotated[
+        str,
+        typer.Argument(
+            metavar="FOLDER|URL",
+            help="The new folder, or the URL of a PostgreSQL database. Use env:VARIABLE to read "
+            "the URL from the environment, which keeps the password out of the process list.",
+        ),
+    ] = DEFAULT_FOLDER,
     hosts: Annotated[
         list[str] | None,
         typer.Argument(
@@ -110,27 +119,46 @@ def restore_command(
     ] = "multi_paxos",
     insecure: Insecure = False,
 ) -> None:
-    """Restore a backup to a new folder or, with hosts, to a new cluster as `quorate grow` does.
+    """Restore a backup to a new folder, to PostgreSQL or, with hosts, to a new cluster.
 
-    Locks and group memberships are not restored. Stop the old cluster first: the new cluster does
-    not know which locks the old one has granted.
+    An existing store is never overwritten. Locks and group memberships are not restored. Stop the
+    old store first, or make the backup with --retire: the new store does not know which locks the
+    old one grants.
     """
+    if URL.match(destination) or destination.startswith("env:"):  # a typo must not become a folder
+        if hosts or protocol != "multi_paxos":
+            raise UsageError("hosts and --protocol are for a cluster; pass a folder, not a URL")
+        return _restore_to_url(file, read_url(destination))
+    folder = Path(destination)
     endpoints = split_endpoints(" ".join(hosts)) if hosts else []
     if protocol == "pbft":
         return _restore_pbft(file, folder, endpoints, insecure)
     replicas_on(endpoints)  # validates the hosts before anything is created
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
-    _print(f"{folder} has", info)
+    _print_restored(folder, info)
     if hosts:
         grow_command(folder, hosts, insecure)
+
+
+def _restore_to_url(file: Path, url: str) -> None:
+    target = find_target(url)
+    with exit_on_service_error(url), progress_on_stderr() as on_progress:
+        info = asyncio.run(target.restore(file, on_progress=on_progress))
+    _print_restored(target.name, info)
+
+
+def _print_restored(name: object, info: BackupInfo) -> None:
+    _print(f"{name} has", info)
+    if not info.retired:
+        print("The original was not retired: if both are used, a lock can have two holders.")
 
 
 def _restore_pbft(file: Path, folder: Path, hosts: list[str], insecure: bool) -> None:
     with progress_on_stderr() as on_progress:
         restoring = restore_pbft(file, folder, hosts, insecure=insecure, on_progress=on_progress)
         info, connection = asyncio.run(restoring)
-    _print(f"{folder} has", info)
+    _print_restored(folder, info)
     first = next(iter(replicas_on(hosts)))
     data = f"{first} has the data: copy the directory {folder / first} along with its files."
     print_next_steps(folder, connection, f"{data}\n{COPY_FILES}")

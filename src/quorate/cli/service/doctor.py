@@ -40,22 +40,27 @@ def doctor_command(
 
     In a PBFT cluster, reports each replica whose responses or checkpoints differ from the others'.
 
+    For a store in PostgreSQL, reports asynchronous standbys, a recent failover, fsync being off,
+    notifications that do not arrive, clock skew, and a store or a log that grows too large.
+    Warnings are marked with !, and do not change the exit code.
+
     Reports each job that keeps failing, hangs, has no worker, or is defined by two programs.
 
     Given a database URL, checks only whether that database supports two-phase commit, and lists
-    the settings to change.
+    the settings to change. To check a store in that database, pass the URL in QUORATE instead.
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    findings, responses = asyncio.run(require_store(endpoints).examine())
-    if any(report.leads for report in responses):
+    examination = asyncio.run(require_store(endpoints).examine())
+    findings = examination.findings
+    if examination.is_available:
         findings += asyncio.run(examine_jobs(endpoints, namespace))
     if json:
         terminal.print_json(findings)
     elif findings:
         _print_findings(findings)
     else:
-        reports = {report.node: report for report in responses}
+        reports = {report.node: report for report in examination.reports}
         leader = next((node for node, report in reports.items() if report.leads), "none")
         who = (
             f"{len(reports)} replicas respond, {leader} leads"
@@ -63,7 +68,7 @@ def doctor_command(
             else "the store responds"
         )
         terminal.say(f"✓ {who}, and nothing is wrong.")
-    return 1 if findings else 0
+    return 0 if all(finding.is_warning for finding in findings) else 1
 
 
 def _check_database(url: str, json: bool) -> int:
@@ -84,5 +89,6 @@ def _check_database(url: str, json: bool) -> int:
 
 def _print_findings(findings: Sequence[Finding]) -> None:
     for finding in findings:
-        print(terminal.wrapped(f"✗ {finding.problem}", "  "))
+        mark = "!" if finding.is_warning else "✗"
+        print(terminal.wrapped(f"{mark} {finding.problem}", "  "))
         print(terminal.wrapped(f"  → {finding.advice}", "    "))

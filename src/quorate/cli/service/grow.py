@@ -11,6 +11,8 @@ import typer
 
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.init import Insecure, print_next_steps
+from quorate.errors import UsageError
+from quorate.service.addresses import URL
 from quorate.service.admin.folder_migration import grow
 from quorate.service.api.folder_layout import data_directories
 from quorate.service.location import split_endpoints
@@ -38,6 +40,11 @@ def grow_command(
     Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
     PORT and PORT + 100.
     """
+    if URL.match(str(folder)):
+        raise UsageError(
+            "FOLDER must be a folder, got a URL; to move that store to a cluster, use "
+            "`quorate backup FILE --retire`, and then `quorate restore FILE FOLDER HOST…`"
+        )
     is_new = not data_directories(folder)
     with exit_on_service_error(str(folder.absolute())):
         connection = asyncio.run(

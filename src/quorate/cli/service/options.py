@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from typing import Annotated
 
 import typer
@@ -20,7 +19,8 @@ Endpoints = Annotated[
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
         help="The store: a connection string, a file that contains one, replica addresses, a "
-        "folder, or etcd://HOST. With NAME@HOST, the cluster must have that name.",
+        "folder, postgresql://HOST/DATABASE or etcd://HOST. With NAME@HOST, the cluster must have "
+        "that name.",
     ),
 ]
 Namespace = Annotated[
@@ -35,9 +35,9 @@ Timeout = Annotated[float, time_option("The timeout of a request, with retries."
 
 
 def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
-    """Return the store that --endpoints names. Raise UsageError for a folder that has no store.
+    """Return the store that --endpoints names. Raise UsageError if there is none.
 
-    With `may_create`, an empty or missing folder is accepted.
+    With `may_create`, a folder or a database that has no store yet is accepted.
     """
     if endpoints == DEFAULT_FOLDER:
         default_location()  # rejects an empty $QUORATE, which typer treats as unset
@@ -45,9 +45,5 @@ def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
         raise UsageError("--endpoints must not be empty: pass a folder or an address (host1:7001)")
     target = find_target(endpoints)
     if not target.exists(may_create=may_create):
-        problem = "no store found in" if os.path.exists(target.name) else "no such folder:"
-        raise UsageError(
-            f"{problem} {endpoints}; change to the directory in which your programs run, or "
-            "specify the store with --endpoints or the QUORATE environment variable"
-        )
+        raise UsageError(target.explain_absence(endpoints))
     return target

@@ -11,7 +11,7 @@ from quorate.service.config import DEFAULT_FOLDER
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
-    """Show the status of each replica. Exits with 3 if there is no leader."""
+    """Show the status of each replica, or of the database. Exits with 3 if it is unavailable."""
     status = asyncio.run(require_store(endpoints).status())
     if json:
         terminal.print_json(status.details)

@@ -40,6 +40,7 @@ class BackupInfo(msgspec.Struct, frozen=True):
         keys: The number of keys, including those of locks and groups.
         created: When the backup was made, in seconds since 1970.
         format: The version of the file format.
+        retired: Whether the store had been retired. `read_backup` takes this from the store itself.
     """
 
     cluster: str
@@ -47,6 +48,7 @@ class BackupInfo(msgspec.Struct, frozen=True):
     keys: int
     created: float
     format: int = FORMAT
+    retired: bool = False
 
 
 class BackupWriter:
@@ -120,7 +122,8 @@ def read_backup(
             if info.format != FORMAT:
                 raise msgspec.ValidationError(f"expected format {FORMAT}, got {info.format}")
             header = decode_header(next(records, b""))
-            return info, StateMachine.restored(header, map(decode_chunk, records))
+            store = StateMachine.restored(header, map(decode_chunk, records))
+            return msgspec.structs.replace(info, retired=store.is_retired), store
     except OSError as error:
         raise UsageError(f"cannot read the backup {path}: {error.strerror}") from error
     except DECODE_ERRORS as error:

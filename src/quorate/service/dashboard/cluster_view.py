@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -11,9 +13,12 @@ from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
 from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
 from quorate.service.location import Where
+from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.kinds import find_target
 
 EVENTS_SHOWN = 100
+STATUS_INTERVAL_S = 5.0
+"""How long the status of a database is reused. Each query opens a connection."""
 
 
 class ClusterView:
@@ -23,10 +28,14 @@ class ClusterView:
         self._where = where
         self._timeout_s = store_of(client).timeout
         self._names: dict[str, str] = {}
+        self._status: dict[str, Any] = {}
+        self._status_expires = -math.inf
 
     async def read(self) -> dict[str, Any]:
         """The replicas, their leader, and their warnings and events."""
         target = find_target(self._where)  # each time, because a folder may grow into a cluster
+        if not target.has_replicas:
+            return await self._read_status(target)
         await target.start(self._timeout_s)
         statuses = await target.replicas()
         reports = reports_in(statuses)
@@ -44,6 +53,19 @@ class ClusterView:
             "warnings": sorted({report.warning for report in reports if report.warning}),
             "events": _events(reports),
         }
+
+    async def _read_status(self, target: StoreTarget) -> dict[str, Any]:
+        """What `quorate status` shows, for a store that has no replicas."""
+        if time.monotonic() >= self._status_expires:
+            status = await target.status()
+            self._status = {
+                "name": target.name,
+                "available": status.is_available,
+                "servers": [dict(zip(status.headings, row, strict=True)) for row in status.rows],
+                "warnings": status.warnings,
+            }
+            self._status_expires = time.monotonic() + STATUS_INTERVAL_S
+        return self._status
 
 
 def _leader(reports: Sequence[Report]) -> str:

@@ -35,7 +35,7 @@ class DashboardServer:
     def __init__(
         self, where: Where, *, namespace: str | None = None, port: int = 0, timeout: float = 5.0
     ) -> None:
-        find_target(where).connection_string()  # only Quorate's replicas send status reports
+        find_target(where).check_dashboard()
         secret = secrets.token_urlsafe(16)
         self._client = AsyncClient(where, namespace=namespace, timeout=timeout)
         self._app = create_app(where, self._client, secret)

@@ -11,7 +11,7 @@ import msgspec
 from sortedcontainers import SortedKeyList
 
 from quorate.service.api import messages
-from quorate.service.api.errors import Compacted
+from quorate.service.api.errors import Code, Compacted, error_for
 from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 from quorate.service.replication.read_responder import TimeSlice
 from quorate.service.replication.requester import Requester, not_leader
@@ -109,7 +109,9 @@ class Watchers:
         watch = _Watch(requester, request, request.since, snapshot)
         self._watches.setdefault(requester, {})[request.id] = watch
         self._lagging.setdefault(requester, {})[watch] = None
-        if request.since != messages.NO_REVISION and not knows_revision(self._machine, request):
+        if self._machine.is_retired:
+            self._end_all_as_retired()
+        elif request.since != messages.NO_REVISION and not knows_revision(self._machine, request):
             self._reject(watch, f"revision {request.since} belongs to a different store")
         elif self._may_send(requester):
             self._send_backlog(watch)
@@ -153,6 +155,13 @@ class Watchers:
         watch.requester.send(messages.ErrorResponse.of(watch.request, Compacted(reason)))
         self.remove(watch.requester, watch.request.id)
 
+    def _end_all_as_retired(self) -> None:
+        """Cancel all watches, which would otherwise wait forever for changes made elsewhere."""
+        for watch in [watch for watches in self._watches.values() for watch in watches.values()]:
+            error = error_for(Code.STORE_RETIRED)
+            watch.requester.send(messages.ErrorResponse.of(watch.request, error))
+            self.remove(watch.requester, watch.request.id)
+
     def _may_send(self, requester: Requester) -> bool:
         return not (requester.congested or self._slice.is_over())
 
@@ -160,6 +169,8 @@ class Watchers:
 
     def notify(self) -> None:
         """Send the changes since the last call. Call this after each entry of the log."""
+        if self._watches and self._machine.is_retired:
+            self._end_all_as_retired()
         if not self._watches or self._notified == self._machine.revision:
             return
         before = self._notified

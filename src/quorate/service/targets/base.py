@@ -13,7 +13,6 @@ import msgspec
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api.errors import Unsupported
-from quorate.service.api.messages import Report
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.client.rpc.transport import ClientTransport
@@ -23,7 +22,7 @@ from quorate.service.location import Where
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Finding
+    from quorate.service.admin.doctor.findings import Examination
 
 
 class StatusTable(msgspec.Struct, frozen=True):
@@ -60,6 +59,7 @@ class StoreTarget(ABC):
         aligns_renewals: Whether a process renews its leases at common times, so that they share
             one request. That pays where each request is a transaction in a database.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
+        has_replicas: Whether `replicas` works. If not, the dashboard shows the rows of `status`.
     """
 
     name: str
@@ -68,6 +68,7 @@ class StoreTarget(ABC):
     renewal_validity_s = math.inf
     aligns_renewals = False
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
+    has_replicas = False
 
     # For clients.
 
@@ -89,11 +90,15 @@ class StoreTarget(ABC):
     # For commands.
 
     def exists(self, *, may_create: bool = False) -> bool:
-        """Return False if the store is known not to exist, without connecting to it.
+        """Return False if the store is known not to exist. This blocks, and creates nothing.
 
         With `may_create`, a place in which a client would create a store also counts.
         """
         return True
+
+    def explain_absence(self, given: str) -> str:
+        """Return the error message for a missing store. `given` is what the user wrote."""
+        return f"no store found at {self.name}"
 
     def unavailable_hint(self) -> str:
         """Return what the user should check if the store is unavailable, or ""."""
@@ -111,6 +116,10 @@ class StoreTarget(ABC):
         """Return the endpoints, name and credentials of Quorate's own replicas."""
         raise self._unsupported("this command")
 
+    def check_dashboard(self) -> None:
+        """Raise Unsupported unless the dashboard can show this store."""
+        self.connection_string()
+
     def check_reconfigurable(self) -> None:
         """Raise Unsupported unless `quorate member` can change the members."""
         raise self._unsupported("changing the members")
@@ -122,8 +131,8 @@ class StoreTarget(ABC):
         """Query the status of the known replicas, and of all others that those report."""
         raise self._unsupported("querying replicas")
 
-    async def examine(self) -> tuple[list[Finding], list[Report]]:
-        """Return the problems of the store, and the status of each replica that responds."""
+    async def examine(self) -> Examination:
+        """Return the problems of the store."""
         raise self._unsupported("`quorate doctor`")
 
     async def backup(
@@ -142,6 +151,13 @@ class StoreTarget(ABC):
             UsageError: If a folder has lost its data, or the file cannot be written.
         """
         raise self._unsupported("`quorate backup`")
+
+    async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
+        """Create this store from a backup, if it is named by a URL. Folders and clusters are
+        created from files instead; see `admin.restore`."""
+        raise Unsupported(
+            f"cannot restore into {self.name}; pass a new folder or a postgresql:// URL"
+        )
 
     async def retire(self, timeout_s: float) -> None:
         """Make the store reject everything but backups, for good. See `admin.retirement`."""

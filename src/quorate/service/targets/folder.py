@@ -75,6 +75,13 @@ class Folder(NativeTarget):
             name == CLUSTER_FILE or name.startswith(folder_layout.DATA_PREFIX) for name in names
         )
 
+    def explain_absence(self, given: str) -> str:
+        problem = "no store found in" if os.path.exists(self.name) else "no such folder:"
+        return (
+            f"{problem} {given}; change to the directory in which your programs run, or specify "
+            "the store with --endpoints or the QUORATE environment variable"
+        )
+
     def unavailable_hint(self) -> str:
         return ""
 

@@ -28,7 +28,7 @@ from quorate.service.targets.base import StatusTable, StoreTarget
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Finding
+    from quorate.service.admin.doctor.findings import Examination
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 
@@ -41,6 +41,8 @@ class NativeTarget(StoreTarget):
         connection: The endpoints and credentials that `location` resolves to.
         members: The cluster's configuration, if `location` has one.
     """
+
+    has_replicas = True
 
     def __init__(
         self, location: Location | Members, connection: ConnectionString, members: Members | None
@@ -112,7 +114,7 @@ class NativeTarget(StoreTarget):
             is_available=any(report.leads for report in reports),
         )
 
-    async def examine(self) -> tuple[list[Finding], list[Report]]:
+    async def examine(self) -> Examination:
         from quorate.service.admin.doctor.collect import examine_replicas
 
         return await examine_replicas(self._connection)

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api.errors import RequestFailed, Unsupported
-from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import ReplicaStatus, survey_members
 from quorate.service.client.rpc.pbft.config_fetch import fetch_config
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
@@ -17,7 +16,7 @@ from quorate.service.targets.native import NativeTarget
 
 if TYPE_CHECKING:
     from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Finding
+    from quorate.service.admin.doctor.findings import Examination
     from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 
 
@@ -70,7 +69,7 @@ class PbftCluster(NativeTarget):
             return [ReplicaStatus(endpoint, error=error) for endpoint in self.endpoints]
         return await survey_members(members, credentials)
 
-    async def examine(self) -> tuple[list[Finding], list[Report]]:
+    async def examine(self) -> Examination:
         from quorate.service.admin.doctor.collect import examine_pbft
 
         if not self._connection.credentials.operator:

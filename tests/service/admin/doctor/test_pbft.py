@@ -45,7 +45,7 @@ def observed(
                 await client.put("key", str(number))
             fault(world)
             await asyncio.sleep(1)
-            findings, _ = await find_target(where).examine()
+            findings = (await find_target(where).examine()).findings
             return findings, await ClusterView(where, client).read()
 
     run = run_seed(scenario, 0)

@@ -85,11 +85,12 @@ def test_doctor_has_damage_repaired_and_reports_it(
 ) -> None:
     async def scenario(world: World) -> None:
         await fill(world)
-        assert (await find_target(ENDPOINTS).examine())[0] == []
+        assert (await find_target(ENDPOINTS).examine()).findings == []
         for _ in range(2):  # the second repair of a snapshot is at the same slot
             for name in NAMES:
                 damage(file_of(world, name, suffix))
-            findings, reports = await find_target(ENDPOINTS).examine()
+            examination = await find_target(ENDPOINTS).examine()
+            findings, reports = examination.findings, examination.reports
             assert all(finding.code is FindingCode.REPAIRED_FILE for finding in findings)
             assert all(report.scrub.repaired for report in reports)
         await assert_restart_keeps_all(world)

@@ -7,7 +7,7 @@ import contextlib
 import time
 
 from quorate.service.admin.doctor.cluster import diagnose
-from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.admin.doctor.findings import Examination, Finding, FindingCode
 from quorate.service.admin.doctor.pbft import diagnose_byzantine
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Info, Query, Range, Report, Status
@@ -34,8 +34,8 @@ RECONNECT_S = 1.5
 """How long replicas that have just started may take to connect to each other."""
 
 
-async def examine_replicas(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
-    """Have each replica verify its files. Return the problems found, and the replicas' reports."""
+async def examine_replicas(target: ConnectionString) -> Examination:
+    """Have each replica verify its files. Return the problems found."""
     earlier = await survey_cluster(target)
     await asyncio.gather(
         *(_scrub(it.endpoint, target.credentials) for it in earlier if it.report and not it.via)
@@ -43,10 +43,10 @@ async def examine_replicas(target: ConnectionString) -> tuple[list[Finding], lis
     if any(finding.code is FindingCode.BROKEN_LINKS for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
     statuses = await survey_cluster(target)
-    return list(diagnose(statuses, earlier)), reports_in(statuses)
+    return _examination(list(diagnose(statuses, earlier)), reports_in(statuses))
 
 
-async def examine_pbft(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
+async def examine_pbft(target: ConnectionString) -> Examination:
     """Examine a PBFT cluster: submit one ordered request, and compare the replicas' results."""
     from quorate.service.client.rpc.pbft.client_auth import ClientAuth  # these load the protocol
     from quorate.service.client.rpc.pbft.inspector import Inspector
@@ -56,7 +56,7 @@ async def examine_pbft(target: ConnectionString) -> tuple[list[Finding], list[Re
     try:
         members = await fetch_config(endpoints, credentials, ask_all=True)
     except RequestFailed as error:
-        return list(diagnose([ReplicaStatus(endpoints[0], error=error)])), []
+        return _examination(list(diagnose([ReplicaStatus(endpoints[0], error=error)])), [])
     earlier = await survey_members(members, credentials)
     running = {report.node for report in reports_in(earlier)}
     auth = ClientAuth(members, endpoints, ClusterPin(target))
@@ -70,7 +70,11 @@ async def examine_pbft(target: ConnectionString) -> tuple[list[Finding], list[Re
         )
     statuses = await survey_members(members, credentials)
     findings = list(diagnose_byzantine(members, statuses, earlier, results))
-    return findings, reports_in(statuses)
+    return _examination(findings, reports_in(statuses))
+
+
+def _examination(findings: list[Finding], reports: list[Report]) -> Examination:
+    return Examination(findings, any(report.leads for report in reports), reports)
 
 
 async def _scrub(endpoint: str, credentials: Credentials) -> None:

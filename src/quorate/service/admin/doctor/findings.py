@@ -6,6 +6,8 @@ import enum
 
 import msgspec
 
+from quorate.service.api.messages import Report
+
 
 class FindingCode(enum.StrEnum):
     """The kind of a problem. Scripts and tests compare this, and never the message."""
@@ -47,6 +49,15 @@ class FindingCode(enum.StrEnum):
     VIEW_CHANGE = enum.auto()
     OLD_VIEW = enum.auto()
     FALSE_PRIMARY = enum.auto()
+    # Problems of a store in PostgreSQL.
+    STORE_RETIRED = enum.auto()
+    FSYNC_OFF = enum.auto()
+    ASYNCHRONOUS_STANDBY = enum.auto()
+    NO_NOTIFICATIONS = enum.auto()
+    NO_TIMELINE = enum.auto()
+    RECENT_FAILOVER = enum.auto()
+    STORE_NEARLY_FULL = enum.auto()
+    COMPACTION_BEHIND = enum.auto()
     # Problems of jobs and databases.
     JOBS_UNAVAILABLE = enum.auto()
     JOB_OVERDUE = enum.auto()
@@ -56,15 +67,31 @@ class FindingCode(enum.StrEnum):
     UNSUITABLE_DATABASE = enum.auto()
 
 
-class Finding(msgspec.Struct, frozen=True):
+class Finding(msgspec.Struct, frozen=True, omit_defaults=True):
     """A problem, and what to do about it.
 
     Attributes:
         code: The kind of problem.
         problem: What is wrong, for people.
         advice: How to fix it, for people.
+        is_warning: Whether the store works as it should, so that the exit code stays 0.
     """
 
     code: FindingCode
     problem: str
     advice: str
+    is_warning: bool = False
+
+
+class Examination(msgspec.Struct, frozen=True):
+    """The result of examining a store.
+
+    Attributes:
+        findings: The problems, the worst first.
+        is_available: Whether the store can serve requests, so that its jobs can be checked, too.
+        reports: The status of each replica that has responded, if the store has replicas.
+    """
+
+    findings: list[Finding]
+    is_available: bool
+    reports: list[Report] = []

@@ -24,6 +24,8 @@ export class Cluster {
     render($("#alerts"), problem && alert(problem, tone), data?.warnings.map((text) => alert(text, "warn")));
     if (error) return;
     render($("#name"), data.name);
+    document.body.classList.toggle("without-replicas", !data.replicas);
+    if (!data.replicas) return render($("#replicas"), data.servers.map((server) => serverCard(server, data)));
     render($("#replicas"), data.replicas.map((replica) => replicaCard(replica, data)));
     render($("#events"), heading("Recent events"), html("div", { class: "content" }, eventList(data.events)));
     this.#traffic.add(data.replicas);
@@ -34,7 +36,8 @@ const alert = (text, tone) => html("p", { class: `alert ${tone}` }, text);
 
 const disconnection = ({ message }) => ({ word: "Disconnected", tone: "bad", problem: message });
 
-function healthOf({ replicas, leader, rejection }) {
+function healthOf({ replicas, leader, rejection, available }) {
+  if (!replicas) return available ? { word: "Healthy", tone: "good" } : { word: "Unreachable", tone: "bad" };
   const responding = replicas.filter((replica) => replica.role).length;
   const share = `${responding} of ${format.plural(replicas.length, "replica")} ${responding === 1 ? "responds" : "respond"}`;
   if (!responding && rejection) return { word: "Rejected", tone: "bad", problem: rejection };
@@ -51,6 +54,19 @@ function healthOf({ replicas, leader, rejection }) {
   return { word: "Healthy", tone: "good" };
 }
 
+const fact = ([name, value]) => html("div", {}, html("dt", {}, name), html("dd", {}, value));
+
+/** A row of `quorate status`. */
+function serverCard({ endpoint, role, ...facts }, { available }) {
+  const tone = available ? "accent" : "bad";
+  return html(
+    "article",
+    { class: `card replica ${tone}` },
+    html("div", { class: "heading" }, html("h2", {}, "Database"), code(endpoint), badge(role, tone)),
+    available && html("dl", {}, Object.entries(facts).map(fact)),
+  );
+}
+
 function replicaCard(replica, { leader }) {
   const { node, endpoint, role } = replica;
   const tone = !role ? "bad" : node === leader ? "accent" : leader ? "plain" : "warn";
@@ -60,7 +76,6 @@ function replicaCard(replica, { leader }) {
     Clients: format.count(replica.clients),
     "Disk free": format.bytes(replica.disk_free),
   };
-  const fact = ([name, value]) => html("div", {}, html("dt", {}, name), html("dd", {}, value));
   return html(
     "article",
     { class: `card replica ${tone}`, "data-node": node },

@@ -1,0 +1,211 @@
+"""Finds the problems of a store in PostgreSQL, and of the server that keeps it."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Iterator
+
+import msgspec
+
+from quorate._util.sizes import format_size
+from quorate.service.admin.doctor.cluster import CLOCK_SKEW_MAX_S
+from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.api import messages
+from quorate.service.api.errors import (
+    ACCESS_ERRORS,
+    Code,
+    IncompatibleVersion,
+    RequestFailed,
+    TlsError,
+    error_for,
+)
+from quorate.service.api.results import StoreInfo
+from quorate.service.client.postgres.admin import DatabaseFacts, describe
+from quorate.service.client.postgres.log_reader import read_store
+from quorate.service.client.postgres.notifications import POLL_MAX_S
+from quorate.service.client.postgres.snapshots import SNAPSHOT_BYTES, SNAPSHOT_SLOTS
+from quorate.service.client.postgres.sql_table import open_table
+from quorate.service.client.postgres.table import Head, StoreMissing
+from quorate.service.postgres_url import PostgresUrl
+
+RECENT_S = 3600
+"""How long a failover is reported."""
+QUOTA_SHARE_MAX = 0.8
+SNAPSHOTS_MISSED_MAX = 3
+TABLE_BYTES_MAX = 256 << 20
+"""Tables below this size are not reported, however much of them is dead rows."""
+# A logical subscriber, such as Debezium, is connected to a database, and cannot be promoted. Any
+# role can see these columns, but not whether a particular standby is synchronous.
+_COUNT_STANDBYS = (
+    "SELECT count(*) FROM pg_stat_replication JOIN pg_stat_activity USING (pid) WHERE datid IS NULL"
+)
+_LIVE_BYTES = (
+    "SELECT (SELECT coalesce(sum(length(entry)), 0) FROM quorate_log) "
+    "+ (SELECT coalesce(sum(length(data)), 0) FROM quorate_snapshot)"
+)
+
+
+class DatabaseSurvey(msgspec.Struct, frozen=True):
+    """The state of a store in PostgreSQL.
+
+    Attributes:
+        server: The properties of the server.
+        head: The head of the store's log.
+        store: The size and the limits of the store.
+        is_retired: Whether the store has been retired.
+        can_listen: Whether notifications arrive.
+        standbys: The number of standbys that stream from the server.
+        live_bytes: The size of the entries and snapshots of all stores in the database.
+        ahead_s: The least by which the server's clock is ahead of this machine's, or behind it if
+            this is negative.
+    """
+
+    server: DatabaseFacts
+    head: Head
+    store: StoreInfo
+    is_retired: bool
+    can_listen: bool
+    standbys: int
+    live_bytes: int
+    ahead_s: float
+
+
+async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
+    """Query the server, and load the store. This writes nothing. Raises RequestFailed."""
+    server = await describe(url)
+    if server.head is None:
+        raise StoreMissing(f"there is no store at {url}")
+    with contextlib.closing(await open_table(url, False, listens=False)) as table:
+        sent_at = time.time()
+        clock_s = await table.clock_ms() / 1000
+        ahead_s = max(clock_s - time.time(), 0) + min(clock_s - sent_at, 0)
+        ((standbys, live_bytes),) = await table.connection.query(
+            f"SELECT ({_COUNT_STANDBYS}), ({_LIVE_BYTES})"
+        )
+        if not server.is_pooled:  # otherwise the result is known, and the probe would log it
+            await table.probe_notifications()
+        machine = await read_store(table, str(url))
+    info = machine.read(messages.Info())
+    assert isinstance(info, StoreInfo)
+    counts = int(standbys or 0), int(live_bytes or 0)
+    head, server = server.head, msgspec.structs.replace(server, head=None)
+    return DatabaseSurvey(
+        server, head, info, machine.is_retired, table.can_listen, *counts, ahead_s
+    )
+
+
+def diagnose_failure(error: RequestFailed) -> Finding:
+    """Return the finding for a database that could not be surveyed."""
+    if isinstance(error, IncompatibleVersion):
+        return Finding(FindingCode.INCOMPATIBLE_VERSION, error.problem, error.advice)
+    if isinstance(error, (*ACCESS_ERRORS, TlsError)):
+        problem, _, advice = str(error).partition("; ")
+        return Finding(FindingCode.AUTHENTICATION_FAILED, problem, advice or "check the URL")
+    advice = "check the URL, and that the primary is running and can be reached from this machine"
+    return Finding(FindingCode.UNREACHABLE, str(error), advice)
+
+
+def diagnose_database(survey: DatabaseSurvey) -> Iterator[Finding]:
+    """Yield all problems, the worst first."""
+    if survey.is_retired:
+        problem, _, advice = str(error_for(Code.STORE_RETIRED)).partition("; ")
+        yield Finding(FindingCode.STORE_RETIRED, problem, advice)
+        return
+    if not survey.server.fsync:
+        yield Finding(
+            FindingCode.FSYNC_OFF,
+            "fsync is off, so a crash of the server's machine can lose commits unnoticed; a lock "
+            "can then have two holders, and tokens can repeat",
+            "set fsync = on in the server's configuration",
+        )
+    yield from _size(survey)
+    if abs(survey.ahead_s) > CLOCK_SKEW_MAX_S:
+        direction = "ahead of" if survey.ahead_s > 0 else "behind"
+        yield Finding(
+            FindingCode.CLOCK_SKEW,
+            f"the database's clock is {abs(survey.ahead_s):.1f} s {direction} that of this machine",
+            "run an NTP client (chrony, systemd-timesyncd) on each host. Schedules follow the "
+            "database's clock; slew it, because a step forward can expire locks early",
+        )
+    yield from _failover(survey.head)
+    yield from _deployment(survey)
+
+
+def _size(survey: DatabaseSurvey) -> Iterator[Finding]:
+    store, head, server = survey.store, survey.head, survey.server
+    if store.used_bytes >= QUOTA_SHARE_MAX * store.quota_bytes:
+        yield Finding(
+            FindingCode.STORE_NEARLY_FULL,
+            f"the store uses {format_size(store.used_bytes)} of its quota of "
+            f"{format_size(store.quota_bytes)}",
+            "delete keys, or raise the quota with `quorate limits --quota`. Every process holds "
+            "the whole store, so move a large one to a cluster",
+        )
+    entries, size = head.slot - head.snapshot_slot, head.log_bytes - head.snapshot_log_bytes
+    missed = max(entries / SNAPSHOT_SLOTS, size / max(SNAPSHOT_BYTES, store.used_bytes))
+    if missed > SNAPSHOTS_MISSED_MAX:
+        yield Finding(
+            FindingCode.COMPACTION_BEHIND,
+            f"the log has {entries:,} entries ({format_size(size)}) since its latest snapshot, so "
+            "new processes start slowly",
+            "clients write snapshots between their requests, and may exit too soon for that: keep "
+            "a program running that writes to the store, such as a worker",
+        )
+    if server.table_bytes > TABLE_BYTES_MAX + 10 * survey.live_bytes:
+        advice = "end the oldest transaction in pg_stat_activity, which keeps VACUUM from working"
+        if not server.can_truncate:
+            advice += "; or grant TRUNCATE on the tables, so that Quorate can rewrite them"
+        yield Finding(
+            FindingCode.COMPACTION_BEHIND,
+            f"Quorate's tables take {format_size(server.table_bytes)}, but hold only "
+            f"{format_size(survey.live_bytes)} of data",
+            advice,
+        )
+
+
+def _failover(head: Head) -> Iterator[Finding]:
+    ago_s = (head.current_ms - head.grace_until_ms + head.grace_ms) / 1000
+    if not head.is_intact:
+        when = "since a program last used the store"
+    elif head.break_slot and ago_s < RECENT_S:
+        when = f"about {ago_s / 60:.0f} min ago"
+        if (left_s := head.grace_ms / 1000 - ago_s) > 0:
+            when = f"just now, so no new lock is granted for {left_s:.0f} s"
+    else:
+        return
+    yield Finding(
+        FindingCode.RECENT_FAILOVER,
+        f"the database was failed over or restored {when}",
+        "make sure that the old primary is stopped. Programs recover by themselves, but the writes "
+        "just before may be lost. This is reported for an hour",
+        is_warning=True,
+    )
+
+
+def _deployment(survey: DatabaseSurvey) -> Iterator[Finding]:
+    """Yield the drawbacks of how the database is set up, which an operator may have chosen."""
+    server = survey.server
+    if survey.standbys and not server.synchronous_standby_names:
+        yield Finding(
+            FindingCode.ASYNCHRONOUS_STANDBY,
+            "replication is asynchronous, so a failover can lose the latest writes to the store",
+            "locks and fencing tokens stay safe. If keys must not revert and scheduled runs must "
+            "not repeat, set synchronous_standby_names",
+            is_warning=True,
+        )
+    if not survey.can_listen:
+        yield Finding(
+            FindingCode.NO_NOTIFICATIONS,
+            f"notifications from {server.endpoint} cannot be relied on, as behind a pooler, so "
+            f"waiters and watches poll, and can be up to {POLL_MAX_S:g} s late",
+            "for prompt hand-overs, put the address of the database itself in the URL",
+            is_warning=True,
+        )
+    if not server.has_timeline:
+        yield Finding(
+            FindingCode.NO_TIMELINE,
+            "this role cannot read the server's timeline, so each restart counts as a failover",
+            "grant it EXECUTE on pg_control_system, pg_current_wal_lsn and pg_walfile_name",
+            is_warning=True,
+        )

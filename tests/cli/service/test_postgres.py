@@ -1,0 +1,166 @@
+"""The commands on a store in PostgreSQL, and moving a store there and away again."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+
+from cli.runner import Quorate
+from quorate import Client, LocalCluster, StoreRetired, fence_file
+from quorate.cli import BAD_ARGUMENTS
+from quorate.cli.service.failures import UNAVAILABLE
+from quorate.service.admin.doctor.findings import FindingCode
+from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
+from quorate.service.postgres_url import PostgresUrl
+from servers.pgbouncer import PgBouncer
+from servers.ports import free_port
+from servers.postgres import PASSWORD, ROLE, Postgres, Standby, role_url
+from servers.server import Database
+from waiting import HANG_S
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def database(postgres_server: Postgres, monkeypatch: pytest.MonkeyPatch) -> Database:
+    """An empty database, whose URL, with an ordinary role and its password, is in $QUORATE."""
+    database = postgres_server.create_role_database()
+    monkeypatch.setenv("QUORATE", role_url(database))
+    return database
+
+
+def findings(quorate: Quorate, *options: str) -> tuple[int, list[str]]:
+    code, out, _ = quorate("doctor", "--json", *options)
+    return code, [finding["code"] for finding in json.loads(out)]
+
+
+def test_commands_that_only_read_create_no_store(
+    quorate: Quorate, database: Database, tmp_path: Path
+) -> None:
+    commands = "status", "doctor", "jobs", "locks", "limits", "get a", f"backup {tmp_path}/file"
+    for command in commands:
+        assert quorate(*command.split())[0] == BAD_ARGUMENTS
+    assert database.sql("SELECT to_regclass('quorate_head')") == [(None,)]
+    assert quorate("put", "a", "1")[0] == 0
+    for command in commands:
+        assert quorate(*command.split(), "--endpoints", f"{role_url(database)}?store=typo")[0] != 0
+        assert quorate(*command.split())[0] == 0
+    assert database.sql("SELECT store FROM quorate_head") == [("default",)]
+
+
+def test_no_command_shows_the_password(
+    quorate: Quorate, database: Database, tmp_path: Path
+) -> None:
+    quorate("put", "a", "1")
+    url = role_url(database)
+    assert quorate("backup", tmp_path / "file")[0] == 0
+    assert PASSWORD.encode() not in (tmp_path / "file").read_bytes()
+    urls = [
+        url,
+        url.replace(PASSWORD, PASSWORD + "x"),
+        url.replace("postgresql", "postgressql"),
+        url.replace("://", ":/"),
+        url + "?sslmod=require",
+        f"host=localhost password={PASSWORD}",
+    ]
+    commands = "status", "status --json", "doctor", "member list", "user list --timeout 0.1"
+    for each in urls:
+        lines = [(*command.split(), "--endpoints", each) for command in commands]
+        if "/" in each:  # anything else is the name of a new folder
+            lines += [("restore", tmp_path / "file", each), ("grow", each)]
+        for line in (*lines, ("status", each), ("import", each)):
+            _, out, err = quorate(*line)
+            assert PASSWORD not in out + err, line
+
+
+def test_the_printed_schema_serves_a_role_that_may_not_create_tables(
+    quorate: Quorate, database: Database
+) -> None:
+    database.sql(f"REVOKE CREATE ON SCHEMA public FROM PUBLIC, {ROLE}")
+    code, _, err = quorate("put", "a", "1")
+    assert (code, "quorate schema" in err) == (UNAVAILABLE, True)
+    database.sql(quorate("schema")[1])
+    assert findings(quorate) == (1, ["authentication_failed"])
+    database.sql(quorate("schema", "--grant", ROLE)[1])
+    assert quorate("put", "a", "1")[0] == 0
+    assert findings(quorate) == (0, [])
+
+
+def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
+    quorate: Quorate, database: Database, tmp_path: Path
+) -> None:
+    def use(where: object) -> int:
+        with (
+            Client(str(where), timeout=HANG_S) as client,
+            client.lock("report") as lock,
+            fence_file(tmp_path / "report", lock),  # checks the token and the lineage
+        ):
+            return client.update("uses", lambda count: count + 1, default=0)
+
+    folder, url, cluster = tmp_path / "folder", role_url(database), tmp_path / "cluster"
+    assert use(folder) == 1
+    assert quorate("backup", tmp_path / "first", "--retire", "--endpoints", folder)[0] == 0
+    assert quorate("restore", tmp_path / "first", "env:QUORATE")[0] == 0
+    assert use(url) == 2
+    assert quorate("restore", tmp_path / "first", url)[0] == BAD_ARGUMENTS
+    with Client(url) as client, client.lock("report"):
+        assert quorate("backup", tmp_path / "second", "--retire")[0] == BAD_ARGUMENTS
+    assert quorate("backup", tmp_path / "second", "--retire")[0] == 0
+    assert findings(quorate) == (1, ["store_retired"])
+    host = f"127.0.0.1:{free_port()}"
+    assert quorate("restore", tmp_path / "second", cluster, host)[0] == 0
+    with LocalCluster(cluster, 1):
+        assert use(cluster) == 3
+    for left_behind in (folder, url):
+        with pytest.raises(StoreRetired):
+            use(left_behind)
+
+
+def test_doctor_finds_the_risks_of_a_server(quorate: Quorate) -> None:
+    with Postgres(fsync="off") as primary:
+        database = primary.create_role_database()
+        url = role_url(database)
+        quorate("put", "a", "1", "--endpoints", url)
+        assert findings(quorate, "--endpoints", url) == (1, ["fsync_off"])
+        with Standby(primary, synchronous=False) as standby, PgBouncer(primary) as pooler:
+            standby.catch_up()
+            assert findings(quorate, "--endpoints", role_url(database, pooler.port))[1] == [
+                "fsync_off", "asynchronous_standby", "no_notifications",
+            ]  # fmt: skip
+            on_standby = "--endpoints", role_url(database, standby.port)
+            assert findings(quorate, *on_standby) == (1, ["unreachable"])
+            assert quorate("status", *on_standby)[0] == UNAVAILABLE
+
+
+def test_a_failover_is_a_warning_and_a_full_store_a_problem(
+    quorate: Quorate, database: Database
+) -> None:
+    quorate("put", "a", "x" * 10_000)
+    database.sql("UPDATE quorate_head SET slot = slot")
+    assert findings(quorate) == (0, ["recent_failover"])
+    quorate("limits", "--quota", "11000")
+    assert findings(quorate) == (1, ["store_nearly_full", "recent_failover"])
+
+
+def test_doctor_compares_the_survey_with_its_thresholds(
+    quorate: Quorate, database: Database
+) -> None:
+    quorate("put", "a", "1")
+    survey = asyncio.run(survey_database(PostgresUrl.parse(role_url(database))))
+    head, server = survey.head, survey.server
+
+    def codes(**changes: object) -> list[FindingCode]:
+        return [finding.code for finding in diagnose_database(replace(survey, **changes))]
+
+    assert codes() == []
+    assert codes(ahead_s=2.0) == codes(ahead_s=-2.0) == [FindingCode.CLOCK_SKEW]
+    assert codes(head=replace(head, slot=3_000)) == []
+    assert codes(head=replace(head, slot=7_000)) == [FindingCode.COMPACTION_BEHIND]
+    assert codes(server=replace(server, table_bytes=1 << 30)) == [FindingCode.COMPACTION_BEHIND]
+    assert codes(server=replace(server, has_timeline=False)) == [FindingCode.NO_TIMELINE]
+    assert codes(standbys=1, server=replace(server, synchronous_standby_names="*")) == []
+    assert codes(head=replace(head, break_slot=1, grace_until_ms=head.now_ms - 4_000_000)) == []
