@@ -10,11 +10,13 @@ import socket
 import sqlite3
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
 from frameworks.processes import Project, request
 from meta.source import BLOCK, ROOT
+from servers.hosts import run_in_namespaces
 from servers.ports import free_port
 from waiting import wait_until
 
@@ -98,6 +100,18 @@ def test_under_gunicorn_queries_work_beside_locks_and_jobs(project: Project, opt
     assert shop.add_invoice() == [1, 2]
     shop.server.stop()
     assert project.client.locks() == []
+
+
+@pytest.mark.slow
+@pytest.mark.nightly("unplug")
+@pytest.mark.parametrize("fault", ["stop", "unplug"])
+def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_path: Path) -> None:
+    program = Path(__file__).with_name("shop_on_two_hosts.py")
+    seen = json.loads(run_in_namespaces(tmp_path, program, SHOP, fault))
+    assert sorted(seen["holders"]) == ["host1", "host2"]
+    assert seen["numbers"] == [1, 2, 3, 4, 5]
+    assert seen["exported"] == 5
+    assert list(tmp_path.rglob(".quorate")) == []
 
 
 @pytest.mark.slow

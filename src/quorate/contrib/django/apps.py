@@ -12,6 +12,7 @@ from django.apps import AppConfig
 from django.db import connections
 from django.utils.module_loading import autodiscover_modules
 
+from quorate.contrib.django.conf import store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import runner_of
 from quorate.service.client.sync_client import async_client_of
@@ -31,6 +32,13 @@ class QuorateConfig(AppConfig):
             from quorate.testing.isolation import isolate_unittests
 
             isolate_unittests()
+        elif store_is_in_database() and _is_called_from("_pytest."):
+            # pytest-django points the alias at a test database, but only after the client has read
+            # it. A test without `quorate_store` would then lock and write in the real database,
+            # although all its other queries go to the copy.
+            from quorate.testing.isolation import isolate_process
+
+            isolate_process()
 
     def ready(self) -> None:
         # Django looks for this class by inspecting every global of this module, which would
@@ -47,8 +55,12 @@ def _is_test_command() -> bool:
     """Whether `manage.py test`, or a worker process of its runner, is setting Django up."""
     # The argument alone does not tell. `python worker.py test` may mean a stage called "test", and
     # a temporary store would silently let that worker hold every lock beside the other workers.
-    return sys.argv[1:2] == ["test"] and any(
-        frame.f_globals.get("__name__", "").startswith(("django.core.management", "django.test"))
+    return sys.argv[1:2] == ["test"] and _is_called_from("django.core.management", "django.test")
+
+
+def _is_called_from(*module_prefixes: str) -> bool:
+    return any(
+        frame.f_globals.get("__name__", "").startswith(module_prefixes)
         for frame, _ in traceback.walk_stack(None)
     )
 

@@ -5,13 +5,15 @@ from __future__ import annotations
 import functools
 import inspect
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
+from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
+from quorate.service.client.core import TEST_STORE_VARIABLE
 from quorate.service.client.namespaces import NAMESPACE_VARIABLE
 from quorate.service.client.sync_client import Client
 
@@ -23,13 +25,35 @@ T = TypeVar("T")
 
 def create_client() -> Client:
     """Return the client that the settings describe. Raises ImproperlyConfigured."""
-    return _create("QUORATE", Client, '{"ENDPOINTS": "./.quorate"}')
+
+    def create(endpoints: Any = None, database: Any = None, **options: Any) -> Client:
+        return Client(_store(endpoints, database), **options)
+
+    known = ["database", *inspect.signature(Client).parameters]
+    return _create("QUORATE", create, known, '{"DATABASE": "default"}')
+
+
+def _store(endpoints: Any, database: Any) -> Any:
+    """Return the client's `endpoints`, given the keys ENDPOINTS and DATABASE."""
+    if database is None:
+        return endpoints
+    if endpoints is not None:
+        raise InvalidValue("ENDPOINTS and DATABASE both name the store; remove one of them")
+    # Tests use a temporary store, and their settings often replace the database with SQLite.
+    return None if TEST_STORE_VARIABLE in os.environ else url_of_alias(database)
+
+
+def store_is_in_database() -> bool:
+    """Whether the settings name a database alias as the store."""
+    options = getattr(settings, "QUORATE", {})
+    return isinstance(options, Mapping) and options.get("DATABASE") is not None
 
 
 def export_settings() -> None:
     """Put the project's store and namespace into the environment variables that commands read."""
     options = getattr(settings, "QUORATE", {})
-    endpoints, namespace = options.get("ENDPOINTS"), options.get("NAMESPACE")
+    endpoints = _store(options.get("ENDPOINTS"), options.get("DATABASE"))
+    namespace = options.get("NAMESPACE")
     if isinstance(endpoints, str | os.PathLike):
         os.environ["QUORATE"] = os.fspath(endpoints)
     elif endpoints is not None:
@@ -54,16 +78,17 @@ def create_coordinator(client: Client) -> Coordinator:
             raise InvalidValue(f"alias {min(unknown)!r} is not in Django's DATABASES setting")
         return Coordinator(client, {alias: alias for alias in databases}, **options)
 
-    return _create("QUORATE_COORDINATOR", create, '{"DATABASES": ["default", "ledger"]}')
+    known = inspect.signature(create).parameters
+    return _create("QUORATE_COORDINATOR", create, known, '{"DATABASES": ["default", "ledger"]}')
 
 
-def _create(setting: str, create: Callable[..., T], example: str) -> T:
+def _create(setting: str, create: Callable[..., T], arguments: Iterable[str], example: str) -> T:
     options = getattr(settings, setting, {})
     if not isinstance(options, Mapping):
         raise ImproperlyConfigured(
             f"settings.{setting} must be a dict such as {example}, got {type(options).__name__}"
         )
-    known = [name.upper() for name in inspect.signature(create).parameters]
+    known = [name.upper() for name in arguments]
     for key in options:
         if key not in known:
             raise ImproperlyConfigured(
