@@ -6,7 +6,7 @@
 
 Files of src/quorate/ belong to the package during the test, and free ports replace those from 7300
 to 7399. ORDERS_URL and LEDGER_URL name empty databases in PostgreSQL and MariaDB. The guide about
-etcd gets a real one as $QUORATE.
+etcd gets a real one as $QUORATE, and so does that about PostgreSQL, whose URL is POSTGRES_URL.
 `pytest --rewrite` writes the output of the commands into the guide.
 """
 
@@ -33,11 +33,12 @@ from servers.ports import free_port
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
 PORT = re.compile(r"\b73\d\d\b")
 ETCD_URL = "etcd://127.0.0.1:2379"
+POSTGRES_URL = "postgresql://db.example.com/shop"
 VARIES = (
     (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
     (re.compile(r"(?<=operator=1:)([0-9a-f]{64}|…)"), "#"),
     (re.compile(r"/folder-\w+\?"), "/#?"),
-    (re.compile(r"\(folder-\w+, .* UTC\)"), "(#)"),  # the origin of a backup
+    (re.compile(r"\(\S+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
     (re.compile(r'(?<="seconds": )[\d.]+'), "#"),
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds), .*"), r"\1"),  # random results
@@ -70,7 +71,7 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
     # Two guides may have different files of the same name.
     request.addfinalizer(lambda: forget(tmp_path.resolve()))
     ports = defaultdict[int, int](free_port)
-    etcd_url = ETCD_URL
+    urls: dict[str, str] = {}  # the real server for each URL in the guide
 
     def follow(block: re.Match[str]) -> str:
         kind, words, text = block[1], block[2].split(), block[3]
@@ -79,8 +80,11 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         elif kind == "console":
             commands = re.findall(r"^\$ ((?:quorate|python) .*)$", text, re.MULTILINE)
             assert len(commands) == len(re.findall(r"^\$ ", text, re.MULTILINE)) > 0, text
-            text = "\n".join(printed(it.replace(ETCD_URL, etcd_url), capsys) for it in commands)
-            text = text.replace(etcd_url, ETCD_URL)
+            for shown, real in urls.items():
+                commands = [command.replace(shown, real) for command in commands]
+            text = "\n".join(printed(command, capsys) for command in commands)
+            for shown, real in urls.items():
+                text = text.replace(real, shown)
         else:
             pytest.fail(f"no test runs this block: ```{kind}{block[2]}")
         return f"```{kind}{block[2]}\n{text}```"
@@ -91,9 +95,14 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         monkeypatch.setenv("LEDGER_URL", request.getfixturevalue("mariadb").url("pymysql"))
     if guide.stem == "run-on-etcd":
         etcd = Etcd()
-        etcd_url = etcd.__enter__().url
+        urls[ETCD_URL] = etcd.__enter__().url
         request.addfinalizer(etcd.__exit__)
-        monkeypatch.setenv("QUORATE", etcd_url)
+        monkeypatch.setenv("QUORATE", urls[ETCD_URL])
+    if guide.stem in ("run-on-postgresql", "move-a-store"):
+        database = request.getfixturevalue("postgres")
+        urls[POSTGRES_URL] = database.url().replace(f"{database.server.user}@", "")
+        monkeypatch.setenv("PGUSER", database.server.user)
+        monkeypatch.setenv("QUORATE", urls[POSTGRES_URL])
     after = BLOCK.sub(follow, before)
     if request.config.getoption("--rewrite") and stable_text(after) != stable_text(before):
         guide.write_text(after)
