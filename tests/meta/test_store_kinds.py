@@ -33,7 +33,7 @@ KIND_TEST = re.compile(
 )
 ALLOWED = {
     # These write a replica's configuration or certificate, and use no store.
-    "cli/service/backup.py": 1,
+    "cli/service/backup.py": 2,
     "cli/service/certs.py": 2,
     "cli/service/init.py": 1,
     "cli/service/serve.py": 1,

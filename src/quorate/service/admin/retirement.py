@@ -6,15 +6,15 @@ from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import StoreRetired, Unsupported
 from quorate.service.api.values import prefix_end
-from quorate.service.client.core import ClientCore
-from quorate.service.config import Members
-from quorate.service.location import Where
+from quorate.service.client.rpc.transport import ClientTransport
 
 LOCKS = messages.LEASED_PREFIXES[0]
 
 
-async def retire(where: Where | Members, timeout_s: float) -> None:
+async def retire(transport: ClientTransport, timeout_s: float) -> None:
     """Make a store reject all later reads and writes, except for backups. This is idempotent.
+
+    The transport is closed afterwards.
 
     Raises:
         UsageError: If a lock is held. The store is then unchanged.
@@ -27,15 +27,16 @@ async def retire(where: Where | Members, timeout_s: float) -> None:
         LOCKS, messages.Target.VERSION, messages.Relation.EQUAL, 0, end=prefix_end(LOCKS)
     )
     transaction = messages.Txn([no_locks], [messages.Put(messages.RETIRED_KEY, b"")], [])
-    async with ClientCore(where, timeout_s) as store:
-        try:
-            if not (await store.write(transaction)).succeeded:
-                raise UsageError(
-                    "cannot retire the store while locks are held; stop the programs that use it, "
-                    "and retry when `quorate locks --namespace ''` lists nothing"
-                )
-            await store.get(messages.RETIRED_KEY)
-        except StoreRetired:
-            return
-        await store.write(messages.Delete(messages.RETIRED_KEY))
+    try:
+        if not (await transport.write(transaction, timeout_s)).succeeded:
+            raise UsageError(
+                "cannot retire the store while locks are held; stop the programs that use it, "
+                "and retry when `quorate locks --namespace ''` lists nothing"
+            )
+        await transport.read(messages.Get(messages.RETIRED_KEY), timeout_s)
+        await transport.write(messages.Delete(messages.RETIRED_KEY), timeout_s)
+    except StoreRetired:
+        return
+    finally:
+        await transport.close()
     raise Unsupported("the store's server is too old to be retired; upgrade it, and retry")

@@ -129,7 +129,7 @@ class NativeTarget(StoreTarget):
     async def retire(self, timeout_s: float) -> None:
         from quorate.service.admin.retirement import retire
 
-        await retire(self.location(), timeout_s)
+        await retire(self.transport(), timeout_s)
 
 
 def _progress(transfer: SnapshotTransfer) -> str:

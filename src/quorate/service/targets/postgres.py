@@ -152,9 +152,10 @@ class PostgresDatabase(StoreTarget):
         return info
 
     async def retire(self, timeout_s: float) -> None:
+        require_extra()
         from quorate.service.admin.retirement import retire
 
-        await retire(self.url, timeout_s)
+        await retire(self.transport(), timeout_s)
 
     def _unsupported(self, action: str) -> Unsupported:
         return Unsupported(
