@@ -77,7 +77,7 @@ def is_nightly(item: pytest.Item) -> bool:
 
 
 def is_mysql_case(item: pytest.Item) -> bool:
-    return "service" in item.path.parts and "mysql" in re.split(r"\W", case_of(item))
+    return "mysql" in re.split(r"\W", case_of(item))
 
 
 def case_of(item: pytest.Item) -> str:

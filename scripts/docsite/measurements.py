@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
+from collections.abc import Callable
 from importlib import import_module
 from itertools import product
 from typing import Any
@@ -306,11 +307,7 @@ def _hand_over() -> Parts:
 
 
 def _atomic_commit() -> Parts:
-    steps, speed = load_result("commit-steps"), load_result("commit")
-    guards = [
-        (row["rule"], ", ".join(row["without"]) or "nothing")
-        for row in load_result("commit-guards")["rows"]
-    ]
+    speed = load_result("commit")
     before = {
         (row["method"], row["threads"]): f"{row['ratio']:.2f}"
         for row in load_result("commit-before")["rows"]
@@ -333,15 +330,39 @@ def _atomic_commit() -> Parts:
     ]
     return {
         **speed,
-        **_commit_transfers(),
-        "steps": _commit_steps(steps["rows"]),
-        "steps_load": steps["load"],
-        "guards": table(("rule", "without it"), guards),
+        "steps": _for_each_server("steps", _commit_steps),
+        "transfers": _for_each_server("transfers", _commit_transfers),
+        "guards": _commit_guards(),
         "speed": table(
             ("", "threads", "transfers/s", "× two plain commits", "before", "CPU ms"), speeds
         ),
         "profile": table(("", *speed["rows"][0]["cpu_ms_of"]), profile),
     }
+
+
+XA_SERVERS = {"mysql": "MySQL", "mariadb": "MariaDB"}
+
+
+def _for_each_server(campaign: str, tabulate: Callable[[list[dict[str, Any]]], str]) -> str:
+    parts = []
+    for server, name in XA_SERVERS.items():
+        if not (RESULTS / f"commit-{campaign}-{server}.json").exists():
+            continue
+        found = load_result(f"commit-{campaign}-{server}")
+        caption = (
+            f"**PostgreSQL and {name} {found['version']},** at a load average of {found['load']}:"
+        )
+        parts += [caption, tabulate(found["rows"])]
+    return "\n\n".join(parts)
+
+
+def _commit_guards() -> str:
+    mysql, mariadb = (
+        {row["rule"]: ", ".join(row["without"]) or "nothing" for row in found["rows"]}
+        for found in (load_result(f"commit-guards-{server}") for server in XA_SERVERS)
+    )
+    rows = [(rule, mysql.get(rule, "–"), problems) for rule, problems in mariadb.items()]
+    return table(("rule", "without it, on MySQL", "on MariaDB"), rows)
 
 
 def _commit_steps(rows: list[dict[str, Any]]) -> str:
@@ -363,31 +384,36 @@ def _commit_steps(rows: list[dict[str, Any]]) -> str:
     return table((*headings, "in one database only", "rows stay locked"), lines)
 
 
-def _commit_transfers() -> Parts:
-    if not (RESULTS / "commit-transfers.json").exists():
-        return {"transfers": ""}
-    found = load_result("commit-transfers")
-    runs = found["rows"]
+def _commit_transfers(runs: list[dict[str, Any]]) -> str:
     names = [
         f"Quorate, store of {run['replicas']}" if run["method"] == "quorate" else "SQLAlchemy"
         for run in runs
     ]
     counts = {
-        "transfers committed": "committed",
         "in one database only": "halves",
         "money made or lost": "money",
+        "keys applied twice": "doubled",
         "false answers": "lies",
         "branches left prepared": "prepared",
     }
     rows = [
         ("faults", *(sum(run["struck"].values()) for run in runs)),
+        ("transfers committed in both databases", *(run["committed"] for run in runs)),
+        *(
+            (
+                f"of these, with a key and a result: {style}",
+                *(run["styles"][style] if run["method"] == "quorate" else "–" for run in runs),
+            )
+            for style in ("blocking", "asyncio", "Django")
+        ),
+        ("calls whose answers were checked", *(sum(run["told"].values()) for run in runs)),
         *((label, *(run[name] for run in runs)) for label, name in counts.items()),
         (
             "branches ended after: median, max",
             *("never" if run["locked"] else _seconds_until_free(run) for run in runs),
         ),
     ]
-    return {"transfers": table(("", *names), rows), "transfers_load": found["load"]}
+    return table(("", *names), rows)
 
 
 def _seconds_until_free(row: dict[str, Any]) -> str:

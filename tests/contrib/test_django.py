@@ -14,6 +14,7 @@ from django.core.exceptions import ImproperlyConfigured
 from contrib.django_project import manage, write_project
 from quorate import Client
 from quorate.contrib.django import conf
+from servers.server import Database
 
 SETUP = """
 import django
@@ -107,6 +108,35 @@ for target in ("0001", "zero", "0001"):
 @pytest.mark.slow
 def test_the_migration_creates_and_drops_the_table_of_the_fence(tmp_path: Path) -> None:
     assert run_with_django(MIGRATIONS, tmp_path) == ["True", "False", "True"]
+
+
+ON_MYSQL = """
+import pymysql
+import quorate.sql
+from django.core.management import call_command
+from django.db import connections
+from django.db.utils import ConnectionHandler
+from quorate.contrib.django import client
+
+pymysql.install_as_MySQLdb()
+address = {{"HOST": "127.0.0.1", "PORT": {port}, "USER": "root", "NAME": "{name}"}}
+database.update(address, ENGINE="django.db.backends.mysql")
+connections["default"] = connection = ConnectionHandler({{"default": database}})["default"]
+for target in ([], ["zero"], []):
+    call_command("migrate", "quorate", *target, verbosity=0)
+    print("quorate_keys" in connection.introspection.table_names())
+with quorate.sql.Coordinator(client, {{"shop": "default"}}, idle_timeout=60) as coordinator:
+    with coordinator.transaction(key="order 7") as tx:
+        tx.enlist("default")
+        quorate.sql.Outbox("orders").send(connection, "paid")
+print(tx.outcome.value)
+"""
+
+
+def test_the_migrations_create_all_tables_in_mysql(tmp_path: Path, mysql: Database) -> None:
+    program = ON_MYSQL.format(port=mysql.server.port, name=mysql.name)
+    assert run_with_django(program, tmp_path) == ["True", "False", "True", "committed"]
+    assert mysql.sql("SELECT count(*) FROM quorate_outbox") == [(1,)]
 
 
 JOBS = """
