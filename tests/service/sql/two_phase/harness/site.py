@@ -47,7 +47,11 @@ class Servers(NamedTuple):
 def start_servers(kind: type[Server] = MariaDB) -> Iterator[Servers]:
     """Run both servers during a `with` block."""
     with Postgres() as postgres, kind() as xa:
-        yield Servers(postgres, xa)
+        try:
+            yield Servers(postgres, xa)
+        except Exception as error:
+            error.add_note(f"The log of {xa.scheme} ends with:\n{xa.output[-5000:]}")
+            raise
 
 
 class Site:
@@ -87,8 +91,8 @@ class Site:
             self._cleanup = stack.pop_all()
         return self
 
-    def __exit__(self, *_: object) -> None:
-        self._cleanup.close()
+    def __exit__(self, *error: object) -> None:
+        self._cleanup.__exit__(*error)  # if the cleanup fails, too, both errors are shown
 
     def teller(self, *, recover: bool = False, style: Style | None = None) -> Teller:
         """Start a process that reaches everything through the wires."""
