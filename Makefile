@@ -64,7 +64,7 @@ nightly-package: $(READY)
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
-	$(PY) -m benchmarks.campaigns simulated guards jobs
+	$(PY) -m benchmarks.campaigns simulated guards jobs postgres_seeds
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
 	$(PY) -m benchmarks.campaigns liars
 nightly-mutation: $(READY) # ARGS="--resume lease.py" continues a run, for one file

@@ -26,6 +26,7 @@ TRAITOR_SEEDS = 5_000
 SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
 JOB_SEEDS = 1_000
+POSTGRES_SEEDS = int(os.environ.get("QUORATE_POSTGRES_SEEDS", "1000"))
 LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
@@ -109,6 +110,12 @@ def jobs() -> dict[str, Any]:
     [found] = beside_each_other([["tests/service/job_guards.py"]])
     removed = [json.loads(line) for line in found.splitlines()]
     return {"machine": describe_machine(), **row, "guards": removed}
+
+
+def postgres_seeds() -> dict[str, Any]:
+    """Seeds of the store on a model of PostgreSQL's tables, half of them with lossy failovers."""
+    row = added(in_parts("tests/service/postgres/seeded.py", POSTGRES_SEEDS))
+    return {"machine": describe_machine(), **row}
 
 
 def liars() -> dict[str, Any]:
@@ -197,6 +204,7 @@ if __name__ == "__main__":
         "simulated": simulated,
         "guards": guards,
         "jobs": jobs,
+        "postgres_seeds": postgres_seeds,
         "liars": liars,
         "traitors": traitors,
         "ablation": ablation,

@@ -120,6 +120,7 @@ def plain() -> None:
         ("byzantine", "up --protocol pbft --dir liars"),
         ("etcd", "up --etcd --dir etcd"),
         ("etcd", "get colour --endpoints etcd://127.0.0.1:1"),
+        ("postgres", "get colour --endpoints postgresql://127.0.0.1:1/shop"),
         ("lab", "bench timeouts --seeds 10 --plot timeouts.svg"),
         ("dask", "simulate paxos --dask tcp://127.0.0.1:1"),
     ]:
@@ -169,6 +170,11 @@ def lab(specification: str) -> None:
     run("check", specification)  # has properties of liveness, which need scipy
     run("bench", "timeouts", "--seeds", "10", "--plot", "timeouts.png")
     assert Path("timeouts.png").read_bytes().startswith(b"\x89PNG")
+
+
+def postgres(url: str) -> None:
+    """The store in a real PostgreSQL."""
+    use_service(url)
 
 
 def opentelemetry() -> None:

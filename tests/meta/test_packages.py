@@ -30,6 +30,7 @@ from quorate.cli.commands import EXTRAS
 from release import Release
 from servers.etcd import Etcd
 from servers.ports import free_port
+from servers.postgres import Postgres, role_url
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
@@ -228,6 +229,9 @@ def test_each_extra_works_alone(
         case "etcd":
             with Etcd() as etcd:
                 use(python, tmp_path, extra, etcd.url)
+        case "postgres":
+            with Postgres() as server:
+                use(python, tmp_path, extra, role_url(server.create_role_database()))
         case "lab":
             use(python, tmp_path, extra, ROOT / "examples" / "gallery" / "allocator.py")
         case _:

@@ -1,7 +1,8 @@
 """The search for a seed that breaks a promise once a guard is removed.
 
-The guards are listed in `guards`, `pbft_guards` and `job_guards`. Each of these is a program that
-prints the first such seed for each: `PYTHONPATH=tests python -m service.guards [SEEDS [NAME…]]`.
+The guards are listed in `guards`, `pbft_guards`, `job_guards` and `postgres.guards`. Each of these
+is a program that prints the first such seed for each:
+`PYTHONPATH=tests python -m service.guards [SEEDS [NAME…]]`.
 """
 
 from __future__ import annotations

@@ -12,6 +12,7 @@ from quorate.testing import run_seed
 from service import guards, job_guards, pbft_guards
 from service.guard_search import Guard, search
 from service.patches import patched
+from service.postgres import guards as postgres_guards
 from service.sql.two_phase.harness import guards as commit_guards
 
 SEEDS = 30
@@ -19,6 +20,7 @@ JOB_SEEDS = 150  # most guards of jobs need a rare coincidence
 STORE = guards.GUARDS | {
     f"PBFT: {name}": guard for name, guard in pbft_guards.GUARDS.items() if guard.scenario
 }
+STORE |= {f"PostgreSQL: {name}": guard for name, guard in postgres_guards.GUARDS.items()}
 JOBS = {f"jobs: {name}": guard for name, guard in job_guards.GUARDS.items()}
 EXPENSIVE = (
     "a new segment of the log takes over what was forced while it was written",
@@ -38,7 +40,7 @@ def run_with_guard(guard: Guard, seed: int) -> None:
 
 def test_each_patch_names_something_that_exists() -> None:
     """Some are applied only by `make nightly`, which would notice a renamed function late."""
-    for table in (guards, pbft_guards, job_guards, commit_guards):
+    for table in (guards, pbft_guards, job_guards, commit_guards, postgres_guards):
         for guard in table.GUARDS.values():
             patched(guard.patch)
 

@@ -20,6 +20,22 @@ TTL_S = 30.0
 
 
 @simulate(seeds=1)
+async def test_a_renewal_that_succeeds_after_the_deadline_does_not_revive_the_lease(
+    world: World,
+) -> None:
+    async def keep_alive(_: int) -> bool:
+        time.sleep(0.7 * TTL_S)  # the process is paused, and sees the response before its timeout
+        return True
+
+    core = scripted_core()
+    core.keep_alive.side_effect = keep_alive
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(0.5 * TTL_S)
+    assert core.keep_alive.await_count == 1
+    assert renewal.remaining_s < 0
+
+
+@simulate(seeds=1)
 async def test_a_renewal_counts_from_when_the_request_was_sent(world: World) -> None:
     """The leader may have restarted the TTL long before its response arrives."""
     sent_at: list[float] = []

@@ -11,7 +11,8 @@ machine of its own, so sessions, leases, watches and all recipes are the code th
 log, and `admin` what commands need. Only `connection` imports psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 
-The design is specified in `examples/specs/database_log.py`, and explained in ADRs 63 and 64.
+The design is specified in `examples/specs/database_log.py` and `database_failover.py`, and
+explained in ADRs 63 and 64.
 """
 
 from importlib.util import find_spec

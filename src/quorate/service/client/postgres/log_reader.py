@@ -152,6 +152,8 @@ class LogReader:
         """Apply the rows that were read. Returns whether the copy has reached the head."""
         machine = copy.machine
         if head.slot > machine.slot and not tail.rows:
+            if head.snapshot_slot <= machine.slot:
+                raise self._incomplete()
             # The next entries have been deleted. Skipping to those that remain would leave keys
             # unchanged forever, so start from the snapshot. Watches resume from its history, or
             # are told that it does not reach back far enough.
@@ -174,12 +176,6 @@ class LogReader:
         if self.copy is None:
             latest = (await table.exchange(None)).head
             if latest is None or latest.snapshot_writer == head.snapshot_writer:
-                raise self._incomplete()
-        elif head.slot > head.snapshot_slot:
-            # Without this check, a log whose rows were deleted by hand would be loaded forever.
-            tail = await table.exchange(head.snapshot_slot)
-            if tail.head and tail.head.snapshot_writer == head.snapshot_writer and not tail.rows:
-                self.copy = None
                 raise self._incomplete()
 
     def _incomplete(self) -> StoreMissing:
