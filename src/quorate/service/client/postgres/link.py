@@ -19,8 +19,8 @@ from quorate.service.api.errors import (
     Unavailable,
     WritesLost,
 )
-from quorate.service.client.postgres.follower import Admission, LogFollower
-from quorate.service.client.rpc.connection import Receiver
+from quorate.service.client.postgres.follower import Admission, FollowerClient, LogFollower
+from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.leader import Connector
 
 UNDELIVERED_MAX = 256
@@ -126,7 +126,7 @@ def _names_own_key(request: messages.Command | messages.Read) -> bool:
     return any(key is not None and not key.startswith(messages.RESERVED_PREFIX) for key in keys)
 
 
-class DatabaseLink:
+class DatabaseLink(Link, FollowerClient):
     """A `Link` on the client's event loop, and a `FollowerClient` on the follower's.
 
     Attributes:

@@ -18,6 +18,7 @@ from quorate._util import clock
 from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex, new_thread_loop, start_native_thread
 from quorate.service.client.postgres.follower import LogFollower
+from quorate.service.client.postgres.link import FollowerHost
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.postgres_url import PostgresUrl
@@ -40,8 +41,8 @@ _latest: dict[PostgresUrl, FollowerThread] = {}
 """The running followers of this process, or else those that an ancestor had when it forked."""
 
 
-class FollowerThread:
-    """A `link.FollowerHost` with a thread."""
+class FollowerThread(FollowerHost):
+    """Runs a follower on a thread."""
 
     def __init__(self, url: PostgresUrl, registry: _Registry, copy: StoreCopy | None) -> None:
         opener = functools.partial(open_table, url)

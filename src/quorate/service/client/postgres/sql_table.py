@@ -29,6 +29,7 @@ from quorate.service.client.postgres.table import (
     AppendFailed,
     Head,
     LogRow,
+    LogTable,
     SnapshotId,
     StoreMissing,
     Tail,
@@ -54,7 +55,7 @@ _FROM_EXECUTION = _INSUFFICIENT_PRIVILEGE, _READ_ONLY, _DISK_FULL, _LOCK_TIMEOUT
 results that the server has produced, so it proves nothing about what was committed."""
 
 
-class SqlTable:
+class SqlTable(LogTable):
     """A `LogTable` on one connection.
 
     Attributes:
