@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-SECRET_FIELDS = frozenset({"operator_key", "password", "proof", "secret", "token"})
+SECRET_FIELDS = frozenset(
+    {"accepted_secrets", "operator_key", "password", "proof", "secret", "token"}
+)
 
 
 class Redacted:

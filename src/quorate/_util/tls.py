@@ -31,6 +31,10 @@ class PlaintextError(ssl.SSLError):
     """The peer does not use TLS."""
 
 
+class RevokedError(ssl.SSLError):
+    """The peer's certificate is revoked."""
+
+
 def new_context(*, server_side: bool) -> ssl.SSLContext:
     """Return a context that trusts nobody yet, and is equally strict in all versions of Python."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER if server_side else ssl.PROTOCOL_TLS_CLIENT)
@@ -85,6 +89,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         on_secured: Called after the handshake. It may reject the peer by raising SSLError.
         on_error: Called when TLS fails, before the connection is closed.
         plaintext_reply: A server's response to a client that does not use TLS.
+        revoked_reply: The response, inside TLS, if `on_secured` raises RevokedError.
     """
 
     def __init__(
@@ -96,6 +101,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         on_error: Callable[[ssl.SSLError], object],
         on_secured: Callable[[ssl.SSLObject], object] = lambda _: None,
         plaintext_reply: bytes = b"",
+        revoked_reply: bytes = b"",
     ) -> None:
         self._protocol = cast("asyncio.Protocol", protocol)
         self._incoming = ssl.MemoryBIO()
@@ -104,6 +110,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         self._on_error = on_error
         self._on_secured = on_secured
         self._plaintext_reply = plaintext_reply
+        self._revoked_reply = revoked_reply
         self._awaits_first_byte = hostname is None
         self._is_secured = False
         self._held: list[bytes] = []
@@ -163,7 +170,12 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
 
     def _shake_hands(self) -> None:
         self._tls.do_handshake()
-        self._on_secured(self._tls)
+        try:
+            self._on_secured(self._tls)
+        except RevokedError:
+            if self._revoked_reply:
+                self._tls.write(self._revoked_reply)
+            raise
         self._is_secured = True
         self.write(b"".join(self._held))
         self._held.clear()

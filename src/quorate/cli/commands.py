@@ -332,10 +332,33 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Issue a client certificate for a user.",
             ["quorate cert issue billing billing.pem"],
         ),
+        "cert list": Command(
+            f"{SERVICE}.certs:list_command",
+            "List the certificates that were issued.",
+            ["quorate cert list"],
+        ),
+        "cert revoke": Command(
+            f"{SERVICE}.rotation:revoke_command",
+            "Revoke the certificate of a user or a replica.",
+            [
+                "quorate cert revoke billing.pem",
+                "quorate cert revoke --replica n2 --deploy ./copy.sh",
+            ],
+        ),
+        "cert rebuild": Command(
+            f"{SERVICE}.rotation:rebuild_command",
+            "Rebuild the lost directory of `quorate init`.",
+            ["quorate cert rebuild --dir cluster --deploy ./copy.sh"],
+        ),
         "cert sign": Command(
             f"{SERVICE}.recover:sign_command",
             "Sign the edited configuration of a PBFT cluster.",
             ["quorate cert sign"],
+        ),
+        "rotate": Command(
+            f"{SERVICE}.rotation:rotate_command",
+            "Replace the CA or the secret of a running cluster.",
+            ["quorate rotate secret", "quorate rotate ca secret --deploy ./copy.sh"],
         ),
         "whoami": Command(
             f"{SERVICE}.users:whoami_command",
@@ -468,7 +491,7 @@ GROUPS = {
     "outbox": "List, retry and drop the messages of an outbox.",
     "tx": "Inspect and resolve transactions across databases.",
     "member": "Manage the members of a cluster.",
-    "cert": "Issue and renew certificates.",
+    "cert": "Issue, renew and revoke certificates.",
     "user": "Manage the users of a cluster.",
     "role": "Manage roles and their permissions.",
     "token": "Create and revoke the tokens of users.",

@@ -11,6 +11,9 @@ each MAC covers the sequence number of the frame. A frame that was modified, rep
 reflected or taken from another connection fails verification, and the connection is closed. Nothing
 is encrypted.
 
+While the secret is being replaced, a node accepts several. The listener uses its first one, and the
+dialer whichever of its own matches the listener's proof.
+
 Nodes with keys may be Byzantine, so their proofs also cover both announcements (see `Keys`) and the
 underlying TLS connection. Otherwise a faulty node with a valid certificate could relay the
 handshake between two correct nodes, and read their traffic.
@@ -23,7 +26,7 @@ import hashlib
 import hmac
 import secrets
 import struct
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 
 import msgspec
 
@@ -107,6 +110,7 @@ class AuthenticatedLink:
 
     Attributes:
         channel_binding: Returns what identifies the TLS connection below, if there is one.
+        accepted_secrets: Returns the secrets that are valid now, the preferred one first.
     """
 
     def __init__(
@@ -122,6 +126,8 @@ class AuthenticatedLink:
         self.me = me
         self.peer = dial or ""
         self.channel_binding: Callable[[], bytes] = bytes
+        self.accepted_secrets: Callable[[], Sequence[bytes]] = lambda: [cluster.secret]
+        self._secret = b""
         self._peers = peers
         self._cluster = cluster
         self.frame_bytes_max = frame_bytes_max
@@ -244,6 +250,7 @@ class AuthenticatedLink:
             self.frame_bytes_max = self._client_frame_bytes_max
         self.peer = hello.dialer
         self._on_announcement(hello.announcement)
+        self._secret = self.accepted_secrets()[0]
         nonce = secrets.token_bytes(32)
         self._set_transcript(frame, nonce, self._announcement)
         welcome = _Welcome(nonce, self._derive(b"listener"), self._announcement)
@@ -253,7 +260,11 @@ class AuthenticatedLink:
     def _on_welcome(self, welcome: _Welcome) -> None:
         self._on_announcement(welcome.announcement)
         self._set_transcript(self._hello, welcome.nonce, welcome.announcement)
-        if not hmac.compare_digest(welcome.proof, self._derive(b"listener")):
+        for secret in self.accepted_secrets():
+            self._secret = secret
+            if hmac.compare_digest(welcome.proof, self._derive(b"listener")):
+                break
+        else:
             raise BadMessage(Rejection.WRONG_SECRET)
         self._queue_reply(msgspec.msgpack.encode(_Confirm(self._derive(b"dialer"))))
         self._start(b"to listener", b"to dialer")
@@ -281,7 +292,7 @@ class AuthenticatedLink:
     def _derive(self, label: bytes) -> bytes:
         """Derive a proof or a key from the handshake, and the secret shared with the peer."""
         keys = self._cluster.keys
-        secret = self._cluster.secret if keys is None else keys.shared_with(self.peer)
+        secret = self._secret if keys is None else keys.shared_with(self.peer)
         if not secret:
             raise BadMessage(Rejection.INVALID_KEY)
         master = hashlib.blake2b(secret, digest_size=32, person=b"quorate link").digest()

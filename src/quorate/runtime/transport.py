@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import time
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from quorate._util.net import Address
 from quorate.errors import UsageError
@@ -80,6 +80,7 @@ class Transport:
         self.sent: Counter[str] = Counter()
         self.is_unknown: Callable[[NodeId], bool] = lambda _: False
         self._unknown_served_until = 0.0
+        self._secrets = [cluster.secret]
         self._addresses = dict(peers)
         self._receive = receive
         self._queues = {peer: SendQueue() for peer in sorted(self.peers)}
@@ -139,6 +140,17 @@ class Transport:
     def reconnect(self) -> None:
         """Close all connections, so that each node has to authenticate again."""
         self._pool.disconnect_all()
+
+    def set_secrets(self, secrets: Sequence[bytes]) -> None:
+        """Replace the cluster's secret. If one is no longer accepted, all connections are closed.
+
+        Args:
+            secrets: The secret that this node uses, followed by the others that it accepts.
+        """
+        has_dropped = not set(self._secrets) <= set(secrets)
+        self._secrets = list(secrets)
+        if has_dropped:
+            self.reconnect()
 
     def set_peers(self, peers: Mapping[NodeId, Address]) -> None:
         """Replace the peers. Connections to those whose address is the same stay open.
@@ -223,7 +235,7 @@ class Transport:
         # While no peer is connected, all of them may have been replaced. Then any node that knows
         # the secret may connect.
         alone = self.limits.clients and not self.peers & self._pool.established.keys()
-        return AuthenticatedLink(
+        link = AuthenticatedLink(
             self.me,
             self.cluster,
             None if alone and self.cluster.keys is None else self.peers,
@@ -231,6 +243,8 @@ class Transport:
             frame_bytes_max=self.limits.frame_bytes,
             client_frame_bytes_max=self.limits.client_frame_bytes if self.limits.clients else 0,
         )
+        link.accepted_secrets = lambda: self._secrets  # they may change while it is dialled
+        return link
 
     def _admit(self, peer: NodeId) -> bool:
         queue = self._queues.setdefault(peer, SendQueue())

@@ -44,6 +44,7 @@ that involves several settings goes into `validate`.
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 import tomllib
@@ -76,6 +77,8 @@ OPERATOR_KEY_FILE = "operator.key"
 ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
+KEY_ID_DIGITS = 32
+KEY_ID_PATTERN = rf"^[0-9a-f]{{{KEY_ID_DIGITS}}}\Z"
 HEARTBEATS_PER_ELECTION_MIN = 5
 """A leader counts as late after half an election timeout. One lost heartbeat must not cause
 that."""
@@ -105,11 +108,14 @@ class Tls(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         cert: The replica's certificate, followed by those of its CAs.
         key: Its private key, unless that is in `cert`.
         ca: The CAs that are trusted, unless they are in `cert`.
+        revoked: The IDs of the certificates that are rejected; see `trust.key_id`. A CA among them
+            is not trusted, although it is in the files.
     """
 
     cert: str
     key: str = ""
     ca: str = ""
+    revoked: tuple[Annotated[str, msgspec.Meta(pattern=KEY_ID_PATTERN)], ...] = ()
 
 
 class Etcd(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -254,6 +260,7 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
     node: str
     secret: str
     directory: str
+    accepted_secrets: tuple[str, ...] = ()
     bootstrap: bool = True
     first_state: str = ""
     listen: Listen = Listen()
@@ -277,18 +284,30 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
                 raise UsageError(
                     "[auth] with pbft requires `operator`; create the cluster with `quorate init`"
                 )
+            if self.accepted_secrets:
+                raise UsageError("accepted_secrets is not supported with pbft; remove it")
             if self.timing != Timing():
                 raise UsageError("[timing] is not supported with pbft; remove that table")
             if self.etcd is not None:
                 raise UsageError("[etcd] is not supported with pbft; remove that table")
         elif self.clocks != Clocks():
             raise UsageError("[clocks] is supported only with pbft; remove that table")
-        elif len(self.secret) < SECRET_MIN:
-            raise UsageError(
-                f"secret must have at least {SECRET_MIN} characters, got {len(self.secret)}"
-            )
+        elif (length := min(map(len, self.secrets()))) < SECRET_MIN:
+            raise UsageError(f"secret must have at least {SECRET_MIN} characters, got {length}")
         if self.listen.etcd and self.etcd is None:
             raise UsageError("`etcd` in [listen] requires the table [etcd]; add that table")
+
+    def secrets(self) -> tuple[str, ...]:
+        """Return the secret that this replica uses, followed by the others that it accepts."""
+        return self.secret, *self.accepted_secrets
+
+    def secret_ids(self) -> list[str]:
+        """Return a hash of each of `secrets`, to compare them; none under PBFT."""
+        shared = () if self.protocol == "pbft" else self.secrets()
+        return [
+            hashlib.blake2b(each.encode(), digest_size=16, person=b"quorate secret").hexdigest()
+            for each in shared
+        ]
 
     def peer_listener(self) -> Address:
         """Return the address to bind for other replicas. The host "" means all interfaces."""
@@ -348,7 +367,8 @@ def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
     def beside(name: str) -> str:
         return name and str((path.parent if path else Path()) / os.path.expanduser(name))
 
-    tls = config.tls and Tls(*map(beside, msgspec.structs.astuple(config.tls)))
+    if (tls := config.tls) is not None:
+        tls = Tls(beside(tls.cert), beside(tls.key), beside(tls.ca), tls.revoked)
     return msgspec.structs.replace(config, directory=beside(config.directory or "."), tls=tls)
 
 

@@ -54,7 +54,8 @@ def test_a_forwarded_identity_counts_only_with_the_secret_of_the_cluster(
 def authenticator_of(machine: StateMachine) -> tuple[ClientAuthenticator, Any]:
     """An authenticator, and the replicator that it listens to."""
     replicator = mock.Mock(machine=machine)
-    return ClientAuthenticator(replicator, Auth(ROOT.token_hash), replicator.forget), replicator
+    replicator.config.auth = Auth(ROOT.token_hash)
+    return ClientAuthenticator(replicator, replicator.forget), replicator
 
 
 ALICE = Principal.of(token="the token of alice")

@@ -1,4 +1,4 @@
-"""Certificates: `quorate cert renew` and `quorate cert issue`."""
+"""Certificates: `quorate cert renew`, `issue` and `list`."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def renew_command(
         pem = authority.issue_replica(
             config.node, hosts, lifetime=timedelta(days), byzantine=config.protocol == "pbft"
         )
-        _write(file, pem)
+        _write(file, pem, directory)
         if not json:
             print(f"{file} is valid for {days} days: copy it to {hosts[0]}")
     if json:
@@ -69,7 +69,7 @@ def issue_command(
     members = load_members(directory / CLUSTER_FILE)
     if members.protocol == "pbft":
         raise Unsupported(NO_CLIENT_CERTIFICATES)
-    _write(file, authority.issue_client(user, lifetime=timedelta(days)))
+    _write(file, authority.issue_client(user, lifetime=timedelta(days)), directory)
     credentials = Credentials(ca=(authority.fingerprint,), cert=str(file))
     connection = ConnectionString(tuple(members.clients().values()), members.cluster, credentials)
     if json:
@@ -78,6 +78,40 @@ def issue_command(
         print(connection.reveal())
 
 
-def _write(file: Path, pem: bytes) -> None:
+def list_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
+    """List the certificates that the CA has issued, with the IDs by which they can be revoked.
+
+    This reads the directory, and does not ask the replicas.
+    """
+    from quorate.service.admin.certificates import read_issued
+    from quorate.service.admin.rollout import Rollout
+
+    rollout = Rollout(directory, lambda: None, 0)
+    config = rollout.configs()[0]
+    trust = rollout.trust_of(config.node)
+    revoked = config.tls.revoked if config.tls else ()
+    rows = []
+    for each in read_issued(directory):
+        is_revoked = each.id in revoked or not trust.issuer_of(each.certificate)
+        rows.append(
+            {
+                "id": each.id,
+                "kind": "user" if each.user else "replica",
+                "name": each.user or each.replica,
+                "expires": each.certificate.not_valid_after_utc.date().isoformat(),
+                "status": "revoked" if is_revoked else "valid" if each.is_valid(()) else "expired",
+            }
+        )
+    if json:
+        terminal.print_json(rows)
+    else:
+        terminal.table(["id", "kind", "name", "expires", "status"], [[*it.values()] for it in rows])
+
+
+def _write(file: Path, pem: bytes, directory: Path) -> None:
+    from quorate.service.admin.certificates import record_issued
+
+    with explain_os_errors(f"cannot write to {directory}"):
+        record_issued(directory, pem)
     with explain_os_errors(f"cannot write {file}"):
         write_file(file, pem)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
@@ -16,9 +17,15 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from quorate._util import tls
 from quorate._util.files import read_file, write_file
 from quorate.errors import UsageError
+from quorate.service.trust import CERTIFICATE_ERRORS, key_id, read_certificates, to_pem
 
 CA_FILE = "ca.pem"
+"""The certificate of the CA. During a rotation, that of the other CA follows it."""
 CA_KEY_FILE = "ca.key"
+CHAIN_FILE = "ca.chain"
+"""What follows each replica's certificate, once a rotation has added to the CA's certificate."""
+ISSUED_FILE = "ca.issued"
+"""All certificates that were issued, without their keys."""
 CA_LIFETIME = timedelta(days=20 * 365)
 """Long, because every connection string contains the CA's fingerprint."""
 LIFETIME = timedelta(days=2 * 365)
@@ -31,15 +38,20 @@ LOOPBACK = "localhost", "127.0.0.1", "::1"
 class Authority:
     """A CA and its private key. Each issued PEM file has a key, its certificate, and the CA's."""
 
-    def __init__(self, certificate: x509.Certificate, key: ec.EllipticCurvePrivateKey) -> None:
+    def __init__(
+        self, certificate: x509.Certificate, key: ec.EllipticCurvePrivateKey, chain: bytes = b""
+    ) -> None:
         self._certificate = certificate
         self._key = key
+        self._chain = chain or _pem(certificate)
 
     @classmethod
     def create(cls, cluster: str) -> Authority:
         """Create the CA of a new cluster."""
         key = ec.generate_private_key(ec.SECP256R1())
-        name = _name(f"Quorate CA {cluster}")
+        # The CAs of one cluster have different names, because a chain is built by matching names.
+        tag = x509.SubjectKeyIdentifier.from_public_key(key.public_key()).digest[:4].hex()
+        name = _name(f"Quorate CA {tag} {cluster}")
         certificate = (
             _builder(name, key, CA_LIFETIME, is_ca=True)
             .issuer_name(name)
@@ -58,13 +70,14 @@ class Authority:
             why = error.strerror if isinstance(error, OSError) else "the files are damaged"
             raise UsageError(
                 f"cannot read {CA_FILE} and {CA_KEY_FILE} in {directory}: {why}. Issue "
-                "certificates in the directory written by `quorate init`"
+                "certificates in the directory written by `quorate init`; if that is lost, see "
+                "`quorate cert rebuild --help`"
             ) from error
         is_own = isinstance(key, ec.EllipticCurvePrivateKey)
         if not is_own or key.public_key() != public_key:
             raise UsageError(f"{directory / CA_KEY_FILE} does not match the CA certificate")
         assert isinstance(key, ec.EllipticCurvePrivateKey)
-        return cls(certificate, key)
+        return cls(certificate, key, read_public(directory)[1])
 
     def save(self, directory: Path) -> None:
         """Write the certificate and the key. Raises OSError."""
@@ -75,6 +88,27 @@ class Authority:
     def fingerprint(self) -> str:
         """The value of `ca` in a connection string."""
         return tls.fingerprint(self._certificate.public_bytes(serialization.Encoding.DER))
+
+    @property
+    def certificate_pem(self) -> bytes:
+        """The CA's certificate."""
+        return _pem(self._certificate)
+
+    @property
+    def key_pem(self) -> bytes:
+        """The CA's private key."""
+        return _key_pem(self._key)
+
+    def cross_sign(self, successor: Authority) -> bytes:
+        """Certify another CA, so that whoever trusts this one accepts its certificates, too.
+
+        Returns b"" if this CA's certificate does not allow CAs below it.
+        """
+        constraints = self._certificate.extensions.get_extension_for_class(x509.BasicConstraints)
+        if constraints.value.path_length is not None:
+            return b""
+        builder = _builder(successor._certificate.subject, successor._key, CA_LIFETIME, is_ca=True)
+        return _pem(self._sign(builder))
 
     def issue_replica(
         self,
@@ -92,7 +126,7 @@ class Authority:
         # replica called "root" would log in as root.
         subject = x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, node)])
         extensions = x509.ExtendedKeyUsage(usages), x509.SubjectAlternativeName(names)
-        return self._issue(subject, lifetime, extensions)
+        return self._issue(subject, lifetime, extensions) + self._chain
 
     def issue_client(self, user: str, *, lifetime: timedelta = LIFETIME) -> bytes:
         """Issue a user's PEM file, which no replica or server can use. Raises UsageError."""
@@ -102,18 +136,76 @@ class Authority:
                 f"got {size}"
             )
         usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.CLIENT_AUTH])
-        return self._issue(_name(user), lifetime, [usage])
+        return self._issue(_name(user), lifetime, [usage]) + _pem(self._certificate)
 
     def _issue(
         self, subject: x509.Name, lifetime: timedelta, extensions: Iterable[x509.ExtensionType]
     ) -> bytes:
         key = ec.generate_private_key(ec.SECP256R1())
-        issuer = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
         builder = _builder(subject, key, lifetime, is_ca=False)
-        for extension in (issuer, *extensions):
+        for extension in extensions:
             builder = builder.add_extension(extension, critical=False)
-        signed = builder.issuer_name(self._certificate.subject).sign(self._key, hashes.SHA256())
-        return _key_pem(key) + _pem(signed) + _pem(self._certificate)
+        return _key_pem(key) + _pem(self._sign(builder))
+
+    def _sign(self, builder: x509.CertificateBuilder) -> x509.Certificate:
+        issuer = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
+        builder = builder.add_extension(issuer, critical=False)
+        return builder.issuer_name(self._certificate.subject).sign(self._key, hashes.SHA256())
+
+
+class Issued(NamedTuple):
+    """A certificate in the CA's record. Either `user` or `replica` names its holder."""
+
+    id: str
+    user: str
+    replica: str
+    certificate: x509.Certificate
+
+    def is_valid(self, revoked: Container[str]) -> bool:
+        """Return whether the certificate has neither expired nor been revoked itself."""
+        return self.id not in revoked and self.certificate.not_valid_after_utc > datetime.now(UTC)
+
+
+def record_issued(directory: Path, pem: bytes) -> None:
+    """Record a certificate, so that it can be revoked without its file. Raises OSError."""
+    file = directory / ISSUED_FILE
+    earlier = read_file(file) if file.exists() else b""
+    write_file(file, earlier + _pem(x509.load_pem_x509_certificate(pem)))
+
+
+def read_issued(directory: Path) -> list[Issued]:
+    """Return the recorded certificates, oldest first. Raises UsageError."""
+
+    def field(certificate: x509.Certificate, oid: x509.ObjectIdentifier) -> str:
+        return "".join(str(it.value) for it in certificate.subject.get_attributes_for_oid(oid))
+
+    file = directory / ISSUED_FILE
+    return [
+        Issued(
+            key_id(each),
+            field(each, NameOID.COMMON_NAME),
+            field(each, NameOID.ORGANIZATIONAL_UNIT_NAME),
+            each,
+        )
+        for each in (_read(file) if file.exists() else [])
+    ]
+
+
+def read_public(directory: Path) -> tuple[x509.Certificate, bytes]:
+    """Return the CA's certificate, and what follows a replica's certificate. Raises UsageError."""
+    certificate = _read(directory / CA_FILE)[0]
+    chain = directory / CHAIN_FILE
+    return certificate, to_pem(_read(chain) if chain.exists() else [certificate])
+
+
+def _read(file: Path) -> list[x509.Certificate]:
+    try:
+        found = read_certificates(file)
+    except (OSError, *CERTIFICATE_ERRORS) as error:
+        raise UsageError(f"cannot read {file}: {error}") from error
+    if not found:
+        raise UsageError(f"{file} has no certificate")
+    return found
 
 
 def _builder(
@@ -139,7 +231,8 @@ def _builder(
         .serial_number(x509.random_serial_number())
         .not_valid_before(now - CLOCK_SKEW)
         .not_valid_after(now + lifetime)
-        .add_extension(x509.BasicConstraints(is_ca, 0 if is_ca else None), critical=True)
+        # No limit on the path length: each rotation adds a CA below the one that old clients trust.
+        .add_extension(x509.BasicConstraints(is_ca, None), critical=True)
         .add_extension(usage, critical=True)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
     )

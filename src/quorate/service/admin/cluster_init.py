@@ -150,9 +150,13 @@ def save_connection(connection: ConnectionString, directory: Path) -> None:
 
 def save_certificate(config: Config, authority: Authority, directory: Path) -> Path:
     """Issue a replica's certificate, and return the file that has it. Raises OSError."""
+    from quorate.service.admin.certificates import record_issued  # needs the extra "server"
+
     file = directory / f"{config.node}.pem"
     is_byzantine = config.protocol == "pbft"
-    write_file(file, authority.issue_replica(config.node, hosts_of(config), byzantine=is_byzantine))
+    pem = authority.issue_replica(config.node, hosts_of(config), byzantine=is_byzantine)
+    record_issued(directory, pem)
+    write_file(file, pem)
     return file
 
 

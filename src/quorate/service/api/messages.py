@@ -719,6 +719,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         token_hash: From a PBFT client, in a second Hello, instead of `token`.
         proof: The signature of the PBFT replica or client.
         voucher: From a replica that proxies for an etcd client: that client's identity.
+        revoked: From a replica: the client's certificate is revoked. Nothing else follows.
     """
 
     version: int = VERSION
@@ -735,6 +736,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     token_hash: str = ""
     proof: bytes = b""
     voucher: ForwardedIdentity | None = None
+    revoked: bool = False
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
@@ -954,6 +956,24 @@ class SnapshotTransfer(msgspec.Struct, frozen=True, gc=False):
     total_bytes: int
 
 
+class CredentialStatus(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """The credentials that a replica has loaded. Certificates are named by their key IDs.
+
+    Attributes:
+        secrets: A hash of the secret that it uses, and of each other one that it accepts.
+        revoked: The certificates that it rejects, sorted.
+        certificate: Its own certificate; "" without TLS.
+        issuer: The CA that has signed that; "" if it is an intermediate one that is not listed.
+        authorities: The CAs that it trusts, sorted.
+    """
+
+    secrets: list[str] = []
+    revoked: list[str] = []
+    certificate: str = ""
+    issuer: str = ""
+    authorities: list[str] = []
+
+
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     """The status of one replica, in response to Status.
 
@@ -993,6 +1013,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         checkpoints: With PBFT, the digests of the replica's own checkpoints and of those that other
             replicas have announced, by replica and sequence number.
         epoch: With PBFT, the epoch of the replica's signed config.
+        credentials: The secrets and certificates that it has loaded. Only administrators see them.
     """
 
     node: str
@@ -1028,6 +1049,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     catching_up: SnapshotTransfer | None = None
     checkpoints: dict[str, dict[int, str]] = {}
     epoch: int = 0
+    credentials: CredentialStatus | None = None
 
     @property
     def leads(self) -> bool:

@@ -21,7 +21,6 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code, ServiceError, Unauthenticated, error_for
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.users import ROOT_USER, Identity
-from quorate.service.config import Auth
 from quorate.service.replication.replicator import Replicator, RequestServer
 from quorate.service.replication.requester import Requester
 from quorate.service.store.permissions import Permissions
@@ -97,22 +96,24 @@ class ClientAuthenticator:
 
     Args:
         replicator: Holds the user table, and reports changes to it.
-        auth: The authentication settings of this replica.
         drop_requests: Drops the pending reads and the watches of a client.
     """
 
-    def __init__(
-        self, replicator: Replicator, auth: Auth, drop_requests: Callable[[Requester], None]
-    ) -> None:
+    def __init__(self, replicator: Replicator, drop_requests: Callable[[Requester], None]) -> None:
         require_cryptography()  # fail at startup, and not when the first token arrives
         self._events = replicator.events
         self._machine = replicator.machine
-        self._root_hash = auth.root_token_hash
+        self._replicator = replicator
         self._drop_requests = drop_requests
         self._cache: dict[str, Access] = {}  # by user
         self._clients: dict[DisconnectableRequester, tuple[Principal, Identity]] = {}
         self._expiry_check: asyncio.TimerHandle | None = None
         replicator.on_users_changed = self._on_users_changed
+
+    @property
+    def _root_hash(self) -> str:
+        auth = self._replicator.config.auth  # it may have been reloaded
+        return "" if auth is None else auth.root_token_hash
 
     def authenticate(self, principal: Principal) -> Access:
         """Look up a principal in the local user table. Raises Unauthenticated if it is unknown."""

@@ -75,6 +75,7 @@ class Connections:
         self._unauthenticated: dict[LimitedConnection, None] = {}  # the oldest first
         self._unauthenticated_at: Counter[str] = Counter()  # by host
         self._relayed: set[LimitedConnection] = set()
+        self._forwarded: dict[LimitedConnection, None] = {}
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
 
@@ -103,6 +104,7 @@ class Connections:
         """Remove a connection that has ended."""
         self._clients.pop(connection, None)
         self._relayed.discard(connection)
+        self._forwarded.pop(connection, None)
         if connection in self._unauthenticated:
             self._remove_unauthenticated(connection)
 
@@ -126,6 +128,15 @@ class Connections:
             self._relayed.add(connection)
             self._relays.spawn(relay())
             self._enforce_limits()
+
+    def mark_forwarded(self, connection: LimitedConnection) -> None:
+        """Record that a connection acts for another client, by proof of the cluster's secret."""
+        self._forwarded[connection] = None
+
+    def abort_forwarded(self) -> None:
+        """Close those connections at once."""
+        for connection in list(self._forwarded):
+            connection.abort()
 
     def close(self) -> None:
         """Close all connections."""

@@ -51,7 +51,7 @@ class Handler:
         self._report = report
         auth = replicator.config.auth
         self.has_users = auth is not None
-        self._auth = None if auth is None else ClientAuthenticator(replicator, auth, self._forget)
+        self._auth = None if auth is None else ClientAuthenticator(replicator, self._forget)
         self._tasks = TaskSet()
 
     @property
@@ -75,7 +75,10 @@ class Handler:
 
     def forwarded(self, identity: messages.ForwardedIdentity, address: str) -> Principal:
         """The client on whose behalf another replica connects; anonymous if the proof is wrong."""
-        return Principal.from_forwarded(identity, self._replicator.config.secret, address)
+        secrets = self._replicator.config.secrets()
+        found = (Principal.from_forwarded(identity, secret, address) for secret in secrets)
+        anonymous = Principal(address=address)
+        return next((each for each in found if each != anonymous), anonymous)
 
     def connected(self, principal: Principal, client: DisconnectableRequester) -> None:
         """Register a client, so that even an idle one is disconnected when its credentials expire

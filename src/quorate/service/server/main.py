@@ -46,7 +46,7 @@ def run_replica(
             print(f"{config.node} serves {endpoint}", flush=True)
 
     try:
-        run(serve(config, record, ready, wrap_actor, with_parent))
+        run(serve(config, record, ready, wrap_actor, with_parent, file=file))
     except DataLost as error:
         arguments = shlex.join((config.node, "--dir", str(file.parent) if file else "."))
         raise DataLost(error.problem, arguments) from error
@@ -60,6 +60,7 @@ async def serve(
     with_parent: bool = False,
     *,
     check_invariants: bool = False,
+    file: Path | None = None,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
@@ -70,6 +71,7 @@ async def serve(
         wrap_actor: Replaces the replica's actor, for example by a Byzantine one.
         with_parent: Whether to also stop when stdin is closed, as happens when the parent exits.
         check_invariants: Whether to check the whole store as entries are applied; see `Server`.
+        file: The file that `config` came from. Changes to the credentials in it are applied.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
@@ -83,7 +85,9 @@ async def serve(
             else:
                 ended.set_exception(error)
 
-    server = Server(config, on_stop, record, wrap_actor, check_invariants=check_invariants)
+    server = Server(
+        config, on_stop, record, wrap_actor, check_invariants=check_invariants, file=file
+    )
     http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
     for number in (signal.SIGTERM, signal.SIGINT):

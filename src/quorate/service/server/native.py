@@ -191,6 +191,7 @@ class NativeConnection(asyncio.Protocol):
             self._principal = Principal(address=self.host)
         elif self._keys is None and hello.voucher is not None:  # the certificate is the replica's
             self._principal = self._handler.forwarded(hello.voucher, self.host)
+            self._connections.mark_forwarded(self)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)
             self._principal = Principal.of(token=hello.token, common_name=name, address=self.host)

@@ -29,6 +29,7 @@ from quorate.service.etcd import require_extra
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
+from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
@@ -70,6 +71,7 @@ class Server:
         wrap_actor: Replaces the protocol's actor, for example by a Byzantine one.
         check_invariants: Whether to check the whole store as entries are applied, which is
             affordable only in simulations.
+        file: The file that `config` came from. Changes to the credentials in it are applied.
     """
 
     def __init__(
@@ -80,11 +82,13 @@ class Server:
         wrap_actor: Callable[[Actor], Actor] | None = None,
         *,
         check_invariants: bool = False,
+        file: Path | None = None,
     ) -> None:
+        self._file = file
         self.config = config
         self._host, self._port = config.client_listener()  # a folder has no port
         self.tls = load_tls(config) if self._port else None
-        self._reloading: asyncio.Task[None] | None = None
+        self._reloading: list[asyncio.Task[None]] = []
         self._listener: asyncio.Server | None = None
 
         security = backend_class(config).security(config)
@@ -120,6 +124,8 @@ class Server:
         if check_invariants:
             self.backend.invariants = InvariantChecker(self.backend.machine)
         self.node = self.backend.node
+        if config.accepted_secrets:
+            self.node.transport.set_secrets([each.encode() for each in config.secrets()])
         self.keys: ReplicaKeys | None = None
         if config.protocol == "pbft":
             from quorate.service.server import pbft_keys
@@ -168,7 +174,12 @@ class Server:
             await self.node.stop()
             raise
         if self.tls is not None:
-            self._reloading = asyncio.create_task(self.tls.keep_reloading())
+            self._reloading.append(asyncio.create_task(self.tls.keep_reloading()))
+        if self._file is not None:
+            reloader = ConfigReloader(
+                self._file, self.backend, self.node.transport, self.connections, self.tls
+            )
+            self._reloading.append(asyncio.create_task(reloader.keep_reloading()))
         if self.etcd is not None and (etcd_address := self.config.etcd_listener()):
             try:
                 await self.etcd.start(etcd_address)
@@ -191,8 +202,8 @@ class Server:
         """Leave the cluster. All acknowledged writes are on disk."""
         if self._listener is not None:
             self._listener.close()
-        if self._reloading is not None:
-            self._reloading.cancel()
+        for task in self._reloading:
+            task.cancel()
         self.connections.close()
         if self.etcd is not None:
             await self.etcd.stop()
@@ -235,6 +246,7 @@ class Server:
             epoch=0 if self.keys is None else self.keys.epoch,
             scrub=self.backend.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
+            credentials=self._credentials() if for_admin else None,
             writes=statistics.writes,
             reads=statistics.reads,
             write_latency=_latency(statistics.write_latency),
@@ -245,6 +257,10 @@ class Server:
                 if for_admin or event.kind is not messages.EventKind.LOGIN
             ],
         )
+
+    def _credentials(self) -> messages.CredentialStatus:
+        status = messages.CredentialStatus() if self.tls is None else self.tls.status()
+        return msgspec.structs.replace(status, secrets=self.backend.config.secret_ids())
 
 
 def _latency(histogram: Histogram) -> messages.Latency:

@@ -6,29 +6,33 @@ import asyncio
 import contextlib
 import logging
 import ssl
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import Any, NamedTuple
+from weakref import WeakKeyDictionary
 
 from cryptography import x509
 from cryptography.x509.oid import ExtendedKeyUsageOID
+from msgspec.structs import replace
 
 from quorate._util import tls
 from quorate._util.files import check_links, read_file
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.config import Tls
+from quorate.service.trust import CERTIFICATE_ERRORS, Trust, key_id, to_der
 
 log = logging.getLogger(__name__)
 
 RELOAD_S = 1.0
 """The interval between checks for changed files."""
 
-_CERTIFICATE_ERRORS = (
-    ValueError,
-    x509.InvalidVersion,
-    x509.DuplicateExtension,
-    x509.UnsupportedGeneralNameType,
-)
+
+class _Peer(NamedTuple):
+    """The certificate at the other end of a connection, and the CAs on which it may depend."""
+
+    id: str
+    issuers: frozenset[str]
 
 
 class _Contexts:
@@ -36,10 +40,7 @@ class _Contexts:
 
     def __init__(self, files: Tls, host: str) -> None:
         check_links(Path(files.key or files.cert))  # OpenSSL opens the key by its path
-        own = _certificates(files.cert)
-        self.authorities = [der for der in _certificates(files.ca or files.cert) if _is_ca(der)]
-        if not own or not self.authorities:
-            raise ValueError(f"the certificate of the {'CA' if own else 'replica'} is missing")
+        self.trust = Trust(files)
         self.for_clients = self._context(files, ssl.CERT_OPTIONAL, server_side=True)
         self.for_http = self._context(files, ssl.CERT_OPTIONAL, server_side=True)
         # A client that offers both wants JSON, which is served over HTTP/1.1 only.
@@ -47,13 +48,12 @@ class _Contexts:
         self.for_peers = self._context(files, ssl.CERT_REQUIRED, server_side=True)
         self.to_peers = self._context(files, ssl.CERT_REQUIRED, server_side=False)
         self._test_handshake(host)
-        chain = map(x509.load_der_x509_certificate, own)
-        self.expires = min(each.not_valid_after_utc for each in chain)
+        self.expires = min(each.not_valid_after_utc for each in self.trust.chain)
 
     def _context(self, files: Tls, mode: ssl.VerifyMode, *, server_side: bool) -> ssl.SSLContext:
         context = tls.new_context(server_side=server_side)
         context.verify_mode = mode
-        context.load_verify_locations(cadata=b"".join(self.authorities))
+        context.load_verify_locations(cadata=b"".join(to_der(self.trust.trusted)))
         try:
             context.load_cert_chain(files.cert, files.key or None, password="")
         except ssl.SSLError as error:
@@ -76,7 +76,9 @@ class _Contexts:
 
 
 class ReplicaTls:
-    """Adds TLS to the connections of a replica. A reload does not affect open connections.
+    """Adds TLS to the connections of a replica.
+
+    A reload closes only the connections whose certificates are no longer accepted.
 
     Args:
         files: The [tls] table of the configuration.
@@ -92,6 +94,9 @@ class ReplicaTls:
         self._files = files
         self._clients_use_peer_port = clients_use_peer_port
         self._host = host
+        self._revoked = frozenset(files.revoked)
+        self._peers: WeakKeyDictionary[tls.TlsLayer, _Peer] = WeakKeyDictionary()
+        self._logged = ""
         while True:
             self._content = self._read()
             try:
@@ -108,6 +113,16 @@ class ReplicaTls:
         """When the active certificate, or one in its chain, expires, as a Unix timestamp."""
         return self._contexts.expires.timestamp()
 
+    def status(self) -> messages.CredentialStatus:
+        """Return the certificates that are active."""
+        trust = self._contexts.trust
+        return messages.CredentialStatus(
+            revoked=sorted(self._revoked),
+            certificate=key_id(trust.chain[0]),
+            issuer=trust.issuer_of(trust.chain[0]),
+            authorities=sorted(trust.trusted_ids),
+        )
+
     def secure_client(
         self,
         protocol: asyncio.Protocol,
@@ -120,20 +135,22 @@ class ReplicaTls:
             if not isinstance(error, tls.PlaintextError):  # that is how clients fetch the CA
                 warn(f"TLS error on a client connection: {tls.describe(error)}")
 
-        return tls.TlsLayer(
+        offered = to_der(self._contexts.trust.offered)
+        return self._layer(
             protocol,
             self._contexts.for_clients,
             None,
             on_error=on_error,
             on_secured=lambda _: on_secured(),
-            plaintext_reply=messages.encode(messages.Hello(tls_cas=self._contexts.authorities)),
+            plaintext_reply=messages.encode(messages.Hello(tls_cas=offered)),
+            revoked_reply=messages.encode(messages.Hello(revoked=True)),
         )
 
     def secure_http_client(
         self, protocol: asyncio.Protocol, warn: Callable[[str], object]
     ) -> asyncio.Protocol:
         """Secure the connection of a client that speaks HTTP/1.1 or HTTP/2."""
-        return tls.TlsLayer(
+        return self._layer(
             protocol,
             self._contexts.for_http,
             None,
@@ -148,7 +165,7 @@ class ReplicaTls:
         contexts = self._contexts
         is_shared = self._clients_use_peer_port
         for_callers = contexts.for_clients if is_shared else contexts.for_peers
-        return tls.TlsLayer(
+        return self._layer(
             protocol,
             contexts.to_peers if dialled else for_callers,
             dialled,
@@ -158,24 +175,70 @@ class ReplicaTls:
             on_secured=(lambda _: None) if is_shared else _require_server_certificate,
         )
 
+    def _layer(
+        self,
+        protocol: asyncio.Protocol,
+        context: ssl.SSLContext,
+        hostname: str | None,
+        on_secured: Callable[[ssl.SSLObject], object] = lambda _: None,
+        **options: Any,
+    ) -> tls.TlsLayer:
+        """Return a TLS layer that rejects a revoked certificate, now or when it is revoked."""
+        trust = self._contexts.trust
+
+        def check(link: ssl.SSLObject) -> None:
+            if der := link.getpeercert(binary_form=True):
+                peer = _identify(der, trust)
+                # This also catches a retired CA. The context was chosen when the connection was
+                # accepted, and its client may have stalled the handshake until after the reload.
+                if not self._accepts(peer):
+                    raise tls.RevokedError(f"the peer's certificate {peer.id} is revoked")
+                self._peers[layer] = peer
+            on_secured(link)
+
+        layer = tls.TlsLayer(protocol, context, hostname, on_secured=check, **options)
+        return layer
+
+    def _accepts(self, peer: _Peer) -> bool:
+        return peer.id not in self._revoked and peer.issuers <= self._contexts.trust.trusted_ids
+
+    def set_revoked(self, revoked: Sequence[str]) -> None:
+        """Replace the IDs of the revoked certificates, and close the connections that use one."""
+        if frozenset(revoked) != self._revoked:
+            self._revoked = frozenset(revoked)
+            self._files = replace(self._files, revoked=tuple(revoked))
+            log.info("loaded the list of revoked certificates, which has %d", len(self._revoked))
+            self._content = []  # a CA may be among them, so the contexts are outdated
+            self._reload()
+            self._close_rejected()  # even if the files are unusable
+
     async def keep_reloading(self) -> None:
         """Reload the files whenever they change. If they are unusable, keep the previous ones."""
-        logged = ""
         while True:
             await asyncio.sleep(RELOAD_S)
-            # Read before loading: a change during the load is then noticed in the next round.
-            if (content := self._read()) == self._content:
-                continue
-            try:
-                self._contexts = self._load()
-            except UsageError as error:  # retry later: the certificate may not be valid yet
-                if logged != str(error):
-                    log.warning("%s; continuing with the previous certificate", error)
-                logged = str(error)
-            else:
-                self._content = content
-                logged = ""
-                log.info("loaded a new certificate, valid until %s", self._contexts.expires.date())
+            self._reload()
+
+    def _reload(self) -> None:
+        # Read before loading: a change during the load is then noticed in the next round.
+        if (content := self._read()) == self._content:
+            return
+        try:
+            self._contexts = self._load()
+        except UsageError as error:  # retry later: the certificate may not be valid yet
+            if self._logged != str(error):
+                log.warning("%s; continuing with the previous certificate", error)
+            self._logged = str(error)
+        else:
+            self._content = content
+            self._logged = ""
+            log.info("loaded a new certificate, valid until %s", self._contexts.expires.date())
+            self._close_rejected()
+
+    def _close_rejected(self) -> None:
+        for layer, peer in list(self._peers.items()):
+            if not self._accepts(peer):
+                del self._peers[layer]
+                layer.abort()
 
     def _read(self) -> list[bytes]:
         names = self._files.cert, self._files.key, self._files.ca
@@ -187,17 +250,20 @@ class ReplicaTls:
     def _load(self) -> _Contexts:
         try:
             return _Contexts(self._files, self._host)
-        except (OSError, *_CERTIFICATE_ERRORS) as error:
+        except (OSError, *CERTIFICATE_ERRORS) as error:
             raise UsageError(f"cannot use the certificate {self._files.cert}: {error}") from error
 
 
-def _certificates(file: str) -> list[bytes]:
-    return tls.certificates_in(read_file(Path(file)).decode("ascii", errors="replace"))
-
-
-def _is_ca(der: bytes) -> bool:
-    extensions = x509.load_der_x509_certificate(der).extensions
-    return any(isinstance(it.value, x509.BasicConstraints) and it.value.ca for it in extensions)
+def _identify(der: bytes, trust: Trust) -> _Peer:
+    """Describe a certificate that OpenSSL has verified. Raises SSLError if it cannot be parsed."""
+    try:
+        certificate = x509.load_der_x509_certificate(der)
+        issuer = trust.issuer_of(certificate)
+        # Behind an intermediate CA, any trusted CA may be the root. The connection is then closed
+        # when any of them is removed, and OpenSSL decides again when the peer reconnects.
+        return _Peer(key_id(certificate), frozenset([issuer]) if issuer else trust.trusted_ids)
+    except CERTIFICATE_ERRORS as error:
+        raise ssl.SSLError("the peer's certificate is malformed") from error
 
 
 def _require_server_certificate(link: ssl.SSLObject) -> None:
@@ -206,7 +272,7 @@ def _require_server_certificate(link: ssl.SSLObject) -> None:
     The same CA signs the certificates of users and replicas, and to OpenSSL a replica that connects
     is just another client. Without this check, any user would pass the peer port's TLS handshake.
     """
-    with contextlib.suppress(*_CERTIFICATE_ERRORS, x509.ExtensionNotFound):
+    with contextlib.suppress(*CERTIFICATE_ERRORS, x509.ExtensionNotFound):
         certificate = x509.load_der_x509_certificate(link.getpeercert(binary_form=True) or b"")
         usages = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
         if ExtendedKeyUsageOID.SERVER_AUTH in usages:

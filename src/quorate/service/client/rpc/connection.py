@@ -273,6 +273,11 @@ async def connect(
             if link.hello.tls_cas:
                 advice = tls_verification.USE_CONNECTION_STRING
                 raise TlsError(f"the replica at {host}:{port} requires TLS: {advice}")
+            if link.hello.revoked:
+                raise TlsError(
+                    f"the replica at {host}:{port} rejected the certificate {credentials.cert}, "
+                    "which is revoked; get a new one from `quorate cert issue`"
+                )
             if credentials.operator:
                 link.authenticate()
             if port and pin is not None:  # only a folder's own server listens at its socket
