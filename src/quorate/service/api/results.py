@@ -52,11 +52,10 @@ class WriteResult(
         previous: The items that a put or delete replaced, if they were requested.
         results: For a transaction, the result of each operation in the branch that was taken.
         truncated: Whether items are missing from the result; see `ResultTruncated`.
-        ttl_ms: The remaining time of a lease in milliseconds, if it was requested.
+        ttl_ms: The remaining time of a lease in milliseconds, if it was requested. For a put that
+            joins a queue after a failover of PostgreSQL, that of any lease that may have been lost.
         position: For a put that joins a queue, the number of keys ahead of it.
         granted_ms: The full TTL of a lease in milliseconds, if it was requested.
-        grace_ms: For a lease that was granted soon after a failover of PostgreSQL, the milliseconds
-            for which the holder of a lease that was lost in the failover may still rely on it.
     """
 
     succeeded: bool
@@ -70,7 +69,6 @@ class WriteResult(
     ttl_ms: int = 0
     position: int = 0
     granted_ms: int = 0
-    grace_ms: int = 0
 
 
 class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -437,7 +437,7 @@ class LogFollower:
             if isinstance(outcome, RequestFailed):
                 client.send(messages.ErrorResponse.of(write, outcome))
             else:
-                results = _with_grace(outcome, head.grace_left_ms)
+                results = _with_grace(write, outcome, head.grace_left_ms)
                 client.send(messages.Written(write.session, write.first, results))
 
     # Snapshots.
@@ -453,13 +453,15 @@ class LogFollower:
             self._upload = None
 
 
-def _with_grace(results: list[messages.Result], grace_ms: int) -> list[messages.Result]:
-    """Add what is left of a grace period to the results that have granted a lease."""
+def _with_grace(
+    write: messages.Write, results: list[messages.Result], grace_ms: int
+) -> list[messages.Result]:
+    """Tell each put that joins a queue what is left of the grace period, in its `ttl_ms`."""
     if not grace_ms:
         return results
     return [
-        msgspec.structs.replace(result, grace_ms=grace_ms)
-        if isinstance(result, WriteResult) and result.lease
+        msgspec.structs.replace(result, ttl_ms=grace_ms)
+        if isinstance(command, messages.Put) and command.sequential and type(result) is WriteResult
         else result
-        for result in results
+        for command, result in zip(write.commands, results, strict=True)
     ]

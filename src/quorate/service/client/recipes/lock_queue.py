@@ -185,8 +185,8 @@ class Contender:
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
         store_id = queued.store_id
-        grace_ends = clock.now() + queued.grace_ms / 1000
-        if queued.position >= spec.permits or queued.grace_ms:
+        grace_ends = clock.now() + queued.ttl_ms / 1000
+        if queued.position >= spec.permits or queued.ttl_ms:
             self._saw_holder = True
             if deadline is not None and deadline <= asyncio.get_running_loop().time():
                 raise self._timed_out()
