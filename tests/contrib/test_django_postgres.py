@@ -85,9 +85,10 @@ def test_the_store_is_in_the_database_but_outside_its_transactions(
 
 def test_tests_do_not_reach_the_database(database: Database, tmp_path: Path) -> None:
     assert "Ran 1 test" in manage(tmp_path, "test")
+    variables = {"DJANGO_SETTINGS_MODULE": "settings", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", "shop/tests.py"],
-        env={**os.environ, "DJANGO_SETTINGS_MODULE": "settings"},
+        [sys.executable, "-m", "pytest", "--assert=plain", "shop/tests.py"],
+        env=os.environ | variables,
         cwd=tmp_path, check=True, timeout=HANG_S,
     )  # fmt: skip
     assert database.sql("SELECT to_regclass('quorate_head')") == [(None,)]
