@@ -43,6 +43,10 @@ class ScriptedApi:
         self.reads = asyncio.Event()
         self.reads.set()
 
+    async def admit(self, caller: CallCredentials) -> None:
+        if caller.token == "wrong":
+            raise GrpcError(StatusCode.UNAUTHENTICATED, "invalid token")
+
     async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         self.callers.append(caller)
         if method is Method.PUT:

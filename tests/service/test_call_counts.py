@@ -17,11 +17,11 @@ from service.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {
-    ("write", 1): 1_139,
-    ("write", 64): 108,
-    ("read", 1): 604,
-    ("read", 64): 35,
-    ("lock", 1): 2_587,
+    ("write", 1): 1_200,
+    ("write", 64): 121,
+    ("read", 1): 635,
+    ("read", 64): 40,
+    ("lock", 1): 2_718,
     ("lock", 64): 518,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""

@@ -19,12 +19,13 @@ from unittest import mock
 
 import msgspec
 import pytest
+from google.protobuf.message import DecodeError
 from h2.connection import H2Connection
 from hypothesis import example, given, settings
 
 from meta.source import ROOT
 from quorate import InvalidArgument
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import DECODE_ERRORS, decode_json
 from quorate.errors import BadMessage, StorageError, UsageError
 from quorate.protocols import multi_paxos
 from quorate.protocols.pbft.messages import Read, group_of
@@ -58,8 +59,8 @@ from quorate.service.replication.pbft.execution import Executor, _decode_request
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.replication.statistics import Statistics
-from quorate.service.server import native
-from quorate.service.server.etcd import call_dispatch, json_messages
+from quorate.service.server import frame_heads, native
+from quorate.service.server.etcd import call_dispatch, json_messages, protobuf_scan
 from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls
 from quorate.service.store.log_entry import Entry, decode_entry
@@ -180,7 +181,7 @@ def etcd_request_up_to_the_api(data: bytes, _: Path) -> None:
         listener = Front().listener
         link = listener.accept()
         link.connection_made(
-            mock.Mock(get_extra_info=lambda _: None, is_closing=bool, get_write_buffer_size=int)
+            mock.Mock(get_extra_info=lambda *_: None, is_closing=bool, get_write_buffer_size=int)
         )
         link.data_received(data)
         for _ in range(20):
@@ -192,6 +193,22 @@ def etcd_request_up_to_the_api(data: bytes, _: Path) -> None:
     with mock.patch.object(call_dispatch, "log") as log:
         asyncio.run(main())
     log.exception.assert_not_called()
+
+
+@fuzzed(
+    "service/server/frame_heads.py",
+    lambda _: [*map(pack, REQUESTS[:2])],
+    BadMessage,
+    *DECODE_ERRORS,
+)
+def head_of_a_request(data: bytes, _: Path) -> None:
+    frame_heads.placeholder(data[: frame_heads.HEAD_BYTES])
+
+
+@fuzzed("", lambda _: [TXN.SerializeToString()], grpc.GrpcError, DecodeError)
+def fields_of_an_etcd_request(data: bytes, _: Path) -> None:
+    with mock.patch.object(protobuf_scan, "FIELDS_MAX", 10):
+        protobuf_scan.check_field_count(data, schema.TxnRequest.DESCRIPTOR)
 
 
 @fuzzed("service/server/etcd/json_messages.py", lambda _: [TXN_JSON], grpc.GrpcError)

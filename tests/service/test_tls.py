@@ -25,8 +25,10 @@ from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request, status
+from quorate.service.client.rpc.connection import ReplicaConnection
 from quorate.service.config import Tls, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import HANDSHAKE_S
 from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
@@ -88,6 +90,32 @@ def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(
     replica = str(cluster.directory / "n1.pem")
     with client_with(cluster, token="", cert=replica) as client, pytest.raises(Unauthenticated):
         client.get("nothing")
+
+
+def test_the_secret_alone_does_not_allow_acting_for_a_user(
+    cluster: LocalCluster, tmp_path: Path
+) -> None:
+    user = tmp_path / "user.pem"
+    user.write_bytes(Authority.load(cluster.directory).issue_client("user"))
+    leader = address(cluster.addresses[cluster.leader()])
+    identity = Principal(common_name="root").to_forwarded(cluster.configs[0].secret)
+
+    async def response_with(cert: str) -> Any:
+        responses = asyncio.Queue[Any]()
+        credentials = Credentials(ca_file=str(cluster.directory / "ca.pem"), cert=cert)
+        link = ReplicaConnection(
+            lambda _, it: responses.put_nowait(it), credentials, leader, identity
+        )
+        await asyncio.get_running_loop().create_connection(lambda: link.secured(leader), *leader)
+        link.write(messages.Status())
+        with contextlib.closing(link):
+            return await responses.get()
+
+    with client_with(cluster) as root:
+        root.put("root exists", "")
+    assert type(asyncio.run(response_with(str(cluster.directory / "n1.pem")))) is messages.Report
+    for cert in ("", str(user)):
+        assert isinstance(asyncio.run(response_with(cert)).error(), Unauthenticated)
 
 
 def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_path: Path) -> None:

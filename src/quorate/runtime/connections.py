@@ -10,7 +10,7 @@ import asyncio
 import random
 import socket
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import NamedTuple, cast
 
@@ -18,9 +18,11 @@ import msgspec
 
 from quorate._util.backoff import Backoff
 from quorate._util.net import Address, connect_tcp, set_keepalive
+from quorate._util.scheduling import Meter, Scheduler
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
+from quorate.runtime.client_frames import split_frame
 from quorate.runtime.event_loop import listen
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.rejections import Rejection
@@ -56,8 +58,8 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
         silence_ms: Milliseconds that a peer may leave data unacknowledged.
         clients: The maximum number of connected nodes that are not peers.
         client_frame_bytes: The size of the largest frame from a client.
-        unknown_frames_per_s: The total rate of frames that is accepted from clients whose keys the
-            host does not know. A large frame counts once for each 64 KiB.
+        unknown_frame_bytes: The same for a client whose key the host does not know.
+        unknown_messages_per_s: The total rate of messages that is accepted from such clients.
     """
 
     frame_bytes: int = 64 << 20
@@ -70,7 +72,8 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
     silence_ms: int = 3_000
     clients: int = 0
     client_frame_bytes: int = 4 << 20
-    unknown_frames_per_s: float = 20.0
+    unknown_frame_bytes: int = 16 << 10
+    unknown_messages_per_s: float = 20.0
 
 
 class Callbacks(NamedTuple):
@@ -80,7 +83,10 @@ class Callbacks(NamedTuple):
     new_link: Callable[[NodeId | None], AuthenticatedLink]
     admit: Callable[[NodeId], bool]  # whether to use a connection that is now authenticated
     on_writable: Callable[[NodeId], None]
+    is_peer: Callable[[NodeId], bool]
+    account_of: Callable[[NodeId], str | None]  # of a client; None if it is unknown
     on_frame: Callable[[NodeId, memoryview], None]  # may raise BadMessage
+    on_client_message: Callable[[NodeId, memoryview, Meter], None]  # the same, for a client
     on_closed: Callable[[NodeId], None]
     on_dial_failed: Callable[[], None]
     reject: Callable[[str], None]
@@ -95,6 +101,7 @@ class ConnectionPool:
     ) -> None:
         self.limits = limits
         self.callbacks = callbacks
+        self.scheduler = Scheduler()
         self.established: dict[NodeId, PeerConnection] = {}
         self._me = me
         self._address = address
@@ -108,11 +115,14 @@ class ConnectionPool:
             return
         host, port = self._address
         try:
-            self._server = await listen(
-                lambda: self._secured(PeerConnection(self), None), host, port
-            )
+            self._server = await listen(self.accept, host, port)
         except OSError as error:
             raise UsageError(f"cannot listen on {host}:{port}: {error.strerror}") from error
+
+    def accept(self) -> asyncio.Protocol:
+        """Return the protocol for an incoming connection."""
+        meter = Meter(self.scheduler)
+        return meter.wrap(self._secured(PeerConnection(self, meter=meter), None))
 
     def _secured(self, connection: PeerConnection, dialled: str | None) -> asyncio.Protocol:
         return self.callbacks.secure(connection, dialled, self.callbacks.reject)
@@ -214,13 +224,21 @@ class ConnectionPool:
 
 
 class PeerConnection(asyncio.Protocol):
-    """One connection, which moves bytes between a socket and an `AuthenticatedLink`."""
+    """One connection, which moves bytes between a socket and an `AuthenticatedLink`.
 
-    def __init__(self, pool: ConnectionPool, dial: NodeId | None = None) -> None:
+    An incoming connection has a `meter`, until it turns out to be from a peer.
+    """
+
+    def __init__(
+        self, pool: ConnectionPool, dial: NodeId | None = None, meter: Meter | None = None
+    ) -> None:
         self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._pool = pool
         self._callbacks = pool.callbacks
         self._link = pool.callbacks.new_link(dial)
+        self._meter = meter
+        if meter is not None:
+            self._link.on_open = partial(self._classify, meter)
         self._reassembler = Reassembler()
         self._congested = False
         self._established = False
@@ -266,15 +284,47 @@ class PeerConnection(asyncio.Protocol):
         self._socket.write(self._link.take_reply())
 
     def data_received(self, data: bytes) -> None:
+        if self._meter is not None and self._established:
+            self._classify(self._meter)  # a client's token may have been added or revoked
+        self._run(self._receive(data))
+
+    def _run(self, steps: Iterator[None]) -> None:
+        """Handle the messages of one read, in as many turns as that takes."""
         try:
-            for body in self._link.receive(data):
-                self._continue_handshake()  # its end may arrive together with the first frames
-                whole = self._reassembler.join(body, self._link.frame_bytes_max)
-                if whole is not None:
-                    self._callbacks.on_frame(self._link.peer, whole)
-            self._continue_handshake()
+            for _ in steps:
+                if self._socket.is_closing():
+                    return
+                if self._meter is not None and self._meter.must_yield():
+                    return self._meter.defer(partial(self._run, steps))
         except BadMessage as error:
             self._reject(str(error))
+
+    def _receive(self, data: bytes) -> Iterator[None]:
+        """Handle the messages that `data` completes. Yields after each step for a client."""
+        for body in self._link.receive(data):
+            self._continue_handshake()  # its end may arrive together with the first frames
+            whole = self._reassembler.join(body, self._link.frame_bytes_max)
+            if self._meter is None:
+                if whole is not None:
+                    self._callbacks.on_frame(self._link.peer, whole)
+                continue
+            yield
+            for message in () if whole is None else split_frame(whole):
+                self._callbacks.on_client_message(self._link.peer, message, self._meter)
+                yield
+        self._continue_handshake()
+
+    def _classify(self, meter: Meter) -> None:
+        """Apply the limits for the node at the other end, which has proved its name."""
+        limits = self._pool.limits
+        if self._callbacks.is_peer(self.peer):
+            meter.exempt()
+            self._meter = None
+        elif (account := self._callbacks.account_of(self.peer)) is None:
+            self._link.frame_bytes_max = limits.unknown_frame_bytes
+        else:
+            self._link.frame_bytes_max = limits.client_frame_bytes
+            meter.log_in(account)
 
     def pause_writing(self) -> None:
         self._congested = True

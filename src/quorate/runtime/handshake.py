@@ -111,6 +111,7 @@ class AuthenticatedLink:
     Attributes:
         channel_binding: Returns what identifies the TLS connection below, if there is one.
         accepted_secrets: Returns the secrets that are valid now, the preferred one first.
+        on_open: Called when the handshake is complete, before any further frame is read.
     """
 
     def __init__(
@@ -128,6 +129,7 @@ class AuthenticatedLink:
         self.channel_binding: Callable[[], bytes] = bytes
         self.accepted_secrets: Callable[[], Sequence[bytes]] = lambda: [cluster.secret]
         self._secret = b""
+        self.on_open: Callable[[], None] = lambda: None
         self._peers = peers
         self._cluster = cluster
         self.frame_bytes_max = frame_bytes_max
@@ -288,6 +290,7 @@ class AuthenticatedLink:
         self._outgoing = _mac(self._derive(outgoing))
         self._incoming = _mac(self._derive(incoming))
         self._stage = _Stage.OPEN
+        self.on_open()
 
     def _derive(self, label: bytes) -> bytes:
         """Derive a proof or a key from the handshake, and the secret shared with the peer."""

@@ -19,7 +19,7 @@ class Rejection(StrEnum):
     WRONG_SECRET = "a node with a different secret or key"
     INVALID_KEY = "a node without a valid public key"
     TOO_MANY_CLIENTS = "a client beyond the connection limit"
-    RATE_LIMITED = "a frame beyond the rate limit for unknown clients"
+    RATE_LIMITED = "a message beyond the rate limit for unknown clients"
     INVALID_FRAME_MAC = "a frame with an invalid MAC"
     MALFORMED_FRAME = "a malformed frame"
     INVALID_MAC = "an authenticator with an invalid MAC for this node"

@@ -8,8 +8,10 @@ from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 
 from quorate._util.net import Address
-from quorate.errors import UsageError
+from quorate._util.scheduling import Meter
+from quorate.errors import BadMessage, UsageError
 from quorate.kernel import Message, NodeId
+from quorate.runtime.client_frames import ClientPolicy
 from quorate.runtime.connections import Callbacks, ConnectionPool, Limits, Securer, no_tls
 from quorate.runtime.handshake import MAC_BYTES, AuthenticatedLink, Cluster
 from quorate.runtime.keys import key_in
@@ -20,9 +22,6 @@ from quorate.runtime.signing import Authenticator, carries_proofs
 
 _log = logging.getLogger(__name__)
 
-UNKNOWN_FRAME_BYTES = 64 << 10
-UNKNOWN_MESSAGES_MAX = 4
-"""The maximum number of messages that are read from one frame of an unknown client."""
 UNKNOWN_BURST_S = 1.0
 """The burst that the rate limit for unknown clients allows, in seconds of that rate."""
 
@@ -49,8 +48,9 @@ class Transport:
         peers: The names of the peers.
         counts: Messages and frames in both directions, lost messages, and rejections by reason.
         sent: The number of messages sent, by type.
-        is_unknown: Returns whether the host does not know a client's key. Unknown clients share one
-            low rate limit, and are disconnected first when there are too many clients.
+        clients: What the host knows about clients. Unknown ones may send only small frames, share
+            one low rate limit, and are disconnected first when there are too many clients.
+        scheduler: Shares the event loop among incoming connections, except those of peers.
 
     Raises:
         UsageError: If the messages need an authenticator and there is none.
@@ -78,7 +78,7 @@ class Transport:
         self.peers = frozenset(peers) - {me}
         self.counts: Counter[str] = Counter()
         self.sent: Counter[str] = Counter()
-        self.is_unknown: Callable[[NodeId], bool] = lambda _: False
+        self.clients = ClientPolicy()
         self._unknown_served_until = 0.0
         self._secrets = [cluster.secret]
         self._addresses = dict(peers)
@@ -94,13 +94,18 @@ class Transport:
             new_link=self._new_link,
             admit=self._admit,
             on_writable=self._flush_to,
+            # Without keys there are no clients, and a node that knows the secret may become a peer.
+            is_peer=lambda node: cluster.keys is None or node in self.peers,
+            account_of=lambda client: self.clients.account_of(client),
             on_frame=self._on_frame,
+            on_client_message=self._on_client_message,
             on_closed=self._on_closed,
             on_dial_failed=lambda: self.counts.update(["dials failed"]),
             reject=self.reject,
             secure=secure,
         )
         self._pool = ConnectionPool(me, listen, self.limits, callbacks)
+        self.scheduler = self._pool.scheduler
 
     @property
     def address(self) -> Address:
@@ -258,29 +263,40 @@ class Transport:
 
     def _evict_for(self, client: NodeId) -> bool:
         """Disconnect the oldest unknown client to make room for a known one, if possible."""
-        if self.is_unknown(client):
+        if self._is_unknown(client):
             return False
         clients = (each for each in self._queues if each not in self.peers)
-        unknown = next(filter(self.is_unknown, clients), None)
+        unknown = next(filter(self._is_unknown, clients), None)
         if unknown is not None:
             self._remove(unknown)
         return unknown is not None
 
-    def _is_within_rate_limit(self, size: int) -> bool:
+    def _is_unknown(self, client: NodeId) -> bool:
+        return self.clients.account_of(client) is None
+
+    def _is_within_rate_limit(self) -> bool:
         now = time.monotonic()
         if self._unknown_served_until > now + UNKNOWN_BURST_S:
             return False
-        cost_s = (1 + size // UNKNOWN_FRAME_BYTES) / self.limits.unknown_frames_per_s
+        cost_s = 1 / self.limits.unknown_messages_per_s
         self._unknown_served_until = max(self._unknown_served_until, now) + cost_s
         return True
 
-    def _on_frame(self, peer: NodeId, body: memoryview) -> None:
-        is_unknown = peer not in self.peers and self.is_unknown(peer)
-        if is_unknown and not self._is_within_rate_limit(len(body)):
+    def _on_client_message(self, client: NodeId, body: memoryview, meter: Meter) -> None:
+        is_known = not self._is_unknown(client)
+        if not (is_known or self._is_within_rate_limit()):
             return self.reject(Rejection.RATE_LIMITED)
         envelopes = self._codec.decode(body)
-        if is_unknown:
-            del envelopes[UNKNOWN_MESSAGES_MAX:]
+        try:
+            meter.charge(self.clients.cost_s(envelopes[0][2], is_known=is_known))
+        except BadMessage as error:
+            return self.reject(str(error))
+        self._deliver(client, envelopes)
+
+    def _on_frame(self, peer: NodeId, body: memoryview) -> None:
+        self._deliver(peer, self._codec.decode(body))
+
+    def _deliver(self, peer: NodeId, envelopes: list[Envelope]) -> None:
         self.counts["frames received"] += 1
         self.counts["messages received"] += len(envelopes)
         self._receive(peer, self._codec.verified(envelopes))

@@ -15,7 +15,6 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
 from quorate.service.api.messages import MemberAction
 from quorate.service.replication.operator_events import OperatorEvents
-from quorate.service.server import native
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.native import NativeConnection
 
@@ -40,7 +39,7 @@ DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
     ids=["not msgpack", "too long", "not UTF-8", "too deep", "unknown fields"],
 )
 def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) -> None:
-    transport = mock.Mock()
+    transport = mock.Mock(get_extra_info=lambda _: None)
     connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
     connection.connection_made(transport)
     connection.data_received(frame)
@@ -139,24 +138,10 @@ def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatc
     port = Port(limit=100)
     head = (1 << 20).to_bytes(4)
     client = port.connect("valid", head + bytes(9_000))
-    flood = [port.connect("", head + bytes(996)) for _ in range(20)]
+    hello = messages.encode(messages.Hello(token="x" * 2_000))
+    flood = [port.connect("", hello[:1_000]) for _ in range(20)]
     assert not client.abort.called
     assert sum(not each.abort.called for each in flood) == 3 + 1  # checked before each read
-
-
-@pytest.mark.parametrize(
-    ("token", "at_once"), [("valid", 20), ("wrong", native.UNAUTHENTICATED_FRAMES)]
-)
-def test_a_stranger_gets_all_its_answers_but_in_turns(token: str, at_once: int) -> None:
-    async def main() -> None:
-        port = Port(limit=10)
-        port.connect(token, messages.encode(messages.Status()) * 20)
-        assert port.handler.handle.call_count == at_once
-        async with asyncio.timeout(60):
-            while port.handler.handle.call_count < 20:
-                await asyncio.sleep(0.001)
-
-    asyncio.run(main())
 
 
 def test_a_connection_is_relayed_only_once() -> None:

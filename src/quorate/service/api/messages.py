@@ -34,6 +34,9 @@ KEYS_MAX = 10_000
 cannot respond to anyone while it applies a command."""
 OPERATIONS_MAX = 2 * KEYS_MAX
 """The maximum number of commands, comparisons and operations in a Write, or reads in a Query."""
+ELEMENTS_MAX = 12 * OPERATIONS_MAX + 1024
+"""The maximum number of msgpack elements in a frame, which bounds the work of decoding it. The
+largest operation, a Put, has 12."""
 LEASE_MS_MAX = 3650 * 86_400_000
 LEASE_ID_MAX = (1 << 63) - 1
 LISTED_LEASES_MAX = 100_000
@@ -543,6 +546,13 @@ def encoded_size(command: Command) -> int:
     return len(_encoder.encode(command))
 
 
+def too_many_operations(request: str = "write") -> InvalidArgument:
+    """The error for a request that exceeds OPERATIONS_MAX."""
+    return InvalidArgument(
+        f"{request} must contain at most {OPERATIONS_MAX:,} comparisons and operations"
+    )
+
+
 class Write(StrictStruct, frozen=True, tag="w"):
     """A batch of commands.
 
@@ -575,9 +585,7 @@ class Write(StrictStruct, frozen=True, tag="w"):
             if type(command) is Txn:
                 parts += _count_parts(command)
             if parts > OPERATIONS_MAX:
-                raise InvalidArgument(
-                    f"write must contain at most {OPERATIONS_MAX:,} comparisons and operations"
-                )
+                raise too_many_operations()
             validate(command)
 
 
@@ -1083,6 +1091,11 @@ def encode(message: Any) -> bytes:
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
+def frame_too_long(length: int, bytes_max: int) -> BadMessage:
+    """The error for a frame that exceeds a limit."""
+    return BadMessage(f"frame must be at most {bytes_max} bytes, got {length}")
+
+
 class FrameReader:
     """Splits a byte stream into frame bodies. Raises BadMessage if a frame is too long."""
 
@@ -1100,9 +1113,8 @@ class FrameReader:
         """Discard the buffered bytes."""
         self._rest = bytearray()
 
-    def feed(self, data: bytes, count_max: int = -1) -> list[bytes]:
-        """The bodies that are complete once `data` has arrived. With `count_max`, at most that
-        many; a later call returns the others."""
+    def feed(self, data: bytes) -> list[bytes]:
+        """The bodies that are complete once `data` has arrived."""
         if self._rest:
             self._rest += data
             if len(self._rest) < self._needed:
@@ -1112,11 +1124,10 @@ class FrameReader:
         bodies = []
         at = 0
         end = len(data)
-        while count_max and (body := at + LENGTH_BYTES) <= end:
-            count_max -= 1
+        while (body := at + LENGTH_BYTES) <= end:
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:
-                raise BadMessage(f"frame must be at most {self._bytes_max} bytes, got {length}")
+                raise frame_too_long(length, self._bytes_max)
             if body + length > end:
                 self._needed = LENGTH_BYTES + length
                 break

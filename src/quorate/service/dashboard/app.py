@@ -39,7 +39,14 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
 
     @web.middleware
     async def admit(request: web.Request, handler: Handler) -> web.StreamResponse:
-        _check(request, secret)
+        meter = request.get_extra_info("meter")
+        try:
+            _check(request, secret)
+        except web.HTTPException as rejection:
+            rejection.force_close()  # or the client could pipeline further requests
+            raise
+        if meter is not None:
+            meter.log_in(secret)
         return await handler(request)
 
     async def read_cluster(request: web.Request) -> web.Response:

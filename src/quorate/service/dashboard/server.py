@@ -12,6 +12,7 @@ from typing import Self
 from aiohttp import web
 
 from quorate._util import local_page
+from quorate._util.scheduling import Meter, Scheduler
 from quorate.errors import UsageError
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.dashboard.app import create_app
@@ -56,12 +57,23 @@ class DashboardServer:
         self._thread.join()
 
     async def _serve(self) -> None:
-        # Disable the access log, which would contain the secret.
-        runner = web.AppRunner(self._app, access_log=None, shutdown_timeout=SHUTDOWN_TIMEOUT_S)
+        runner = web.AppRunner(
+            self._app,
+            access_log=None,  # it would contain the secret
+            shutdown_timeout=SHUTDOWN_TIMEOUT_S,
+            auto_decompress=False,  # a compressed body could expand a thousandfold
+        )
         await runner.setup()
+        scheduler = Scheduler()
+
+        def accept() -> asyncio.Protocol:
+            assert runner.server is not None
+            return Meter(scheduler).wrap(runner.server())
+
+        listener = await asyncio.get_running_loop().create_server(accept, sock=self._socket)
         try:
-            await web.SockSite(runner, self._socket).start()
             await asyncio.wrap_future(self._stopping)
         finally:
+            listener.close()
             await runner.cleanup()
             await self._client.close()

@@ -50,6 +50,11 @@ class Principal(msgspec.Struct, frozen=True):
         """Build a principal from credentials. Only the hash of the token is kept."""
         return Principal(token and hash_token(token), common_name, address)
 
+    @property
+    def account(self) -> str:
+        """The name under which all connections with these credentials share the event loop."""
+        return self.token_hash or self.common_name
+
     def to_forwarded(self, secret: str) -> messages.ForwardedIdentity:
         """The identity that a follower presents to the leader when it proxies for this client.
 

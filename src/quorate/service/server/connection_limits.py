@@ -13,6 +13,7 @@ from collections import Counter
 from collections.abc import Callable, Coroutine, Iterable
 from typing import Any, Protocol
 
+from quorate._util.scheduling import Scheduler
 from quorate._util.tasks import TaskSet
 from quorate.service.api import messages
 from quorate.service.replication.operator_events import OperatorEvents
@@ -22,6 +23,8 @@ MEMORY_CHECK_BYTES = 16 << 20
 UNAUTHENTICATED_BYTES_MAX = 32 << 20
 """The maximum memory for all unauthenticated connections together."""
 UNAUTHENTICATED_MAX = 1024
+LOGIN_BYTES_MAX = 4 << 10
+"""The maximum size of a message that is decoded before its sender has logged in."""
 HANDSHAKE_S = 10.0
 
 
@@ -59,13 +62,21 @@ class Connections:
         buffered_bytes_max: The maximum memory for all clients together, which holds incomplete
             requests and unread responses.
         events: Records the evictions.
+        scheduler: Shares the event loop among these connections and those on other ports.
 
     Attributes:
         limit: The maximum number of sockets for clients. A relayed connection needs two.
     """
 
-    def __init__(self, limit: int, buffered_bytes_max: int, events: OperatorEvents) -> None:
+    def __init__(
+        self,
+        limit: int,
+        buffered_bytes_max: int,
+        events: OperatorEvents,
+        scheduler: Scheduler | None = None,
+    ) -> None:
         self.limit = limit
+        self.scheduler = scheduler or Scheduler()
         self._buffered_bytes_max = buffered_bytes_max
         self._events = events
         self._clients_max = limit - min(

@@ -149,6 +149,17 @@ class Handler:
         except ServiceError as error:
             self._reject(request, requester, error)
 
+    def deny_unauthenticated(
+        self, principal: Principal, request: messages.Request, requester: DisconnectableRequester
+    ) -> None:
+        """Deny a request of a principal for which `knows` has just returned False. The request is
+        never executed, so a placeholder is enough."""
+        assert self._auth is not None
+        try:
+            self._auth.authenticate(principal)
+        except Unauthenticated as error:
+            self._deny(principal, request, requester, error)
+
     def disconnected(self, requester: DisconnectableRequester) -> None:
         """Drop the reads and watches of a client that has disconnected. Its writes continue."""
         self._forget(requester)

@@ -13,8 +13,10 @@ import logging
 from collections.abc import AsyncIterator
 
 from aiohttp import web
+from aiohttp.typedefs import Handler
 from prometheus_client.exposition import choose_encoder
 
+from quorate._util.scheduling import Meter
 from quorate.runtime.event_loop import listen
 from quorate.service.addresses import Address
 from quorate.service.server.metrics import registry_of
@@ -25,6 +27,15 @@ log = logging.getLogger(__name__)
 CONNECTIONS_MAX = 32
 """Beyond this, the oldest connections are closed, to keep file descriptors free for the data."""
 SHUTDOWN_S = 0.1
+
+
+@web.middleware
+async def _in_turn(request: web.Request, handler: Handler) -> web.StreamResponse:
+    """Serve a request within the share of unauthenticated clients. Rendering the metrics takes
+    milliseconds, and a client can pipeline requests for them at 30 bytes each."""
+    if (meter := request.get_extra_info("meter")) is not None:
+        await meter.turn()
+    return await handler(request)
 
 
 def application(server: Server) -> web.Application:
@@ -43,7 +54,7 @@ def application(server: Server) -> web.Application:
             return web.Response(text=f"{reason}\n", status=503)
         return web.Response(text="ok\n")
 
-    app = web.Application()
+    app = web.Application(middlewares=[_in_turn])
     app.add_routes(
         [web.get("/metrics", metrics), web.get("/livez", livez), web.get("/readyz", readyz)]
     )
@@ -56,7 +67,12 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
     # aiohttp logs a traceback for each malformed request, which anybody can send.
     silent = logging.Logger(__name__, logging.CRITICAL)
     runner = web.AppRunner(
-        application(server), access_log=None, logger=silent, shutdown_timeout=SHUTDOWN_S
+        application(server),
+        access_log=None,
+        logger=silent,
+        shutdown_timeout=SHUTDOWN_S,
+        handler_cancellation=True,  # a closed connection gets no more turns
+        auto_decompress=False,  # a compressed body could expand a thousandfold
     )
     await runner.setup()
 
@@ -65,7 +81,7 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
         for oldest in runner.server.connections[:-CONNECTIONS_MAX]:
             if oldest.transport is not None:
                 oldest.transport.abort()
-        return runner.server()
+        return Meter(server.connections.scheduler).wrap(runner.server())
 
     async with contextlib.AsyncExitStack() as stack:
         stack.push_async_callback(runner.cleanup)

@@ -1,7 +1,7 @@
 """The adapter for Quorate's own wire protocol: client connections in front of the handler.
 
-This module handles framing, greetings, pings and relaying. `connection_limits` bounds the resources
-that the connections use.
+This module handles framing, greetings, pings and relaying. `connection_limits` bounds the sockets
+and the memory that the connections use, and their meters bound the processor time.
 """
 
 from __future__ import annotations
@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING, Any, cast
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.msgpack_scan import ELEMENT_S, TooManyElements, scan
 from quorate._util.net import set_keepalive
+from quorate._util.scheduling import Meter
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage
 from quorate.service.addresses import Address, client_address
@@ -22,7 +24,13 @@ from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, Ser
 from quorate.service.api.pbft.signed_config import is_valid_login
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
-from quorate.service.server.connection_limits import HANDSHAKE_S, Connections, common_name
+from quorate.service.server.connection_limits import (
+    HANDSHAKE_S,
+    LOGIN_BYTES_MAX,
+    Connections,
+    common_name,
+)
+from quorate.service.server.frame_heads import HEAD_BYTES, placeholder, tag_of
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
@@ -30,10 +38,8 @@ if TYPE_CHECKING:
     from quorate.service.server.pbft_keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
-UNAUTHENTICATED_FRAMES = 8
-"""How many frames of an unauthenticated connection are handled before it is throttled."""
-THROTTLE_S = 0.002
-"""The delay for a throttled connection, multiplied by the number of unauthenticated connections."""
+SCANNED_BYTES_MIN = 32 << 10
+"""Frames of at least this size are scanned before they are decoded. Smaller ones are cheap."""
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
@@ -43,6 +49,7 @@ class NativeConnection(asyncio.Protocol):
 
     Attributes:
         host: The client's IP address; "" for a folder.
+        meter: The layer directly above the socket, which gives this connection its turns.
     """
 
     def __init__(
@@ -50,22 +57,27 @@ class NativeConnection(asyncio.Protocol):
     ) -> None:
         self.congested = False
         self.host = ""
+        self.meter = Meter(connections.scheduler)
         self._handler = handler
         self._connections = connections
         self._keys = keys  # only in a Byzantine cluster
         self._greeting = messages.Hello()
         self._frames = messages.FrameReader()
+        self._bodies: list[bytes] = []  # of frames that wait for a turn
+        self._before_login = bytearray()  # input that has not been handled yet
+        self._skipped_bytes = 0  # the rest of a request that was denied
+        self._tls: ReplicaTls | None = None
         self._handshake_timeout: asyncio.TimerHandle | None = None  # only with TLS
         self._transport: asyncio.Transport | None = None
         self._principal: Principal | None = None  # fixed by the first greeting or request
         self._is_authenticated = False
-        self._throttle: asyncio.TimerHandle | None = None
         self._is_relayed = False
         self._unrelayed_bytes = 0
 
     def secured(self, tls: ReplicaTls) -> asyncio.Protocol:
         """Wrap this connection in TLS. It is aborted if the handshake times out."""
         self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
+        self._tls = tls
         return tls.secure_client(self, self._greet, self._connections.warn)
 
     # Events of the transport.
@@ -100,10 +112,11 @@ class NativeConnection(asyncio.Protocol):
 
     def connection_lost(self, error: Exception | None) -> None:
         self._transport = None
-        for timer in (self._handshake_timeout, self._throttle):
-            if timer is not None:
-                timer.cancel()
+        if self._handshake_timeout is not None:
+            self._handshake_timeout.cancel()
         self._frames.clear()  # now: the garbage collector may take long to find this object
+        self._bodies.clear()
+        self._before_login.clear()
         self._connections.remove(self)
         self._handler.disconnected(self)
 
@@ -115,56 +128,105 @@ class NativeConnection(asyncio.Protocol):
 
     def resume_writing(self) -> None:
         self.congested = False
-        if self._transport is not None and self._throttle is None:
+        if self._transport is not None:
             self._transport.resume_reading()
 
     def data_received(self, data: bytes) -> None:
         self._connections.touch(self)
         self._connections.count_traffic(len(data))
         try:
+            if self._skipped_bytes:
+                size = len(data)
+                data = data[self._skipped_bytes :]
+                self._skipped_bytes -= size - len(data)
             if not self._is_authenticated:
-                self._receive_throttled(data)
-            else:
-                self._on_frames(self._frames.feed(data))
+                self._before_login += data
+                self._receive_before_login()
+                data = b""
+            if self._is_authenticated:
+                if self._before_login:
+                    data = bytes(self._before_login) + data
+                    self._before_login.clear()
+                self._handle_frames(self._bodies + self._frames.feed(data))
         except (BadMessage, *DECODE_ERRORS) as error:
             self._connections.warn("a client sent an invalid request and was disconnected")
             self._reject(InvalidArgument(f"invalid frame: {error}"))
 
-    def _on_frames(self, bodies: list[bytes]) -> None:
-        for body in bodies:
-            message = _decoder.decode(body)
-            if type(message) is messages.Ping:
-                self.send(messages.Pong(clock_ms()))
-            elif type(message) is messages.Hello:
-                self._on_hello(message)
-            else:
-                self._handler.handle(self._principal or self._identify(), message, self, body)
-
-    def _receive_throttled(self, data: bytes) -> None:
-        """Handle a few frames of an unauthenticated connection, and throttle it if there are more.
-        Each frame costs processor time, and memory until it has been rejected."""
-        bodies = self._frames.feed(data, UNAUTHENTICATED_FRAMES if self._throttle is None else 0)
-        self._on_frames(bodies)
-        if bodies and self._try_login():
-            self._on_frames(self._frames.feed(b""))
-        elif len(bodies) == UNAUTHENTICATED_FRAMES and self._transport is not None:
-            self._transport.pause_reading()
-            delay_s = THROTTLE_S * self._connections.unauthenticated
-            self._throttle = asyncio.get_running_loop().call_later(delay_s, self._on_throttle_end)
-
-    def _on_throttle_end(self) -> None:
-        self._throttle = None
+    def _resume(self) -> None:
         if self._transport is not None and not self._transport.is_closing():
-            if not self.congested:
-                self._transport.resume_reading()
             self.data_received(b"")
+
+    def _handle_frames(self, bodies: list[bytes]) -> None:
+        self._bodies = []
+        for index, body in enumerate(bodies):
+            if index and self.meter.must_yield():
+                self._bodies = bodies[index:]
+                return self.meter.defer(self._resume)
+            if len(body) < SCANNED_BYTES_MIN or self._is_affordable(body):
+                self._on_frame(body)
+
+    def _on_frame(self, body: bytes) -> None:
+        message = _decoder.decode(body)
+        if type(message) is messages.Ping:
+            self.send(messages.Pong(clock_ms()))
+        elif type(message) is messages.Hello:
+            self._on_hello(message)
+        else:
+            self._handler.handle(self._principal or self._identify(), message, self, body)
+
+    def _is_affordable(self, body: bytes) -> bool:
+        """Charge for a large frame. If it has too many elements to be valid, reject its request."""
+        try:
+            elements = scan(body, messages.ELEMENTS_MAX).elements
+        except TooManyElements:
+            self.meter.charge(ELEMENT_S * messages.ELEMENTS_MAX)
+            error = messages.too_many_operations("request")
+            self.send(messages.ErrorResponse.of(placeholder(body[:HEAD_BYTES]), error))
+            return False
+        self.meter.charge(ELEMENT_S * elements)
+        return True
+
+    def _receive_before_login(self) -> None:
+        """Handle frames until the client has logged in, without decoding or keeping a request.
+
+        A client with an invalid token must still learn why its write failed, whatever the size of
+        that write. So a request is denied as soon as its first bytes have arrived, and the rest is
+        discarded as it arrives.
+        """
+        received = self._before_login
+        while not self._is_authenticated and len(received) >= messages.LENGTH_BYTES:
+            length = int.from_bytes(received[: messages.LENGTH_BYTES])
+            end = messages.LENGTH_BYTES + length
+            if length > messages.FRAME_BYTES_MAX:
+                raise messages.frame_too_long(length, messages.FRAME_BYTES_MAX)
+            head = bytes(received[messages.LENGTH_BYTES : min(end, HEAD_BYTES)])
+            if len(received) < min(end, HEAD_BYTES):
+                return
+            if tag_of(head) in ("h", "p"):
+                if length > LOGIN_BYTES_MAX:
+                    raise messages.frame_too_long(length, LOGIN_BYTES_MAX)
+                if len(received) < end:
+                    return
+                self._on_frame(bytes(received[messages.LENGTH_BYTES : end]))
+                self._try_login()
+            else:
+                principal = self._principal or self._identify()
+                if self._try_login():
+                    return
+                self._handler.deny_unauthenticated(principal, placeholder(head), self)
+                self._skipped_bytes = max(end - len(received), 0)
+            del received[:end]
+            if received and not self._is_authenticated and self.meter.must_yield():
+                return self.meter.defer(self._resume)
 
     def _try_login(self) -> bool:
         """Mark the connection as authenticated if its credentials are valid. This is retried,
         because a replica that lags may learn of a new token late."""
-        self._is_authenticated = self._handler.knows(self._principal or ANONYMOUS)
+        principal = self._principal or ANONYMOUS
+        self._is_authenticated = self._handler.knows(principal)
         if self._is_authenticated:
             self._connections.admit(self)
+            self.meter.log_in(principal.account or self)
         return self._is_authenticated
 
     def _on_hello(self, hello: messages.Hello) -> None:
@@ -189,8 +251,8 @@ class NativeConnection(asyncio.Protocol):
         hello = hello or messages.Hello()
         if not self._handler.has_users:  # hashing a token would need an optional dependency
             self._principal = Principal(address=self.host)
-        elif self._keys is None and hello.voucher is not None:  # the certificate is the replica's
-            self._principal = self._handler.forwarded(hello.voucher, self.host)
+        elif self._keys is None and hello.voucher is not None:
+            self._principal = self._forwarded(hello.voucher)
             self._connections.mark_forwarded(self)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)
@@ -202,6 +264,16 @@ class NativeConnection(asyncio.Protocol):
             self._principal = Principal(hello.token_hash if is_proved else "", address=self.host)
         self._handler.connected(self._principal, self)
         return self._principal
+
+    def _forwarded(self, identity: messages.ForwardedIdentity) -> Principal:
+        """The client on whose behalf a replica connects; anonymous unless it is a replica."""
+        # The proof in the identity shows only that the sender knows the cluster's secret, which is
+        # in each replica's configuration file. If such a file leaked, for example through a
+        # repository of configurations, its reader could connect here and claim to act for root.
+        # So with TLS the sender also needs a replica's certificate, as on the peer port.
+        if self._tls is None or (self._transport and self._tls.is_replica(self._transport)):
+            return self._handler.forwarded(identity, self.host)
+        return Principal(address=self.host)
 
     def _reject(self, error: ServiceError) -> None:
         self.send(messages.ErrorResponse.of_frame(error))
@@ -217,7 +289,8 @@ class NativeConnection(asyncio.Protocol):
     @property
     def buffered_bytes(self) -> int:
         """The number of bytes that the replica buffers for this connection."""
-        return self._frames.buffered_bytes + self.unsent_bytes + self._unrelayed_bytes
+        unhandled = self.meter.backlog_bytes + len(self._before_login) + sum(map(len, self._bodies))
+        return unhandled + self._frames.buffered_bytes + self.unsent_bytes + self._unrelayed_bytes
 
     def send(self, message: Any) -> None:
         """Send a message. Does nothing if the client has disconnected."""

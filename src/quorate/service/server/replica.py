@@ -136,6 +136,7 @@ class Server:
             min(config.limits.connections, spare_files - clients),
             config.limits.buffered_bytes,
             self.backend.events,
+            self.node.transport.scheduler,
         )
         self.etcd = None if config.etcd is None else self._etcd_listener()
 
@@ -191,7 +192,9 @@ class Server:
     async def _listen(self) -> asyncio.Server:
         def accept() -> asyncio.Protocol:
             connection = NativeConnection(self.handler, self.connections, self.keys)
-            return connection if self.tls is None else connection.secured(self.tls)
+            return connection.meter.wrap(
+                connection if self.tls is None else connection.secured(self.tls)
+            )
 
         if self._port:
             return await listen(accept, self._host, self._port)

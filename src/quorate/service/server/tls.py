@@ -212,6 +212,14 @@ class ReplicaTls:
             self._reload()
             self._close_rejected()  # even if the files are unusable
 
+    def is_replica(self, transport: asyncio.BaseTransport) -> bool:
+        """Whether the other end of a client connection has presented a replica's certificate."""
+        try:
+            _require_server_certificate(transport.get_extra_info("ssl_object"))
+        except ssl.SSLError:
+            return False
+        return True
+
     async def keep_reloading(self) -> None:
         """Reload the files whenever they change. If they are unusable, keep the previous ones."""
         while True:

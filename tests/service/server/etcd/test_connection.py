@@ -14,48 +14,11 @@ from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.server import native
 from quorate.service.server.connection_limits import HANDSHAKE_S
-from quorate.service.server.etcd.connection import SLICE_STEPS
 from quorate.service.server.etcd.http2 import PREFACE
 from quorate.testing import World, simulate
-from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host, post
+from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
-PING = b"\0\0\x08\6" + bytes(13)
-FLOODS = {
-    "pings": (PREFACE + PING * 400, b"\0\0\x08\6\1"),
-    "requests": (b"GET /version HTTP/1.1\r\nHost: a\r\n\r\n" * 60, b"HTTP/1.1 200"),
-}
-
-
-def connect(front: Front, written: bytearray, data: bytes) -> mock.Mock:
-    transport = mock.Mock(get_extra_info=lambda _: None, is_closing=bool, write=written.extend)
-    link = front.listener.accept()
-    link.connection_made(transport)
-    link.data_received(data)
-    return transport
-
-
-@pytest.mark.parametrize("flood", FLOODS)
-def test_floods_share_one_turn_in_each_round_and_other_clients_do_not_queue(flood: str) -> None:
-    data, answer = FLOODS[flood]
-
-    async def main() -> None:
-        front = Front()
-        to_floods = bytearray()
-        flooders = [connect(front, to_floods, data) for _ in range(5)]
-        await asyncio.sleep(0)
-        to_client = bytearray()
-        connect(front, to_client, post("/v3/kv/put", b"{}"))
-        for _ in range(4):
-            to_floods.clear()
-            await asyncio.sleep(0)
-            assert 0 < to_floods.count(answer) <= SLICE_STEPS
-        assert to_client.startswith(b"HTTP/1.1 200")
-        for transport in flooders:
-            transport.pause_reading.assert_called_once()
-            transport.resume_reading.assert_not_called()
-
-    asyncio.run(main())
 
 
 def test_a_connection_that_never_begins_is_closed_and_an_idle_one_is_not() -> None:

@@ -42,7 +42,7 @@ def test_calls_carry_their_metadata_and_messages_larger_than_any_window() -> Non
             reply = await client.call(Method.PUT, schema.PutRequest(value=value), metadata)
             assert reply.status is StatusCode.OK
             assert schema.PutResponse.FromString(*reply.messages).prev_kv.value == value
-        assert front.api.callers == [CallCredentials("secret", "", True, mock.ANY)] * 3
+        assert front.api.callers == [CallCredentials("secret", "", True, mock.ANY, False)] * 3
         assert front.listener.finished == {(Method.PUT, StatusCode.OK): 3}
 
     on_simulated_host(test)

@@ -11,7 +11,8 @@ import pytest
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode
 from quorate.service.server.etcd import json_messages
-from quorate.service.server.etcd.json_messages import OBJECT_BYTES_MAX, Splitter
+from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX
+from quorate.service.server.etcd.json_messages import Splitter
 from service.etcd_wire import ADDRESS, Front, on_simulated_host, post, read_chunk, read_response
 
 PUT = post("/v3/kv/put", b'{"key": "YQ==", "unknown": 1}')
@@ -83,7 +84,7 @@ REFUSED = {
     "get": (get("/v3/kv/put"), 405, StatusCode.UNIMPLEMENTED),
     "web page": (post("/v3/kv/put", b"{}", "Origin: null\r\n"), 403, StatusCode.PERMISSION_DENIED),
     "big": (
-        post("/v3/kv/put", b'{"value":"%s"}' % (b"A" * (OBJECT_BYTES_MAX + 8192))),
+        post("/v3/kv/put", b'{"value":"%s"}' % (b"A" * (REQUEST_BYTES_MAX * 3 // 2 + 8192))),
         429,
         StatusCode.RESOURCE_EXHAUSTED,
     ),

@@ -33,6 +33,10 @@ CHECKPOINT_INTERVAL = 256
 """How many sequence numbers lie between two checkpoints."""
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
+REQUESTS_MAX = 1024
+"""The maximum number of requests in one operation."""
+UNAUTHENTICATED_OPERATION_BYTES_MAX = 4 << 10
+"""Replicas drop larger operations of clients without a valid token, and do not respond to them."""
 
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""

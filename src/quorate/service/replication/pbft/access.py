@@ -34,7 +34,7 @@ class AccessControl:
         self._cluster = cluster
         self._root_hash = root_hash
         self._machine = machine
-        self._token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
+        self.token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
         self._permissions: dict[str, Permissions] = {}  # by user
         self._permissions_version = 0
 
@@ -55,12 +55,12 @@ class AccessControl:
         """Whether a client has the configured root token, and the store does not know it yet."""
         if not self._root_hash or self._root_hash in self._machine.users.root_hashes:
             return False
-        return self._token_hash(client) == self._root_hash
+        return self.token_hash(client) == self._root_hash
 
     def adopt_root(self, client: NodeId) -> None:
         """Add root's token to the store on its first use. Call it only for ordered operations."""
         if self.is_new_root(client):
-            self._machine.users.apply(messages.AdoptRootToken(self._token_hash(client)))
+            self._machine.users.apply(messages.AdoptRootToken(self.token_hash(client)))
 
     def is_unauthenticated(self, client: NodeId) -> bool:
         """Whether a client lacks the valid token that it needs, as far as this replica knows."""
@@ -94,7 +94,7 @@ class AccessControl:
         return permissions.personalize(request), self._machine.users.caller(user)
 
     def _user_of(self, client: NodeId, now_s: float) -> str:
-        token_hash = self._token_hash(client)
+        token_hash = self.token_hash(client)
         if not token_hash:
             raise Unauthenticated(
                 "this cluster requires a token; set QUORATE to a connection string that has one"

@@ -24,6 +24,7 @@ from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.api.pbft.watch_messages import Received, Subscribe
 from quorate.service.config import Config
 from quorate.service.replication.pbft.access import AccessControl
+from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.reads import FastReads
@@ -79,7 +80,7 @@ class PbftReplicator(Replicator):
         self.checkpoints.load()
 
     def start(self) -> None:
-        self.node.transport.is_unknown = self.access.is_unauthenticated
+        self.node.transport.clients = Admission(self.access)
 
     async def stop(self) -> None:
         self.ticker.stop()

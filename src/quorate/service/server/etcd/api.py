@@ -75,6 +75,11 @@ class EtcdApi:
             Method.ALARM: self._cluster.alarms,
         }
 
+    async def admit(self, caller: CallCredentials) -> None:
+        """Raise `GrpcError` unless a caller's credentials are valid, or become valid shortly."""
+        self._check_leader(caller)
+        await self._logins.principal_of(caller)
+
     async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         """Return the response to a request, or raise `GrpcError`."""
         self._check_leader(caller)

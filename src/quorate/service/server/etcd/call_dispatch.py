@@ -9,9 +9,11 @@ from typing import Any, Protocol
 
 from google.protobuf.message import Message
 
+from quorate._util.scheduling import Meter
 from quorate._util.tasks import TaskSet
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
+from quorate.service.server.connection_limits import LOGIN_BYTES_MAX
 from quorate.service.server.etcd.interfaces import Api, CallCredentials
 
 log = logging.getLogger(__name__)
@@ -24,6 +26,10 @@ CALL_BYTES = 8 << 10
 """An estimate of the memory of an open call, without its messages."""
 MESSAGE_BYTES = 64
 """An estimate of the memory of a queued request, without its content."""
+CHEAP_BYTES_MAX = 1 << 10
+"""A larger request waits for a turn of its connection, and is charged for, when it is decoded."""
+OPEN_METHODS = Method.AUTHENTICATE, Method.HEALTH_CHECK
+"""The methods that need no credentials."""
 STOPPED = GrpcError(StatusCode.UNAVAILABLE, "etcdserver: server stopped")
 
 
@@ -68,17 +74,26 @@ class GrpcCall:
     """A running call. The protocol feeds it requests, and the API sees it as a `Stream`.
 
     Requests are decoded only when they are used, because they may then take far more memory.
+    Unless the method is open to all, nothing is decoded before the credentials are checked.
+
+    Attributes:
+        request_bytes_max: The maximum size of a serialized request of this call.
     """
 
     def __init__(
         self,
         dispatcher: CallDispatcher,
         carrier: Carrier,
+        meter: Meter,
         method: Method,
         caller: CallCredentials,
         timeout_s: float | None = None,
     ) -> None:
         self.method = method
+        is_open = method in OPEN_METHODS
+        self.request_bytes_max = LOGIN_BYTES_MAX if is_open else REQUEST_BYTES_MAX
+        self._is_admitted = is_open or caller.is_known
+        self._meter = meter
         self._dispatcher = dispatcher
         self._carrier: Carrier | None = carrier  # until the call is over
         self._caller = caller
@@ -95,8 +110,8 @@ class GrpcCall:
 
     @property
     def is_behind(self) -> bool:
-        """Whether a stream has unconsumed requests, so the client should get backpressure."""
-        return bool(self._requests) and self.method.is_stream
+        """Whether the call is not ready for more input, so the client should get backpressure."""
+        return not self._is_admitted or (bool(self._requests) and self.method.is_stream)
 
     @property
     def buffered_bytes(self) -> int:
@@ -134,6 +149,7 @@ class GrpcCall:
         while not self._requests and not self._has_ended:
             self._changed.clear()
             await self._changed.wait()
+        await self._wait_for_turn()
         if not self._requests or (carrier := self._carrier) is None:
             return None
         raw = self._requests.popleft()
@@ -157,6 +173,8 @@ class GrpcCall:
 
     async def _run(self) -> None:
         try:
+            if not self._is_admitted:
+                await self._admit()
             if self.method.is_stream:
                 await self._dispatcher.api.stream(self.method, self, self._caller)
             else:
@@ -173,9 +191,22 @@ class GrpcCall:
         finally:
             self._finish(STOPPED)  # unless it has a status by now
 
+    async def _admit(self) -> None:
+        await self._dispatcher.api.admit(self._caller)
+        self._is_admitted = True
+        if self._carrier is not None:
+            self._carrier.on_caught_up()
+
+    async def _wait_for_turn(self) -> None:
+        # A client can send all but the last byte of a hundred large requests, and then complete
+        # them at once. Their tasks would decode all of them in one iteration of the event loop.
+        if self._requests and len(self._requests[0]) > CHEAP_BYTES_MAX:
+            await self._meter.turn()
+
     async def _only_request(self) -> Any:
         if not self._has_ended:
             await self._wait_for_end()
+        await self._wait_for_turn()
         if not self._requests or self._carrier is None:
             raise GrpcError(StatusCode.INVALID_ARGUMENT, "the request is missing")
         return self._carrier.decode(self._requests.popleft(), self.method.request)

@@ -1,26 +1,21 @@
 """A connection from an etcd client: its buffers, and its fair share of the event loop.
 
 Parsing HTTP in Python is slow, and one socket read can contain thousands of frames. A connection
-therefore processes its input in time slices of a few steps. If it needs more than one slice, it
-stops reading and joins a run queue, and the whole queue gets one slice of work per iteration of
-the event loop. Clients that flood the port thus only delay each other; without this, they could
-delay the replica's heartbeats and cause an election.
+therefore processes its input in small steps, and checks after each whether its turn is over.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections import deque
 from collections.abc import Callable, Mapping
 from typing import Protocol, cast
 
 from quorate._util.net import set_keepalive
+from quorate._util.scheduling import Meter
 from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import HANDSHAKE_S, Connections, common_name
 from quorate.service.server.etcd.interfaces import CallCredentials
 
-SLICE_STEPS = 64
-"""The work in one time slice. A step is about the work of parsing a small HTTP/2 frame."""
 UNREAD_BYTES_MAX = 64 << 10
 """A connection stops reading when it has buffered more unprocessed input than this."""
 WRITE_BYTES = 64 << 10
@@ -34,10 +29,10 @@ class HttpSession(Protocol):
     def buffered_bytes(self) -> int:
         """The memory used by the session's calls, in bytes."""
 
-    def step(self, received: bytearray) -> int:
+    def step(self, received: bytearray) -> bool:
         """Do a little work, and remove the consumed input from `received`.
 
-        Returns the cost of the work in steps, or 0 if there is nothing to do.
+        Returns whether there was anything to do.
         """
 
     def on_writable(self) -> None:
@@ -50,33 +45,6 @@ class HttpSession(Protocol):
         """Cancel all calls."""
 
 
-class RunQueue:
-    """A round-robin queue of connections that have pending work."""
-
-    def __init__(self) -> None:
-        self._waiting: deque[Callable[[], int]] = deque()
-        self._is_scheduled = False
-
-    def request(self, run_slice: Callable[[], int]) -> None:
-        """Queue a call of `run_slice`, which returns the number of steps that it took."""
-        self._waiting.append(run_slice)
-        self._schedule()
-
-    def _schedule(self) -> None:
-        if self._waiting and not self._is_scheduled:
-            self._is_scheduled = True
-            asyncio.get_running_loop().call_soon(self._serve)
-
-    def _serve(self) -> None:
-        steps = 0
-        try:
-            while self._waiting and steps < SLICE_STEPS:
-                steps += 1 + self._waiting.popleft()()
-        finally:
-            self._is_scheduled = False
-            self._schedule()
-
-
 class Port:
     """The state that all connections to the port share.
 
@@ -85,8 +53,6 @@ class Port:
         knows: Returns whether credentials are valid, or none are needed.
         open_session: Returns the session for a connection, given its first bytes, or None if more
             bytes are needed to detect the HTTP version.
-        authenticated_queue: The run queue of the connections that have logged in.
-        unauthenticated_queue: The run queue of the other connections.
     """
 
     def __init__(
@@ -98,8 +64,6 @@ class Port:
         self.connections = connections
         self.knows = knows
         self.open_session = open_session
-        self.authenticated_queue = RunQueue()
-        self.unauthenticated_queue = RunQueue()
 
 
 class EtcdClientConnection(asyncio.Protocol):
@@ -108,11 +72,13 @@ class EtcdClientConnection(asyncio.Protocol):
     Attributes:
         host: The client's IP address.
         congested: Whether the client has stopped reading.
+        meter: The layer directly above the socket, which gives this connection its turns.
     """
 
     def __init__(self, port: Port) -> None:
         self.host = ""
         self.congested = False
+        self.meter = Meter(port.connections.scheduler)
         self._port = port
         self._connections = port.connections
         self._transport: asyncio.Transport | None = None
@@ -120,7 +86,8 @@ class EtcdClientConnection(asyncio.Protocol):
         self._received = bytearray()
         self._unsent = bytearray()
         self._common_name = ""
-        self._is_authenticated = False
+        self._token = ""  # of the latest call
+        self._token_hash = ""
         self._is_queued = False
         self._is_reading = True
 
@@ -157,7 +124,7 @@ class EtcdClientConnection(asyncio.Protocol):
         if self._is_queued:
             self._update_reading()
         else:
-            self._run_slice()
+            self._run_turn()
 
     def pause_writing(self) -> None:
         self.congested = True
@@ -169,21 +136,18 @@ class EtcdClientConnection(asyncio.Protocol):
         if self._session is not None:
             self._session.on_writable()
 
-    def _run_slice(self) -> int:
+    def _run_turn(self) -> None:
         self._is_queued = False
-        steps = 0
         while self._session is not None and self._is_open and not self.congested:
-            if steps >= SLICE_STEPS:
+            if not self._session.step(self._received):
+                break
+            if self.meter.must_yield():
                 self.wake()
                 break
-            if not (done := self._session.step(self._received)):
-                break
-            steps += done
         self._update_reading()
-        return steps
 
     def _update_reading(self) -> None:
-        must_wait = self.congested or self._is_queued or len(self._received) > UNREAD_BYTES_MAX
+        must_wait = self.congested or len(self._received) > UNREAD_BYTES_MAX
         if self._transport is not None and self._is_open and must_wait == self._is_reading:
             self._is_reading = not must_wait
             if must_wait:
@@ -198,30 +162,30 @@ class EtcdClientConnection(asyncio.Protocol):
     # For the session.
 
     def wake(self) -> None:
-        """Join the run queue, because the session has more work to do."""
+        """Wait for a turn, because the session has more work to do."""
         if not self._is_queued:
             self._is_queued = True
-            port = self._port
-            queue = (
-                port.authenticated_queue if self._is_authenticated else port.unauthenticated_queue
-            )
-            queue.request(self._run_slice)
+            self.meter.defer(self._run_turn)
 
     def identify(self, headers: Mapping[bytes, bytes]) -> CallCredentials:
         """Return the sender of a call with this metadata. Valid credentials log the client in."""
-        token = headers.get(b"token") or headers.get(b"authorization", b"")
-        caller = CallCredentials(
-            token=token.decode("latin-1").removeprefix("Bearer "),
+        header = headers.get(b"token") or headers.get(b"authorization", b"")
+        token = header.decode("latin-1").removeprefix("Bearer ")
+        if token != self._token:  # hashing a token takes longer than parsing a call
+            self._token = token
+            self._token_hash = Principal.of(token=token).token_hash
+        principal = Principal(self._token_hash, self._common_name)
+        is_known = self._port.knows(principal)
+        if is_known and not self.meter.is_authenticated:
+            self._connections.admit(self)
+            self.meter.log_in(principal.account or self)
+        return CallCredentials(
+            token=token,
             common_name=self._common_name,
             requires_leader=headers.get(b"hasleader") == b"true",
             address=self.host,
+            is_known=is_known,
         )
-        if not self._is_authenticated and self._port.knows(
-            Principal.of(token=caller.token, common_name=caller.common_name)
-        ):
-            self._is_authenticated = True
-            self._connections.admit(self)
-        return caller
 
     def count(self, size: int) -> None:
         """Note that the session has taken `size` bytes of memory, so that limits are checked."""
@@ -265,6 +229,7 @@ class EtcdClientConnection(asyncio.Protocol):
         if self._transport is None:
             return 0
         own = len(self._received) + len(self._unsent) + self._transport.get_write_buffer_size()
+        own += self.meter.backlog_bytes
         return own + (0 if self._session is None else self._session.buffered_bytes)
 
     def close(self) -> None:

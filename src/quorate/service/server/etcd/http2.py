@@ -22,12 +22,12 @@ from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.call_dispatch import (
     CALL_BYTES,
     MESSAGE_BYTES,
-    REQUEST_BYTES_MAX,
     STOPPED,
     CallDispatcher,
     GrpcCall,
 )
 from quorate.service.server.etcd.connection import EtcdClientConnection
+from quorate.service.server.etcd.protobuf_scan import check_field_count
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 STREAMS_MAX = 1024
@@ -39,9 +39,8 @@ CONNECTION_WINDOW_BYTES = 4 << 20
 """This window is always reopened, so that a stream that waits does not hold up the others."""
 
 _FRAME_HEADER_BYTES = 9
-_DATA, _HEADERS, _CONTINUATION = 0, 1, 9  # types of frames
+_HEADERS, _CONTINUATION = 1, 9  # types of frames
 _DATA_BYTES_MAX = 16 << 10  # the size of frame that every client accepts
-_STEP_BYTES = 128  # of any frame but DATA, whose content is not looked at
 _METHODS = {method.path.encode(): method for method in Method}
 _RESPONSE_HEADERS = [(b":status", b"200"), (b"content-type", b"application/grpc")]
 _TIMEOUT = re.compile(rb"(\d{1,8})([HMSmun])")
@@ -149,14 +148,14 @@ class GrpcSession:
         """The memory used by the session's calls, in bytes."""
         return sum(stream.buffered_bytes for stream in self._streams.values())
 
-    def step(self, received: bytearray) -> int:
+    def step(self, received: bytearray) -> bool:
         """Pass one request to its call, or else one frame to h2."""
         if self._undelivered:
             stream, request = self._undelivered.popleft()
             stream.deliver(request)
-            return 1
+            return True
         if len(received) < _FRAME_HEADER_BYTES:
-            return 0
+            return False
 
         # h2 checks sizes only after it has buffered a frame, and decompressed a block of headers.
         length = int.from_bytes(received[:3])
@@ -168,7 +167,7 @@ class GrpcSession:
             return self._reject(ErrorCodes.ENHANCE_YOUR_CALM, "sent too many headers")
         end = _FRAME_HEADER_BYTES + length
         if len(received) < end:
-            return 0
+            return False
         self._header_bytes = header_bytes
 
         if not self.frame_limiter.charge(1):
@@ -176,7 +175,7 @@ class GrpcSession:
         data = bytes(received[:end])
         del received[:end]
         self._on_frame(data)
-        return 1 if kind == _DATA else 1 + length // _STEP_BYTES
+        return True
 
     def on_writable(self) -> None:
         """Send the output that has been waiting, as far as the client has room."""
@@ -242,18 +241,19 @@ class GrpcSession:
             stream.finish(error)
         else:
             caller = self.connection.identify(headers)
-            stream.call = GrpcCall(self._dispatcher, stream, method, caller, timeout_s)
+            meter = self.connection.meter
+            stream.begin(GrpcCall(self._dispatcher, stream, meter, method, caller, timeout_s))
 
     def _reopen_window(self) -> None:
         used = CONNECTION_WINDOW_BYTES - self.h2.inbound_flow_control_window
         if used > CONNECTION_WINDOW_BYTES // 2:
             self.h2.increment_flow_control_window(used)
 
-    def _reject(self, code: ErrorCodes, violation: str) -> int:
+    def _reject(self, code: ErrorCodes, violation: str) -> bool:
         self.h2.close_connection(code, f"the client {violation}".encode())
         self.flush()
         self.connection.reject(violation)
-        return 0
+        return False
 
     def _drop(self, stream: _Stream) -> None:
         self._streams.pop(stream.id, None)
@@ -293,13 +293,17 @@ class _Stream:
         self.call: GrpcCall | None = None
         self._session = session
         self._h2 = session.h2
-        self._deframer = Deframer(REQUEST_BYTES_MAX)
+        self._deframer = Deframer()
         self._output = bytearray()
         self._drained = asyncio.Event()
         self._has_sent_headers = False
         self._trailers: list[tuple[bytes, bytes]] = []
 
     # For the session.
+
+    def begin(self, call: GrpcCall) -> None:
+        self.call = call
+        self._deframer = Deframer(call.request_bytes_max)
 
     @property
     def buffered_bytes(self) -> int:
@@ -376,6 +380,7 @@ class _Stream:
 
     def decode(self, raw: bytes, kind: type[Message]) -> Message:
         try:
+            check_field_count(raw, kind.DESCRIPTOR)
             return kind.FromString(raw)
         except (DecodeError, UnicodeDecodeError) as error:
             raise GrpcError(

@@ -16,12 +16,14 @@ class CallCredentials(Redacted, msgspec.Struct, frozen=True):
         common_name: The name in the client's verified certificate, or "".
         requires_leader: Whether the call should fail instead of waiting if there is no leader.
         address: The client's IP address, for the log.
+        is_known: Whether the credentials were valid on this replica when the call began.
     """
 
     token: str = ""
     common_name: str = ""
     requires_leader: bool = False
     address: str = ""
+    is_known: bool = True
 
 
 class Stream(Protocol):
@@ -43,6 +45,9 @@ class Api(Protocol):
     @property
     def version(self) -> str:
         """The etcd version that is reported to clients, such as "3.6.0"."""
+
+    async def admit(self, caller: CallCredentials) -> None:
+        """Raise `GrpcError` unless a caller's credentials are valid, or become valid shortly."""
 
     async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         """Return the response to a request, or raise `GrpcError`."""

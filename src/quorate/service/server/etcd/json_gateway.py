@@ -22,8 +22,6 @@ HEAD_BYTES_MAX = 16 << 10
 """The maximum size of the request line and the headers together."""
 
 _READ_BYTES = 4 << 10  # in one step
-_STEP_CHARACTERS = 32  # significant characters of JSON
-_HEAD_STEPS = 8
 _METHODS = {
     path.replace("/v3/", prefix, 1): method
     for method in Method
@@ -68,31 +66,30 @@ class JsonSession:
         """The memory used by the current call, in bytes."""
         return 0 if self._call is None else self._call.buffered_bytes + self._splitter.buffered
 
-    def step(self, received: bytearray) -> int:
+    def step(self, received: bytearray) -> bool:
         """Pass one request to the call, or handle one event of h11, or give it more input."""
         if self._call is not None and self._call.is_behind:
-            return 0
+            return False
         if self._call is not None and self._undelivered:
             self._call.deliver(self._undelivered.popleft())
-            return 1
+            return True
         try:
             event = self._h11.next_event()
         except h11.RemoteProtocolError as error:
             self._reject(HTTPStatus(error.error_status_hint), "sent invalid HTTP")
-            return 0
+            return False
         match event:
             case h11.Request():
                 self._on_head(event)
-                return _HEAD_STEPS + len(event.headers)
             case h11.Data():
-                return self._on_data(event.data)
+                self._on_data(event.data)
             case h11.EndOfMessage():
                 self._on_end()
             case h11.NEED_DATA if received:
                 self._read(received)
             case _:
-                return 0
-        return 1
+                return False
+        return True
 
     def on_writable(self) -> None:
         """Resume a stream that is waiting for the client to read."""
@@ -158,21 +155,20 @@ class JsonSession:
 
     def _start(self, method: Method, headers: dict[bytes, bytes]) -> None:
         self._has_request = False
-        self._call = GrpcCall(self._dispatcher, self, method, self._connection.identify(headers))
+        caller = self._connection.identify(headers)
+        self._call = GrpcCall(self._dispatcher, self, self._connection.meter, method, caller)
+        self._splitter = json_messages.Splitter(self._call.request_bytes_max)
         if self._h11.they_are_waiting_for_100_continue:
             self._send(h11.InformationalResponse(status_code=HTTPStatus.CONTINUE, headers=[]))
 
-    def _on_data(self, data: bytes) -> int:
+    def _on_data(self, data: bytes) -> None:
         if self._call is None:
-            return 1
-        splitter = self._splitter
-        scanned_before = splitter.scanned
+            return
         try:
-            self._undelivered.extend(splitter.feed(data))
+            self._undelivered.extend(self._splitter.feed(data))
         except GrpcError as error:
             self._call.fail(error)
         self._has_request |= bool(self._undelivered)
-        return 1 + (splitter.scanned - scanned_before) // _STEP_CHARACTERS
 
     def _on_end(self) -> None:
         if (call := self._call) is None:

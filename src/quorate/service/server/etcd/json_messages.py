@@ -15,8 +15,6 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX
 
-OBJECT_BYTES_MAX = REQUEST_BYTES_MAX * 3 // 2
-"""Keys and values are a third longer in base64."""
 PUNCTUATION_MAX = 16_384
 """The maximum number of brackets and commas in a request. Decoding blocks the event loop."""
 DEPTH_MAX = 100
@@ -33,12 +31,13 @@ class Splitter:
 
     The requests of a stream follow each other without a separator, and may arrive in any pieces.
 
-    Attributes:
-        scanned: The number of significant characters scanned so far, as a measure of work.
+    Args:
+        request_bytes_max: The limit for a request as protobuf. As JSON it may be half as large
+            again, because keys and values are a third longer in base64.
     """
 
-    def __init__(self) -> None:
-        self.scanned = 0
+    def __init__(self, request_bytes_max: int = REQUEST_BYTES_MAX) -> None:
+        self._bytes_max = request_bytes_max * 3 // 2
         self._buffer = bytearray()
         self._position = 0
         self._depth = 0
@@ -59,10 +58,10 @@ class Splitter:
             del self._buffer[: self._position]
             self._position = 0
             self._punctuation = 0
-        if len(self._buffer) > OBJECT_BYTES_MAX:
+        if len(self._buffer) > self._bytes_max:
             raise GrpcError(
                 StatusCode.RESOURCE_EXHAUSTED,
-                f"request is too large (limit {OBJECT_BYTES_MAX} bytes)",
+                f"request is too large (limit {self._bytes_max} bytes)",
             )
         return objects
 
@@ -76,7 +75,6 @@ class Splitter:
 
     def _find_end(self) -> bool:
         while match := _SIGNIFICANT.search(self._buffer, self._position):
-            self.scanned += 1
             self._position = match.end()
             character = match[0]
             if character == b"\\":

@@ -8,6 +8,7 @@ whose lease is still valid, kept working.
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
 
 from quorate.service.api import messages
@@ -186,21 +187,30 @@ class _WriteSet:
 
     def __init__(self, branch: list[schema.RequestOp]) -> None:
         self.puts: set[bytes] = set()
-        self.deletes: list[tuple[bytes, bytes]] = []
+        self._bounds: list[bytes] = []  # the starts and ends of disjoint deleted ranges, in order
         for operation in branch:
             if operation.HasField("request_delete_range"):
                 delete = operation.request_delete_range
-                self.deletes.append((delete.key, delete.range_end or delete.key + b"\0"))
+                self._add_delete(delete.key, delete.range_end or delete.key + b"\0")
         for operation in branch:
             if operation.HasField("request_txn"):
                 success = _WriteSet(operation.request_txn.success)
                 failure = _WriteSet(operation.request_txn.failure)
                 self._add_puts(success.puts | failure.puts)
-                self.deletes += success.deletes + failure.deletes
+                bounds = success._bounds + failure._bounds
+                for start, end in zip(bounds[::2], bounds[1::2], strict=True):
+                    self._add_delete(start, end)
         self._add_puts(each.request_put.key for each in branch if each.HasField("request_put"))
+
+    def _add_delete(self, start: bytes, end: bytes) -> None:
+        """Merge a range into the others, so that checking a put does not visit each of them."""
+        if start < end:
+            low = bisect_left(self._bounds, start)
+            high = bisect_right(self._bounds, end)
+            self._bounds[low:high] = [start] * (low % 2 == 0) + [end] * (high % 2 == 0)
 
     def _add_puts(self, keys: Iterable[bytes]) -> None:
         for key in keys:
-            if key in self.puts or any(start <= key < end for start, end in self.deletes):
+            if key in self.puts or bisect_right(self._bounds, key) % 2:
                 raise EtcdError.DUPLICATE_KEY.error()
             self.puts.add(key)

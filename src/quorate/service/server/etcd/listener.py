@@ -61,8 +61,9 @@ class EtcdListener:
         """Return the protocol for a new connection."""
         connection = EtcdClientConnection(self._port)
         if self._tls is None:
-            return connection
-        return self._tls.secure_http_client(connection, self._port.connections.warn)
+            return connection.meter.wrap(connection)
+        warn = self._port.connections.warn
+        return connection.meter.wrap(self._tls.secure_http_client(connection, warn))
 
     def _open_session(
         self, connection: EtcdClientConnection, received: bytearray

@@ -18,6 +18,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.msgpack_scan import TooManyElements, scan
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
@@ -27,8 +28,14 @@ from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
 from quorate.service.api import messages
-from quorate.service.api.errors import TlsError, Unavailable
-from quorate.service.api.pbft.credentials import Responses, node_credentials, replica_group
+from quorate.service.api.errors import Code, TlsError, Unavailable
+from quorate.service.api.pbft.credentials import (
+    REQUESTS_MAX,
+    UNAUTHENTICATED_OPERATION_BYTES_MAX,
+    Responses,
+    node_credentials,
+    replica_group,
+)
 from quorate.service.api.pbft.reads import shows_revision, with_revision
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
@@ -43,10 +50,13 @@ from quorate.service.config import Members
 
 OPERATION_BYTES = 1 << 20
 """The size at which an operation takes no more requests."""
+LOGIN_CHECK = messages.Query(0, [])
+"""A request whose response shows whether the token is valid. No other query has the id 0."""
 POLL_S = 0.002
 IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
+_LIST_BYTES = 3  # the header of a list of requests
 _responses = msgspec.msgpack.Decoder(Responses)
 _read_responses = msgspec.msgpack.Decoder(list[messages.ReadResponse])
 
@@ -82,6 +92,8 @@ class QuorumConnection:
         self._identity = identity
         self.group = replica_group(members)
         self._unsent: deque[Any] = deque()
+        self._is_authenticated = False  # whether the latest response has accepted the token
+        self._is_checking_login = False
         self._queries: list[messages.Query] = []  # of the operation in flight, if it is read-only
         self._submitted_at: float | None = None  # of the operation that is in flight
         cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
@@ -172,14 +184,40 @@ class QuorumConnection:
         if not self.lost.is_set():
             asyncio.get_running_loop().call_later(IDLE_S, self._abort_if_idle, operation)
 
+    def _take_requests(self) -> list[tuple[Any, bytes]]:
+        """Remove the requests for the next operation from the queue, and encode them."""
+        taken: list[tuple[Any, bytes]] = []
+        size = _LIST_BYTES
+        elements = 1  # an upper bound
+        while self._unsent and size < OPERATION_BYTES and len(taken) < REQUESTS_MAX:
+            encoded = messages.encode_body(self._unsent[0])
+            size += len(encoded)
+            if not self._is_authenticated and size > UNAUTHENTICATED_OPERATION_BYTES_MAX:
+                break
+            try:
+                elements += _elements_in(encoded, messages.ELEMENTS_MAX - elements)
+            except TooManyElements:
+                if taken:
+                    break
+                # The replicas would drop this request without a response.
+                error = messages.too_many_operations("request")
+                response = messages.ErrorResponse.of(self._unsent.popleft(), error)
+                asyncio.get_running_loop().call_soon(self.watches.on_response, response)
+                size = _LIST_BYTES
+            else:
+                taken.append((self._unsent.popleft(), encoded))
+        return taken
+
     def _submit(self) -> None:
-        requests = []
-        encoded = []
-        size = 0
-        while self._unsent and size < OPERATION_BYTES:
-            requests.append(self._unsent.popleft())
-            encoded.append(msgspec.Raw(messages.encode_body(requests[-1])))
-            size += len(encoded[-1])
+        taken = self._take_requests()
+        # Replicas drop a large operation if its token is invalid. So that the caller gets
+        # Unauthenticated and not a timeout, a small operation goes first.
+        self._is_checking_login = not taken
+        if not taken and not self._unsent:
+            return
+        taken = taken or [(LOGIN_CHECK, messages.encode_body(LOGIN_CHECK))]
+        requests = [request for request, _ in taken]
+        encoded = [msgspec.Raw(body) for _, body in taken]
         # Reads take the read-only fast path, unless the batch must be ordered anyway for a write.
         read_only = all(type(request) is messages.Query for request in requests)
         self._queries = requests if read_only else []
@@ -205,10 +243,22 @@ class QuorumConnection:
 
     def _pass_on(self, responses: Responses) -> None:
         self._submitted_at = None
+        errors = [each for each in responses if type(each) is messages.ErrorResponse]
+        denial = next((each for each in errors if each.code is Code.UNAUTHENTICATED), None)
+        self._is_authenticated = denial is None
+        if self._is_checking_login:
+            responses = []
+            if denial is not None:
+                responses.append(messages.ErrorResponse.of(self._unsent.popleft(), denial.error()))
         for response in responses:
             self.watches.on_response(response)
         if self._unsent and not self.is_busy:  # the receiver may have submitted them
             self._submit()
+
+
+def _elements_in(encoded: bytes, elements_max: int) -> int:
+    """An upper bound for the elements of a request. Raises TooManyElements above the limit."""
+    return len(encoded) if len(encoded) <= elements_max else scan(encoded, elements_max).elements
 
 
 class PbftConnector(Connector):

@@ -1,0 +1,400 @@
+"""Shares the time of a server's event loop among its client connections.
+
+A replica sends heartbeats, renews leases and serves clients in one thread. One read from a socket
+can contain tens of thousands of requests, and a thousand sockets can be readable at once. If all of
+that were handled as it arrived, the followers would miss the leader's heartbeats and start an
+election, and lock holders could not renew their leases in time.
+
+So each client connection has a `Meter` directly above its socket, below TLS, which passes input on
+only during the connection's turn. A connection that has to wait stops reading, so TCP slows its
+client down. The `Scheduler` hands out the turns:
+
+- Clients get one time slice per iteration of the event loop. Timers and peers run in between.
+- Turns go round-robin by account, so opening more connections gains nothing. The account of an
+  authenticated connection is its credential, and that of any other is its IP address.
+- An account that sends expensive requests waits in proportion to their cost.
+- Unauthenticated connections together get a fixed share of the processor time.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections import deque
+from collections.abc import Callable, Hashable
+from typing import Any, cast
+from weakref import WeakValueDictionary
+
+SLICE_S = 0.005
+"""The time for all authenticated connections in one iteration, and again for all others. A step
+that has begun is completed, so each protocol must also bound the work for one request."""
+TURNS_MAX = 256
+"""The number of turns after which a slice ends, however short they were."""
+UNAUTHENTICATED_SHARE = 0.1
+"""The share of one core for TLS handshakes, failed logins and all else before a login."""
+UNAUTHENTICATED_BURST_S = 0.05
+"""The processor time that unauthenticated connections may use at once, after a quiet period."""
+EXPENSIVE_SHARE = 0.25
+"""The share of one core for the expensive requests of one account."""
+EXPENSIVE_BURST_S = 0.01
+CHUNK_BYTES = 64 << 10
+UNAUTHENTICATED_CHUNK_BYTES = 4 << 10
+"""The amount of input that is passed on in one step."""
+UNAUTHENTICATED_BACKLOG_BYTES = 16 << 20
+"""The input that may wait for unauthenticated connections, in addition to one chunk for each."""
+LOGIN_TURNS = 4
+"""The number of turns in which an ordinary client completes its handshakes and logs in."""
+
+
+class _Stopwatch:
+    """Measures this thread's processor time, which excludes the time taken by other processes."""
+
+    def __init__(self) -> None:
+        self._started_s = time.monotonic()
+        self._started_cpu_s = time.thread_time()
+
+    def read_s(self) -> float:
+        # On a simulated host, the monotonic clock stands still while code runs. Taking the minimum
+        # keeps the real processor's speed out of simulations, which must be reproducible.
+        return min(time.thread_time() - self._started_cpu_s, time.monotonic() - self._started_s)
+
+
+class _TimeBudget:
+    """A token bucket that limits work to a share of the elapsed time."""
+
+    def __init__(self, share: float, burst_s: float) -> None:
+        self._share = share
+        self._burst_s = burst_s
+        self.available_at = -math.inf  # on the monotonic clock
+
+    def charge(self, cost_s: float) -> None:
+        """Use up processor time, or return it if `cost_s` is negative."""
+        earliest = time.monotonic() - self._burst_s / self._share
+        self.available_at = max(self.available_at, earliest) + cost_s / self._share
+
+
+class _Account:
+    """The connections that take turns as one."""
+
+    def __init__(self, budget: _TimeBudget) -> None:
+        self.budget = budget
+        self.waiting: deque[Meter] = deque()
+
+
+class _RunQueue:
+    """The accounts that wait for a turn. Without a common `budget`, each has its own."""
+
+    def __init__(self, budget: _TimeBudget | None) -> None:
+        self.used_s = 0.0  # of the current slice
+        self.is_scheduled = False
+        self._budget = budget
+        self._accounts: WeakValueDictionary[Hashable, _Account] = WeakValueDictionary()
+        self._ready: deque[_Account] = deque()
+
+    def account(self, name: Hashable) -> _Account:
+        budget = self._budget or _TimeBudget(EXPENSIVE_SHARE, EXPENSIVE_BURST_S)
+        return self._accounts.setdefault(name, _Account(budget))
+
+    def add(self, account: _Account, meter: Meter, *, is_urgent: bool) -> None:
+        add: Any = deque.appendleft if is_urgent else deque.append
+        if not account.waiting:
+            add(self._ready, account)
+        add(account.waiting, meter)
+        self._schedule()
+
+    def _schedule(self) -> None:
+        if self._ready and not self.is_scheduled:
+            self.is_scheduled = True
+            loop = asyncio.get_running_loop()
+            if (delay_s := self._delay_s()) > 0:
+                # A successful login may return time to the budget, so look again soon.
+                loop.call_later(min(delay_s, 4 * SLICE_S), self._serve)
+            else:
+                loop.call_soon(self._serve)
+
+    def _delay_s(self) -> float:
+        return 0.0 if self._budget is None else self._budget.available_at - time.monotonic()
+
+    def _serve(self) -> None:
+        self.used_s = 0.0
+        try:
+            for _ in range(TURNS_MAX):
+                if not self._ready or self.used_s >= SLICE_S or self._delay_s() > 0:
+                    break
+                self._serve_account(self._ready.popleft())
+        finally:
+            self.is_scheduled = False
+            self._schedule()
+
+    def _serve_account(self, account: _Account) -> None:
+        if (delay_s := account.budget.available_at - time.monotonic()) > 0:
+            asyncio.get_running_loop().call_later(max(delay_s, 0.001), self._resume, account)
+            return
+        meter = account.waiting.popleft()
+        if account.waiting:
+            self._ready.append(account)
+        meter.run_turn()
+
+    def _resume(self, account: _Account) -> None:
+        self._ready.append(account)
+        self._schedule()
+
+
+class Scheduler:
+    """Hands out turns to the client connections on all ports of one server.
+
+    Attributes:
+        backlog_bytes: The input of unauthenticated connections that is waiting for a turn.
+    """
+
+    def __init__(self) -> None:
+        budget = _TimeBudget(UNAUTHENTICATED_SHARE, UNAUTHENTICATED_BURST_S)
+        self.unauthenticated = _RunQueue(budget)
+        self.authenticated = _RunQueue(None)
+        self.backlog_bytes = 0
+
+
+class Meter(asyncio.Protocol, asyncio.Transport):
+    """Passes the input of one connection on during its turns, and charges the time to its account.
+
+    It is the protocol of the socket, and the transport of the protocol given to `wrap`. A protocol
+    that finds many requests in one chunk checks `must_yield` between them, and calls `defer`.
+
+    Attributes:
+        is_authenticated: Whether `log_in` has been called.
+    """
+
+    def __init__(self, scheduler: Scheduler) -> None:
+        self.is_authenticated = False
+        self._scheduler = scheduler
+        self._queue = scheduler.unauthenticated
+        self._account = self._queue.account("")
+        self._below: asyncio.Transport | None = None
+        self._backlog = b""
+        self._counted_bytes = 0  # this connection's part of the scheduler's `backlog_bytes`
+        self._deferred: deque[Callable[[], object]] = deque()
+        self._turn_ends_at = math.inf
+        self._turns = 0
+        self._login_cost_s = 0.0
+        self._is_exempt = False
+        self._is_waiting = False
+        self._is_paused = False  # by the protocol above
+        self._is_reading = True
+
+    def wrap(self, protocol: asyncio.BaseProtocol) -> asyncio.Protocol:
+        """Return the protocol for the socket, which passes its input on to `protocol`."""
+        self.set_protocol(protocol)
+        return self
+
+    # For the protocol that interprets the input.
+
+    @property
+    def backlog_bytes(self) -> int:
+        """The amount of input that is waiting for a turn."""
+        return len(self._backlog)
+
+    def log_in(self, account: Hashable) -> None:
+        """Move the connection to the account of its credential."""
+        if not self.is_authenticated:
+            # After a failover, thousands of clients reconnect at once, each with a TLS handshake.
+            # Returning the cost of a successful login keeps them from being limited as a flood.
+            self._account.budget.charge(-self._login_cost_s)
+            self.is_authenticated = True
+            self._queue = self._scheduler.authenticated
+            self._account = self._queue.account(account)
+
+    def exempt(self) -> None:
+        """Pass all further input on at once, because the connection is from another replica."""
+        self.log_in(self)
+        self._is_exempt = True
+
+    def must_yield(self) -> bool:
+        """Whether the current turn is over."""
+        return time.monotonic() >= self._turn_ends_at
+
+    def defer(self, work: Callable[[], object]) -> None:
+        """Call `work` in a later turn, before any further input is passed on."""
+        self._deferred.append(work)
+        if self._turn_ends_at == math.inf:
+            self._wait()
+        else:
+            self._turn_ends_at = -math.inf
+
+    def charge(self, cost_s: float) -> None:
+        """Charge the processor time of an expensive request, which delays the account's turns."""
+        budget = self._account.budget
+        budget.charge(cost_s)
+        if self._turn_ends_at != math.inf and budget.available_at > time.monotonic():
+            self._turn_ends_at = -math.inf
+
+    async def turn(self) -> None:
+        """Wait for a turn. The calling task is charged for its work until it next suspends."""
+        loop = asyncio.get_running_loop()
+        granted = loop.create_future()
+        stopwatches: list[_Stopwatch] = []
+
+        def grant() -> None:
+            if not granted.done():
+                # The event loop runs callbacks in order, so these two enclose the task's next step.
+                loop.call_soon(lambda: stopwatches.append(_Stopwatch()))
+                granted.set_result(None)
+                loop.call_soon(lambda: self.charge(stopwatches[0].read_s()))
+                self._queue.used_s = SLICE_S
+                self._turn_ends_at = -math.inf
+
+        self.defer(grant)
+        await granted
+
+    # Turns.
+
+    def run_turn(self) -> None:
+        """Do deferred work and pass input on, until the turn is over."""
+        queue = self._queue
+        started_s = time.monotonic()
+        stopwatch = None if self.is_authenticated else _Stopwatch()
+        self._is_waiting = False
+        self._turn_ends_at = started_s + SLICE_S - queue.used_s
+        try:
+            while self._step() and self._has_work() and not self.must_yield():
+                pass
+        except BaseException:
+            self.abort()  # as the event loop does if a protocol raises
+            raise
+        finally:
+            self._turn_ends_at = math.inf
+            queue.used_s += time.monotonic() - started_s
+            if stopwatch is not None and not self.is_authenticated:
+                cost_s = stopwatch.read_s()
+                self._account.budget.charge(cost_s)
+                self._login_cost_s += cost_s
+                self._turns += 1
+        if self._has_work():
+            self._wait()
+        elif self._counted_bytes or self._backlog or not self._is_reading:
+            self._update_reading()
+
+    def _has_work(self) -> bool:
+        return bool(self._deferred or (self._backlog and not self._is_paused))
+
+    def _step(self) -> bool:
+        if self._deferred:
+            self._deferred.popleft()()
+        elif self._below is None or self._below.is_closing():
+            self._backlog = b""
+        elif self._backlog and not self._is_paused:
+            size = CHUNK_BYTES if self.is_authenticated else UNAUTHENTICATED_CHUNK_BYTES
+            chunk = self._backlog[:size]
+            self._backlog = self._backlog[size:]
+            self._protocol.data_received(chunk)
+        else:
+            return False
+        return True
+
+    def _wait(self) -> None:
+        if not self._is_waiting:
+            self._is_waiting = True
+            # Logins that have begun are completed before new ones begin. Otherwise, in a storm of
+            # connections, every client would get through its first step and then time out.
+            is_logging_in = not self.is_authenticated and 0 < self._turns < LOGIN_TURNS
+            self._queue.add(self._account, self, is_urgent=is_logging_in)
+        self._update_reading()
+
+    def _update_reading(self) -> None:
+        counted_bytes = 0 if self.is_authenticated else len(self._backlog)
+        has_grown = counted_bytes > max(self._counted_bytes, UNAUTHENTICATED_CHUNK_BYTES)
+        self._scheduler.backlog_bytes += counted_bytes - self._counted_bytes
+        self._counted_bytes = counted_bytes
+        if self._below is None or self._below.is_closing():
+            return
+        if has_grown and self._scheduler.backlog_bytes > UNAUTHENTICATED_BACKLOG_BYTES:
+            self.abort()
+        elif self._is_reading != (may_read := not (self._is_waiting or self._is_paused)):
+            self._is_reading = may_read
+            if may_read:
+                self._below.resume_reading()
+            else:
+                self._below.pause_reading()
+
+    # Events of the socket.
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._below = self._socket = cast("asyncio.Transport", transport)
+        self.write = self._socket.write  # type: ignore[method-assign]
+        self.is_closing = self._socket.is_closing  # type: ignore[method-assign]
+        if not self.is_authenticated:
+            peer = transport.get_extra_info("peername")
+            self._account = self._queue.account(peer[0] if isinstance(peer, tuple) else "")
+        self._protocol.connection_made(self)
+
+    def data_received(self, data: bytes) -> None:
+        if self._is_exempt and not self._backlog:
+            self._socket.set_protocol(self._protocol)
+            return self._protocol.data_received(data)
+        queue = self._queue
+        started_s = time.monotonic()
+        must_wait = self._is_waiting or queue.is_scheduled or queue.used_s >= SLICE_S
+        if must_wait or self._account.budget.available_at > started_s:
+            self._backlog += data
+            self._wait()
+        elif self._backlog or not self.is_authenticated or len(data) > CHUNK_BYTES:
+            self._backlog += data
+            self.run_turn()
+        else:  # the usual case, which is `run_turn` with a single step
+            self._turn_ends_at = started_s + SLICE_S - queue.used_s
+            try:
+                self._protocol.data_received(data)
+            finally:
+                self._turn_ends_at = math.inf
+                queue.used_s += time.monotonic() - started_s
+            if self._deferred:
+                self._wait()
+
+    def connection_lost(self, error: Exception | None) -> None:
+        self._below = None
+        self._backlog = b""
+        self._update_reading()
+        if self._is_waiting and self in self._account.waiting and len(self._account.waiting) > 1:
+            # Otherwise a flood of connections would pile up closed ones faster than they get turns.
+            self._account.waiting.remove(self)
+            self._is_waiting = False
+        self._deferred.clear()
+        self._protocol.connection_lost(error)
+
+    def pause_writing(self) -> None:
+        self._protocol.pause_writing()
+
+    def resume_writing(self) -> None:
+        self._protocol.resume_writing()
+
+    # Calls of the protocol above.
+
+    def close(self) -> None:
+        self._socket.close()
+
+    def abort(self) -> None:
+        if self._below is not None:
+            self._below.abort()
+
+    def pause_reading(self) -> None:
+        self._is_paused = True
+        self._update_reading()
+
+    def resume_reading(self) -> None:
+        self._is_paused = False
+        if self._backlog and self._turn_ends_at == math.inf:
+            self._wait()
+        else:
+            self._update_reading()
+
+    def get_write_buffer_size(self) -> int:
+        return self._socket.get_write_buffer_size()
+
+    def get_protocol(self) -> asyncio.BaseProtocol:
+        return self._protocol
+
+    def set_protocol(self, protocol: asyncio.BaseProtocol) -> None:
+        self._protocol = cast("asyncio.Protocol", protocol)
+
+    def get_extra_info(self, name: str, default: Any = None) -> Any:
+        return self if name == "meter" else self._socket.get_extra_info(name, default)
