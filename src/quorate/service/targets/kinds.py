@@ -28,9 +28,9 @@ from quorate.service.targets.paxos import PaxosCluster
 from quorate.service.targets.pbft import PbftCluster
 from quorate.service.targets.postgres import PostgresDatabase
 
-URL_SCHEMES: dict[re.Pattern[str], Callable[[str, str | None], StoreTarget]] = {
-    re.compile("etcd://"): EtcdCluster,
-    POSTGRES_SCHEME: PostgresDatabase,
+URL_SCHEMES: dict[str, Callable[[str, str | None], StoreTarget]] = {
+    "etcd://": EtcdCluster,
+    POSTGRES_SCHEME.pattern: PostgresDatabase,
 }
 """The stores that Quorate's replicas do not serve. Each constructor takes the URL, and the absolute
 path of the file that contained it or None."""
@@ -64,7 +64,7 @@ def find_target(where: Where | Members) -> StoreTarget:
 
 def _from_url(text: str | None, file: str | None) -> StoreTarget | None:
     for scheme, kind in URL_SCHEMES.items():
-        if text is not None and scheme.match(text):
+        if text is not None and re.match(scheme, text):
             return kind(text, file)
     return None
 
