@@ -41,6 +41,10 @@ log = logging.getLogger("quorate")
 # The database's default may be a stricter level. Concurrent appends would then fail with
 # serialization errors, and a reader that had waited for `quorate_reclaim` would see empty tables.
 _BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED"
+# A statement takes its snapshot before the function that it calls has locked any table. If a read
+# began while `quorate_reclaim` was rewriting the tables, it would wait, and then see none of the
+# new rows: the store would seem to be missing. So the waiting is done by an earlier statement.
+_BEGIN_READ = f"{_BEGIN};LOCK quorate_head IN ACCESS SHARE MODE"
 _ROW_HEADER = struct.Struct(">qqi")
 _decode_tail = msgspec.json.Decoder(tuple[Head, str]).decode
 
@@ -85,13 +89,14 @@ class SqlTable(LogTable):
             statements = [_BEGIN, *statements, "COMMIT"]
         read = f"SELECT quorate_read({self._store}, {_number(after)})"
         try:
-            results = await self.connection.execute(";".join((*statements, _BEGIN, read, "COMMIT")))
+            request = ";".join((*statements, _BEGIN_READ, read, "COMMIT"))
+            results = await self.connection.execute(request)
         except StatementFailed as error:
             is_before_commit = error.completed < len(statements) - 1
             if append is not None and is_before_commit and error.sqlstate in _FROM_EXECUTION:
                 raise AppendFailed(self._explain(error)) from None
             raise self._explain(error) from None
-        appended = 0 if append is None else int(results[-5].get_value(0, 0) or 0)
+        appended = 0 if append is None else int(results[len(statements) - 2].get_value(0, 0) or 0)
         if (found := results[-2].get_value(0, 0)) is None:
             return Tail(None, [])
         head, packed = _decode_tail(found)
