@@ -44,6 +44,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.connection_string": {"service.addresses", "service.config"},
     "service.etcd_url": {"service.addresses"},
     "service.postgres_url": set(),
+    "service.trust": {"service.config"},
     "service.location": {*CONFIG, "service.api.auth_tokens"},
     "service.api": {"service.config"},
     "service.api.pbft": {*API, *CORE},
@@ -83,7 +84,9 @@ MAY_IMPORT: dict[str, set[str]] = {
     },
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
-    "service.server": {*API, *CORE, "service.etcd", "service.store", "service.replication"},
+    "service.server": {
+        *API, *CORE, "service.etcd", "service.store", "service.replication", "service.trust",
+    },
     # The front end reaches the leader as a native client does.
     "service.server.etcd": {
         *API, *CORE, "service.client.rpc", "service.etcd", "service.replication", "service.server",
