@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
     from quorate.service.api.errors import Overloaded as Overloaded
     from quorate.service.api.errors import PermissionDenied as PermissionDenied
+    from quorate.service.api.errors import QuotaExceeded as QuotaExceeded
     from quorate.service.api.errors import RequestFailed as RequestFailed
     from quorate.service.api.errors import ResultTruncated as ResultTruncated
     from quorate.service.api.errors import ServiceError as ServiceError
@@ -132,6 +133,7 @@ _EXPORTS = {
         "OutcomeUnknown",
         "Overloaded",
         "PermissionDenied",
+        "QuotaExceeded",
         "RequestFailed",
         "ResultTruncated",
         "ServiceError",

@@ -36,11 +36,11 @@ async def back_up_pbft(
 ) -> BackupInfo:
     """Fetch and verify the store, and write it to `file`. See `StoreTarget.backup`."""
     cluster, tree = await copy_store(connector, timeout_s, on_progress)
-    header = state_tree.header_of(tree)
+    header, chunks = state_tree.snapshot_of(tree)
     info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
     with write_backup(file, info) as writer:
         writer.add(encode(header))
-        for chunk in state_tree.chunks_of(tree):
+        for chunk in chunks:
             writer.add(encode(chunk))
     return info
 

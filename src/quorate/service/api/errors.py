@@ -6,6 +6,7 @@ ServiceError
             WritesLost
         Overloaded
         StoreFull
+            QuotaExceeded
         Unsupported
         InvalidArgument
         IncompatibleVersion
@@ -70,6 +71,7 @@ class Code(enum.IntEnum):
         FOREIGN_TOKEN: The fence belongs to another store than the one that issued the token.
         STORE_RETIRED: The store was retired when its data moved to another one.
         WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
+        QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached its quota.
     """
 
     NOT_LEADER = 1
@@ -103,6 +105,7 @@ class Code(enum.IntEnum):
     FOREIGN_TOKEN = 29
     STORE_RETIRED = 30
     WRITES_LOST = 31
+    QUOTA_EXCEEDED = 40
 
 
 class ServiceError(QuorateError):
@@ -172,6 +175,12 @@ class StoreFull(RequestFailed):
     """The store or its disk is full. Retrying helps only after space has been freed."""
 
     code = Code.STORE_FULL
+
+
+class QuotaExceeded(StoreFull):
+    """This user has reached its quota. It can still delete keys, release locks and renew leases."""
+
+    code = Code.QUOTA_EXCEEDED
 
 
 class Unsupported(RequestFailed, UsageError):
@@ -335,6 +344,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         WritesLost,
         Overloaded,
         StoreFull,
+        QuotaExceeded,
         Unsupported,
         InvalidArgument,
         IncompatibleVersion,
@@ -353,6 +363,10 @@ _CLASSES: dict[Code, type[ServiceError]] = {
 }
 _MESSAGES = {
     Code.STORE_FULL: "the store is full; delete keys, or raise the quota with `quorate limits`",
+    Code.QUOTA_EXCEEDED: (
+        "the user has reached its quota; delete keys and close unused leases, watches and clients, "
+        "or ask an administrator to check `quorate user usage` and run `quorate role quota`"
+    ),
     Code.ABANDONED: "the write was abandoned before it was applied",
     Code.COMPACTED: "the requested revision has been compacted; read a newer revision",
     Code.FUTURE_REVISION: "the requested revision is newer than the store's current revision",

@@ -40,6 +40,9 @@ largest operation, a Put, has 12."""
 LEASE_MS_MAX = 3650 * 86_400_000
 LEASE_ID_MAX = (1 << 63) - 1
 LISTED_LEASES_MAX = 100_000
+LISTED_PAGE_MAX = 2_000
+LISTED_KEY_BYTES = 200
+"""The length at which a key is cut off in a list of leases."""
 EXPIRES_MAX = 1 << 36
 QUOTA_BYTES_MAX = 1 << 50
 HISTORY_CHANGES_MAX = 250_000
@@ -370,7 +373,16 @@ class AdoptRootToken(StrictStruct, frozen=True, tag=36):
     hash: str
 
 
-UserCommand = SetUser | RemoveUser | SetRole | RemoveRole | AddToken | RevokeToken | AdoptRootToken
+class SetQuota(StrictStruct, frozen=True, tag=37):
+    """Set the quota of each user who has a role; None for the default. SetRole keeps the quota."""
+
+    role: str
+    quota_bytes: int | None
+
+
+UserCommand = (
+    SetUser | RemoveUser | SetRole | RemoveRole | SetQuota | AddToken | RevokeToken | AdoptRootToken
+)
 
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
@@ -429,6 +441,9 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_role(command.role)
         case RemoveRole():
             _validate_role(users.Role(command.name))
+        case SetQuota():
+            _validate_role(users.Role(command.role))
+            _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
         case AddToken():
             _validate_token(command)
 
@@ -613,7 +628,21 @@ class ListLeases(msgspec.Struct, frozen=True, array_like=True, tag=6, gc=False):
     """The ids of all leases, in order of expiry. Fails if there are over LISTED_LEASES_MAX."""
 
 
-Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases
+class ListUsage(msgspec.Struct, frozen=True, array_like=True, tag=7, gc=False):
+    """The Usage of the first LISTED_PAGE_MAX users whose names sort after `after`."""
+
+    after: str | None = None
+
+
+class DescribeLeases(msgspec.Struct, frozen=True, array_like=True, tag=8, gc=False):
+    """The LeaseInfo of the first LISTED_PAGE_MAX leases whose ids are greater than `after`. With
+    `user`, only that user's leases are listed."""
+
+    user: str | None = None
+    after: int | None = None
+
+
+Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases | ListUsage | DescribeLeases
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):

@@ -78,6 +78,55 @@ class Identity(msgspec.Struct, frozen=True, array_like=True):
     lock: tuple[str, ...] = ()
 
 
+class Usage(msgspec.Struct, frozen=True, array_like=True):
+    """The memory that each replica keeps for one user.
+
+    Created by the store; see `AsyncUsers.usage`.
+
+    Attributes:
+        user: The user's name; "" for everything that belongs to no user.
+        used_bytes: What counts towards the quota: keys, leases, and sessions beyond 2 MiB.
+        quota_bytes: The user's quota. None if only the store's quota applies, as for
+            administrators and for users who have been removed.
+        key_bytes: The memory for the keys that the user was the last to write.
+        lease_bytes: The memory for the user's leases.
+        session_bytes: The memory for the user's sessions and their results.
+        is_removed: Whether the user has been removed, and has left keys or leases behind.
+    """
+
+    user: str
+    used_bytes: int
+    quota_bytes: int | None
+    key_bytes: int
+    lease_bytes: int
+    session_bytes: int
+    is_removed: bool = False
+
+
+class LeaseInfo(msgspec.Struct, frozen=True, array_like=True):
+    """A lease, as administrators see it.
+
+    Created by the store; see `AsyncUsers.leases`.
+
+    Attributes:
+        id: The id of the lease.
+        user: The user who was granted the lease; "" if authentication is disabled.
+        ttl: How long the lease lasts after each renewal, in seconds.
+        remaining: The seconds that were left at the store's latest write or tick.
+        keys: The number of keys that are attached to the lease.
+        first_key: The first of those keys, cut off after 200 bytes; b"" if there is none.
+        is_reserved: Whether the lease belongs to a lock, a group or a job.
+    """
+
+    id: int
+    user: str
+    ttl: float
+    remaining: float
+    keys: int
+    first_key: bytes
+    is_reserved: bool
+
+
 class Directory(msgspec.Struct, frozen=True, array_like=True):
     """All users, roles and tokens."""
 

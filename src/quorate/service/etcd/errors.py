@@ -60,6 +60,10 @@ class EtcdError(enum.Enum):
         StatusCode.RESOURCE_EXHAUSTED,
         "quorate: the request affects too many keys or leases; split it into smaller requests",
     )
+    QUOTA_EXCEEDED = (
+        StatusCode.RESOURCE_EXHAUSTED,
+        "quorate: the user has reached its quota; see `quorate user usage`",
+    )
     RESPONSE_TOO_LARGE = (
         StatusCode.RESOURCE_EXHAUSTED,
         "quorate: the response is too large; read the range in pages, with a limit",
@@ -88,6 +92,7 @@ _BY_CODE = {
     Code.COMPACTED: EtcdError.COMPACTED,
     Code.FUTURE_REVISION: EtcdError.FUTURE,
     Code.STORE_FULL: EtcdError.NO_SPACE,
+    Code.QUOTA_EXCEEDED: EtcdError.QUOTA_EXCEEDED,
     Code.OVERLOADED: EtcdError.TOO_MANY_REQUESTS,
     Code.KEY_NOT_FOUND: EtcdError.KEY_NOT_FOUND,
     Code.LEASE_EXPIRED: EtcdError.LEASE_NOT_FOUND,

@@ -10,6 +10,7 @@ from typing import Any
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
+from quorate.service.replication.client_memory import Charges, ClientMemory, memory_of
 from quorate.service.replication.requester import Requester
 from quorate.service.store.cursor import VALUE
 from quorate.service.store.state_machine import StateMachine
@@ -56,8 +57,9 @@ class ReadResponder:
     return the state at any moment between its request and its response.
     """
 
-    def __init__(self, machine: StateMachine) -> None:
+    def __init__(self, machine: StateMachine, memory: ClientMemory | None = None) -> None:
         self._machine = machine
+        self._charges = Charges(memory or ClientMemory(machine))
         self._slice = TimeSlice()
         self._waiting: dict[Requester, deque[Iterator[messages.ReadResponse]]] = {}
         self._timer: asyncio.TimerHandle | None = None
@@ -68,11 +70,13 @@ class ReadResponder:
         must_wait = requester in self._waiting or self._slice.is_over()
         if must_wait or not self._send(requester, frames):
             self._waiting.setdefault(requester, deque()).append(frames)
+            self._charges.add(requester, frames, memory_of(query))
             self._schedule()
 
     def forget(self, requester: Requester) -> None:
         """Drop the responses to a client that has disconnected, which would delay the others."""
         self._waiting.pop(requester, None)
+        self._charges.refund_client(requester)
 
     def _send(self, requester: Requester, frames: Iterator[messages.ReadResponse]) -> bool:
         """Send frames as long as the client accepts them and the slice lasts. Returns whether all
@@ -92,7 +96,7 @@ class ReadResponder:
                 break
             del self._waiting[requester]
             while responses and not requester.congested and self._send(requester, responses[0]):
-                responses.popleft()
+                self._charges.refund(requester, responses.popleft())
             if responses:
                 self._waiting[requester] = responses  # next time, the other clients come first
         self._schedule()

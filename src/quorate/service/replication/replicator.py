@@ -21,6 +21,7 @@ from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
 from quorate.service.config import Config
+from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.requester import Requester
@@ -133,6 +134,7 @@ class Replicator(abc.ABC):
     def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
         self.config = config
         self.machine = StateMachine()
+        self.memory = ClientMemory(self.machine)
         self.events = OperatorEvents()
         self.statistics = Statistics()
         self._noted_leader: NodeId = ""

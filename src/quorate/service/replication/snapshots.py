@@ -223,10 +223,11 @@ def open_snapshot(path: Path) -> SnapshotReader:
 
 
 def snapshot_bytes(machine: StateMachine) -> int:
-    """The approximate size of a snapshot of the store, including its leases and history."""
+    """The approximate size of a snapshot of the store, with its leases, sessions and history."""
     keyspace = machine.keyspace
     records = len(keyspace) + len(keyspace.history) + len(machine.leases)
-    return keyspace.size_bytes + keyspace.history.size_bytes + ITEM_BYTES * records
+    session_bytes = machine.sessions.memory_bytes // 4  # they take less room when encoded
+    return keyspace.size_bytes + keyspace.history.size_bytes + ITEM_BYTES * records + session_bytes
 
 
 class SnapshotStore:

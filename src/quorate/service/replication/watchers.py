@@ -12,6 +12,7 @@ from sortedcontainers import SortedKeyList
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, error_for
+from quorate.service.replication.client_memory import Charges, ClientMemory, memory_of
 from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 from quorate.service.replication.read_responder import TimeSlice
 from quorate.service.replication.requester import Requester, not_leader
@@ -23,6 +24,8 @@ CONSECUTIVE_PAGES_MAX = 4
 """The maximum number of pages that are sent to one watch before other watches are served."""
 PROGRESS_S = 1.0
 """The maximum time from a change until all watching clients are told the new revision."""
+BACKLOG_BYTES = 1 << 20
+"""The memory that is charged for a backlog that has been sent in part: its page, and its index."""
 
 _Pages = Generator[messages.Changes, None, None]
 
@@ -81,8 +84,12 @@ class Watchers:
     one Progress message covers all such watches of a client.
     """
 
-    def __init__(self, machine: StateMachine) -> None:
+    def __init__(self, machine: StateMachine, memory: ClientMemory | None = None) -> None:
         self._machine = machine
+        self._memory = memory or ClientMemory(machine)
+        self._charges = Charges(self._memory)
+        self._backlogs = Charges(self._memory)
+        self._checked_since = 0  # the start of the history at the last `_cancel_stalled`
         self._slice = TimeSlice()
         self._watches: dict[Requester, dict[int, _Watch]] = {}
         self._in_sync = RangeIndex[_Watch]()
@@ -108,6 +115,7 @@ class Watchers:
             self._machine.keyspace.history.start_recording()
         watch = _Watch(requester, request, request.since, snapshot)
         self._watches.setdefault(requester, {})[request.id] = watch
+        self._charges.add(requester, watch, memory_of(request))
         self._lagging.setdefault(requester, {})[watch] = None
         if self._machine.is_retired:
             self._end_all_as_retired()
@@ -122,6 +130,8 @@ class Watchers:
         watch = self._watches.get(requester, {}).pop(id, None)
         if watch is None:
             return
+        self._charges.refund(requester, watch)
+        self._backlogs.refund(requester, watch)
         if not self._watches[requester]:
             del self._watches[requester]
         if not self._watches:
@@ -185,7 +195,23 @@ class Watchers:
         for watched, events in news.items():
             for watch in list(watched.members):
                 self._send_news(watch, events, before)
+        if self._lagging and self._checked_since != self._machine.keyspace.history.known_since:
+            self._cancel_stalled()
         self._schedule_progress()
+
+    def _cancel_stalled(self) -> None:
+        """Cancel the watches whose clients have stopped reading, and can no longer catch up."""
+        # Their unsent pages keep values alive that the history has dropped. A client that opened
+        # such a watch every minute would make this replica keep every value that was ever written.
+        self._checked_since = self._machine.keyspace.history.known_since
+        for requester, watches in list(self._lagging.items()):
+            if requester.congested:
+                for watch in list(watches):
+                    if watch.pages is not None and self._is_compacted(watch.revision):
+                        self._reject_compacted(watch)
+
+    def _reject_compacted(self, watch: _Watch) -> None:
+        self._reject(watch, f"changes after revision {watch.revision} have been compacted")
 
     def _send_news(self, watch: _Watch, changes: list[Change], before: int) -> None:
         """Send one page of changes. If more remain, the page says so and the watch lags."""
@@ -262,13 +288,15 @@ class Watchers:
         """Send the next pages of a lagging watch, until its client stops reading."""
         request = watch.request
         if watch.pages is None:
+            if watch.requester in self._backlogs and not self._memory.has_room(watch.requester):
+                return  # until the client has read its other backlogs
             if watch.revision == messages.NO_REVISION:
                 watch.revision = self._notified
                 watch.needs_snapshot = True
             # Continuing with the changes that are left would hide a gap: a cache could keep a
             # deleted key forever. On Compacted, the client knows that it must read the range again.
             if self._is_compacted(watch.revision):
-                self._reject(watch, f"changes after revision {watch.revision} have been compacted")
+                self._reject_compacted(watch)
                 return
             if watch.needs_snapshot:
                 watch.needs_snapshot = False
@@ -283,11 +311,13 @@ class Watchers:
                 self._finish_pages(watch)
                 return
             if not self._may_send(watch.requester):
-                return
+                break
+        self._backlogs.add(watch.requester, watch, BACKLOG_BYTES)
 
     def _finish_pages(self, watch: _Watch) -> None:
         request = watch.request
         watch.pages = None
+        self._backlogs.refund(watch.requester, watch)
         if watch.revision == self._notified:
             self._stop_lagging(watch)
             self._in_sync.add(request.start, request.end, watch)

@@ -48,6 +48,7 @@ class Handler:
         self._replicator = replicator
         self._server = replicator if isinstance(replicator, RequestServer) else None
         self._statistics = replicator.statistics
+        self._users = replicator.memory.users
         self._report = report
         auth = replicator.config.auth
         self.has_users = auth is not None
@@ -108,6 +109,7 @@ class Handler:
             if self._auth is not None:
                 access = self._auth.authenticate(principal)
                 self._auth.track(requester, principal, access)
+                self._users[requester] = access.caller.user
             if type(request) is messages.Write or type(request) is messages.Query:
                 request.validate()
             if access is not None:
@@ -163,6 +165,7 @@ class Handler:
     def disconnected(self, requester: DisconnectableRequester) -> None:
         """Drop the reads and watches of a client that has disconnected. Its writes continue."""
         self._forget(requester)
+        self._users.pop(requester, None)
         if self._auth is not None:
             self._auth.forget(requester)
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
 from sortedcontainers import SortedDict
 
@@ -21,6 +21,23 @@ LEASE: Final = 4
 """The positions of these fields. They equal `messages.Target`, whose members are slower to use."""
 Chunk = list[tuple[bytes, StoredItem]]
 """Keys with their items, in key order."""
+T = TypeVar("T")
+
+
+def in_chunks(records: Iterable[T], size_of: Callable[[T], int]) -> Iterator[list[T]]:
+    """Group records into chunks. A record that is larger than CHUNK_BYTES gets its own chunk."""
+    chunk: list[T] = []
+    chunk_bytes = 0
+    for record in records:
+        size = size_of(record)
+        if chunk and (chunk_bytes + size > CHUNK_BYTES or len(chunk) == CHUNK_ITEMS):
+            yield chunk
+            chunk = []
+            chunk_bytes = 0
+        chunk.append(record)
+        chunk_bytes += size
+    if chunk:
+        yield chunk
 
 
 class Cursor:

@@ -25,6 +25,7 @@ from quorate.service.store.cursor import (
 )
 from quorate.service.store.history import History
 from quorate.service.store.invariants import require
+from quorate.service.store.key_owners import KeyOwners
 
 ITEM_BYTES = 300
 """The approximate memory that an item uses, not counting its key and value."""
@@ -48,6 +49,8 @@ class Keyspace:
         memory_bytes: The approximate memory that the items use.
         digest: A checksum of all changes so far. Replicas at the same slot have the same digest.
         history: The latest changes.
+        owners: The user who is charged for each key.
+        writer: The user who becomes the owner of the keys that are put; "" for nobody.
     """
 
     def __init__(
@@ -58,6 +61,7 @@ class Keyspace:
         revision: int = 0,
         size_bytes: int = 0,
         digest: int = 0,
+        owners: dict[bytes, str] | None = None,
     ) -> None:
         self.revision = revision
         self.next_revision = revision + 1
@@ -66,6 +70,11 @@ class Keyspace:
         self._items: Any = items if isinstance(items, SortedDict) else SortedDict(items or {})
         self._cursors: list[Cursor | _ChangedKeys] = []
         self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
+        self.owners = KeyOwners(owners or {}, self._memory_of)
+        self.writer = ""
+
+    def _memory_of(self, key: bytes) -> int:
+        return len(key) + len(self._items[key][VALUE]) + ITEM_BYTES
 
     def __len__(self) -> int:
         return len(self._items)
@@ -133,6 +142,10 @@ class Keyspace:
                 dict.__setitem__(self._items, key, new)
             self.memory_bytes += key_size + len(new[VALUE]) + ITEM_BYTES
             digest = crc32(new[VALUE], digest + 1) ^ new[LEASE]
+        if self.writer or self.owners.by_key:
+            owner = "" if new is None else self.writer
+            new_size = 0 if new is None else key_size + len(new[VALUE])
+            self.owners.transfer(key, old_size + ITEM_BYTES, owner, new_size + ITEM_BYTES)
         self.digest = digest & 0xFFFFFFFF
         self.revision = self.next_revision
         self.history.append((key, new, self.revision, old), old_size)
@@ -145,6 +158,12 @@ class Keyspace:
         require(list(self._items) == sorted(dict.keys(self._items)), "each key is in the order")
         size_bytes = sum(len(key) + len(item[VALUE]) for key, item in items)
         require(self.size_bytes == size_bytes, "the keys' memory equals a recount")
+        require(all(key in self._items for key in self.owners.by_key), "each owned key exists")
+        recount = KeyOwners(self.owners.by_key, self._memory_of)
+        require(
+            self.owners.memory_bytes == recount.memory_bytes,
+            "the memory of each user's keys equals a recount",
+        )
         require(
             all(0 < it[CREATE_REVISION] <= it[MOD_REVISION] <= self.revision for _, it in items),
             "no item is modified before its creation, or after the store's revision",

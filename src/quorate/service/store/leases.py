@@ -77,6 +77,7 @@ class Leases:
         last_id: The latest id that was assigned. Ids count up from the store's id and are never
             reused, so a late renewal cannot extend someone else's lease, in this store or another.
         memory_bytes: The approximate memory that the leases use.
+        counts: The number of leases of each owner.
     """
 
     def __init__(
@@ -92,6 +93,10 @@ class Leases:
         self._reserved_keys = self._count_reserved_keys()
         self.last_id = last_id
         self.memory_bytes = self._count_memory()
+        self.counts = self._count_by_owner()
+
+    def _count_by_owner(self) -> Counter[str]:
+        return Counter(lease.owner for lease in self._leases.values())
 
     def _count_reserved_keys(self) -> Counter[int]:
         return Counter(
@@ -161,6 +166,7 @@ class Leases:
         )
         self._by_expiry.add((now_ms + ttl_ms, id))
         self.memory_bytes += LEASE_BYTES
+        self.counts[owner] += 1
         return id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
@@ -217,11 +223,24 @@ class Leases:
 
     def revoke(self, id: int) -> list[bytes]:
         """Remove a live lease and return its keys, sorted. The caller must delete them."""
-        self._by_expiry.remove((self._leases.pop(id).expires_ms, id))
+        lease = self._leases.pop(id)
+        self._by_expiry.remove((lease.expires_ms, id))
+        self.counts[lease.owner] -= 1
+        if not self.counts[lease.owner]:
+            del self.counts[lease.owner]
         keys = sorted(self._keys.pop(id, ()))
         self._reserved_keys.pop(id, None)
         self.memory_bytes -= LEASE_BYTES + LEASED_KEY_BYTES * len(keys)
         return keys
+
+    def revoke_unused(self, owner: str) -> None:
+        """Revoke a user's leases that have no keys, faster than `revoke` would one by one."""
+        for lease in self.snapshot():
+            if lease.owner == owner and lease.id not in self._keys:
+                self._leases.pop(lease.id)
+        self._by_expiry = SortedList(it for it in self._by_expiry if it[1] in self._leases)
+        self.memory_bytes = self._count_memory()
+        self.counts = self._count_by_owner()
 
     def check_invariants(self, leased_keys: Mapping[int, set[bytes]]) -> None:
         """Raise ProtocolBug unless the table is consistent with itself and with `leased_keys`, the
@@ -236,6 +255,7 @@ class Leases:
         )
         require(not self._emptied, "a lease that ends with its keys does not outlive them")
         require(self.memory_bytes == self._count_memory(), "the leases' memory equals a recount")
+        require(self.counts == self._count_by_owner(), "each user's leases equal a recount")
 
     def track_changes(self) -> set[int]:
         """Return a set to which the id of each changed lease is added. The caller clears it."""

@@ -24,7 +24,8 @@ class EntryKind(enum.IntEnum):
     """
 
     WRITES = 0
-    """Applies batches of writes."""
+    """Applies batches of writes without the quotas of users. It is no longer proposed. Older logs
+    have it, and a write that was acknowledged then must not be rejected when it is replayed."""
     TICK = 1
     """Only advances the time, because a lease is due or no time has been written for a while."""
     NEW_STORE_ID = 2
@@ -36,6 +37,8 @@ class EntryKind(enum.IntEnum):
     """Discards the history, whose old values would keep a full disk full."""
     RESTORED = 5
     """Gives the store a new id in the same lineage, because it was restored from a copy."""
+    METERED_WRITES = 6
+    """Applies batches of writes, and charges them to their users' quotas."""
 
 
 class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):

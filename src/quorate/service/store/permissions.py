@@ -182,6 +182,8 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.WhoAmI: Permissions._anybody,
     messages.ListUsers: Permissions._admins,
     messages.ListLeases: Permissions._admins,
+    messages.DescribeLeases: Permissions._admins,
+    messages.ListUsage: Permissions._admins,
     # Commands on keys.
     messages.Put: Permissions._put,
     messages.Delete: Permissions._delete,
@@ -204,6 +206,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.RemoveUser: Permissions._admins,
     messages.SetRole: Permissions._admins,
     messages.RemoveRole: Permissions._admins,
+    messages.SetQuota: Permissions._admins,
     messages.AddToken: Permissions._admins,
     messages.RevokeToken: Permissions._admins,
     messages.AdoptRootToken: Permissions._nobody,

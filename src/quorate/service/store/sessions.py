@@ -14,15 +14,16 @@ Source: Ongaro, Consensus (thesis) 2014, section 6.3.
 
 from __future__ import annotations
 
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Callable, Iterable
-from typing import TypeVar
+from itertools import islice, takewhile
+from typing import NamedTuple, Protocol, TypeVar
 
 import msgspec
 
 from quorate.service.api.errors import Code, Overloaded, error_for
 from quorate.service.api.messages import CloseSession, Command, OpenSession, Result, Write
-from quorate.service.api.results import WriteResult
+from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.store.invariants import require
 
 SESSIONS_MAX = 10_000
@@ -39,6 +40,21 @@ DETAILS_BYTES_MAX = 8 << 20
 """The total size, over all sessions, of the remembered results that contain items or nested
 results. Beyond it, the oldest are truncated: they still say whether and when the command was
 applied."""
+SESSION_BYTES = 1 << 10
+RESULT_BYTES = 200
+"""The memory that is charged for a session, and for each result or item that it remembers."""
+SESSION_RESERVE_BYTES = 2 << 20
+"""The memory for sessions that no quota is charged for. Deleting a key needs a session, so without
+this reserve, a user who has reached its quota could never get below it again."""
+GUARANTEED_COMMANDS = 4
+"""How many commands, counted from its floor, a session executes even if its user has no room for
+results. Its client can therefore always continue, although with fewer commands in flight."""
+EVICTIONS_MAX = 10_000
+"""The maximum number of idle sessions that one batch evicts."""
+REMOVED_OWNER = "-"
+"""The owner of the sessions of removed users. It is not a valid name."""
+REMOVED_SESSION_BYTES = 256
+"""The memory that is charged for such a session, which never has results."""
 
 Details = tuple[int, int, WriteResult]
 """A session id, the number of a command, and the command's complete result."""
@@ -64,15 +80,46 @@ class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     owner: str = ""
 
 
+class SessionQuota(Protocol):
+    """The quota of the user whose batch is being applied.
+
+    Attributes:
+        user: That user; "" if authentication is disabled.
+    """
+
+    user: str
+
+    def has_room_for_sessions(self) -> bool:
+        """Whether the user's sessions may use more memory."""
+
+
+class _KeptDetails(NamedTuple):
+    result: WriteResult
+    size: int  # when encoded
+    payer: str | None  # the owner of the session; None once the session has been evicted
+    memory_bytes: int
+
+
 class Sessions:
-    """The sessions by id."""
+    """The sessions by id.
+
+    Attributes:
+        memory_bytes: The approximate memory that all sessions and their results use.
+        memory_by_owner: The same for each owner.
+        has_evicted: Whether `evict_idle` has ever evicted a session.
+    """
 
     def __init__(
         self, sessions: Iterable[tuple[int, Session]] = (), details: Iterable[Details] = ()
     ) -> None:
         self._sessions = dict(sessions)  # the least recently used first
+        self.memory_bytes = 0
+        self.memory_by_owner = Counter[str]()
+        self.has_evicted = False
+        for session in self._sessions.values():
+            self._charge(session.owner, _memory_of(session))
         # The complete results, with their sizes. The sessions themselves hold truncated copies.
-        self._details = OrderedDict[tuple[int, int], tuple[WriteResult, int]]()
+        self._details = OrderedDict[tuple[int, int], _KeptDetails]()
         self._details_bytes = 0
         # The changed entries, most recent last; None unless `track_changes` was called.
         self._changed_sessions: dict[int, None] | None = None
@@ -89,15 +136,23 @@ class Sessions:
         return len(self._sessions) >= SESSIONS_MAX
 
     def execute_once(
-        self, batch: Write, owner: str, now_ms: int, execute: Callable[[Command], Result]
+        self,
+        batch: Write,
+        owner: str,
+        now_ms: int,
+        execute: Callable[[Command], Result],
+        quota: SessionQuota | None = None,
     ) -> list[Result]:
         """Execute the commands of a batch that have not been executed yet, and return all results.
+
+        A result is never dropped to make room, or its command could be executed twice. Instead, a
+        command for whose result the `quota` has no room is not executed, and gets Code.OVERLOADED.
 
         Raises:
             RequestFailed: If the session is unknown, belongs to another user, cannot be opened, or
                 has too many unacknowledged results.
         """
-        session = self._use(batch, owner, now_ms)
+        session = self._use(batch, owner, now_ms, quota)
         known = session.results
         if batch.floor > session.floor:
             self._raise_floor(batch.session, session, batch.floor)
@@ -106,22 +161,33 @@ class Sessions:
         results = []
         for number, command in enumerate(batch.commands, batch.first):
             result: Result
+            has_room = (
+                self.memory_bytes <= SESSION_RESERVE_BYTES
+                or quota is None
+                or quota.has_room_for_sessions()
+            )
             if number in known:
                 result = known[number]
                 if type(result) is WriteResult and result.truncated:
-                    result, _ = self._details.get((batch.session, number), (result, 0))
+                    result = self._details.get((batch.session, number), (result,))[0]
             elif number < session.floor:
                 # This is a delayed copy of a command whose result has been discarded. The client
                 # may have sent put(k, 1) twice, received a response, and gone on to put(k, 2).
                 # Executing the copy that was stuck at an old leader would set k back to 1.
                 result = Code.ABANDONED
+            elif not has_room and number >= session.floor + GUARANTEED_COMMANDS:
+                result = Code.OVERLOADED
             else:
                 result = execute(command)
                 if type(result) is WriteResult and (result.results or result.previous):
                     known[number] = _without_details(result)
-                    self._keep_details(batch.session, number, result)
+                    if has_room:
+                        self._keep_details(batch.session, number, result)
                 elif result is not Code.OVERLOADED:  # not executed: the client will retry it
                     known[number] = result
+                if number in known:
+                    self.memory_bytes += RESULT_BYTES
+                    self.memory_by_owner[owner] += RESULT_BYTES
             results.append(result)
         if type(batch.commands[-1]) is CloseSession:
             # Keep the session, with a floor above all its commands. If we removed it now, a delayed
@@ -136,24 +202,60 @@ class Sessions:
         if floor - session.floor > len(known):
             numbers = [number for number in known if number < floor]
         for number in numbers:
-            known.pop(number, None)
-            if self._details and (details := self._details.pop((id, number), None)):
-                self._details_bytes -= details[1]
-                _note(self._changed_details, (id, number))
+            if known.pop(number, None) is not None:
+                self.memory_bytes -= RESULT_BYTES
+                self.memory_by_owner[session.owner] -= RESULT_BYTES
+            if self._details:
+                self._drop_details((id, number))
         session.floor = max(session.floor, floor)
 
+    def _charge(self, owner: str, size: int) -> None:
+        self.memory_bytes += size
+        self.memory_by_owner[owner] += size
+        if not self.memory_by_owner[owner]:
+            del self.memory_by_owner[owner]
+
     def _keep_details(self, id: int, number: int, result: WriteResult) -> None:
+        self._drop_details((id, number))  # left by an evicted session
         size = len(msgspec.msgpack.encode(result))
-        _, replaced = self._details.pop((id, number), (None, 0))  # left by an evicted session
-        self._details[id, number] = result, size
-        self._details_bytes += size - replaced
+        memory_bytes = size + RESULT_BYTES * _count_parts(result)
+        payer = self._payer(id, number)
+        self._details[id, number] = _KeptDetails(result, size, payer, memory_bytes)
+        self._details_bytes += size
+        if payer is not None:
+            self._charge(payer, memory_bytes)
         _note(self._changed_details, (id, number))
         while self._details_bytes > DETAILS_BYTES_MAX:
-            oldest, (_, dropped) = self._details.popitem(last=False)
-            self._details_bytes -= dropped
-            _note(self._changed_details, oldest)
+            self._drop_details(next(iter(self._details)))
 
-    def _use(self, batch: Write, owner: str, now_ms: int) -> Session:
+    def _payer(self, id: int, number: int) -> str | None:
+        """The owner of the session that has a truncated copy of this result, if one has."""
+        if (session := self._sessions.get(id)) is None:
+            return None
+        result = session.results.get(number)
+        return session.owner if type(result) is WriteResult and result.truncated else None
+
+    def _drop_details(self, key: tuple[int, int]) -> None:
+        if (details := self._details.pop(key, None)) is not None:
+            self._details_bytes -= details.size
+            if details.payer is not None:
+                self._charge(details.payer, -details.memory_bytes)
+            _note(self._changed_details, key)
+
+    def _remove(self, id: int, *, keep_details: bool = False) -> Session:
+        session = self._sessions.pop(id)
+        for key in [(id, number) for number in session.results if (id, number) in self._details]:
+            details = self._details[key]
+            if not keep_details:
+                self._drop_details(key)
+            elif details.payer is not None:
+                self._charge(details.payer, -details.memory_bytes)
+                self._details[key] = details._replace(payer=None)
+        self._charge(session.owner, -_memory_of(session))
+        _note(self._changed_sessions, id)
+        return session
+
+    def _use(self, batch: Write, owner: str, now_ms: int, quota: SessionQuota | None) -> Session:
         """Find or open the session of a batch, and make it the most recently used."""
         session = self._sessions.pop(batch.session, None)
         if session is None:
@@ -162,8 +264,16 @@ class Sessions:
             # would execute the command twice, so the client must be told instead.
             if batch.first != 1 or type(batch.commands[0]) is not OpenSession:
                 raise error_for(Code.SESSION_EXPIRED, _UNKNOWN_SESSION)
-            self._make_room(now_ms)
+            if quota is not None and not quota.has_room_for_sessions():
+                if not quota.user:
+                    raise Overloaded("the store has no room for another session")
+                raise error_for(Code.QUOTA_EXCEEDED)
+            # One user may have filled the table. The others can still use their reserves.
+            is_named = quota is not None and bool(quota.user)
+            is_reserved = is_named and self.memory_by_owner[owner] <= SESSION_RESERVE_BYTES
+            self._make_room(now_ms, may_overflow=is_reserved)
             session = Session(now_ms, owner=owner)
+            self._charge(owner, SESSION_BYTES)
         self._sessions[batch.session] = session
         _note(self._changed_sessions, batch.session)
         if session.owner != owner:  # the remembered results may contain another user's values
@@ -171,24 +281,41 @@ class Sessions:
         session.used_ms = now_ms
         return session
 
-    def _make_room(self, now_ms: int) -> None:
+    def _make_room(self, now_ms: int, *, may_overflow: bool) -> None:
         """Evict the least recently used session if the table is full. Raises Overloaded."""
         if not self.is_full:
             return
         oldest = next(iter(self._sessions))
         if self._sessions[oldest].used_ms + IDLE_MS > now_ms:
-            if len(self._sessions) < OVERFLOW_FACTOR * SESSIONS_MAX:
+            if may_overflow or len(self._sessions) < OVERFLOW_FACTOR * SESSIONS_MAX:
                 return
             raise Overloaded(f"too many sessions (limit {OVERFLOW_FACTOR * SESSIONS_MAX})")
-        del self._sessions[oldest]
-        _note(self._changed_sessions, oldest)
+        self._remove(oldest, keep_details=True)  # PBFT's recorded checkpoints still have them
+
+    def evict_idle(self, now_ms: int) -> None:
+        """Evict the sessions that have been unused for IDLE_MS, which no client uses any more."""
+        idle = takewhile(lambda it: it[1].used_ms + IDLE_MS <= now_ms, self._sessions.items())
+        for id, _ in list(islice(idle, EVICTIONS_MAX)):
+            self._remove(id)
+            self.has_evicted = True
+
+    def release(self, owner: str, now_ms: int) -> None:
+        """Drop the results of a user who has been removed, and make its sessions unusable."""
+        # The ids must stay until they are idle. Suppose that Alice's first batch is applied, its
+        # response is lost, and an administrator removes Alice and creates her again. Her
+        # certificate is valid again, so her client resends the batch, which would open a forgotten
+        # session and be executed twice. This way, the client reports an unknown outcome.
+        for id in [id for id, session in self._sessions.items() if session.owner == owner]:
+            self._remove(id)
+            self._sessions[id] = Session(now_ms, owner=REMOVED_OWNER)
+            self._charge(REMOVED_OWNER, REMOVED_SESSION_BYTES)
 
     def purge_closed(self, now_ms: int) -> None:
         """Drop the sessions that their clients closed at least CLOSED_MS ago."""
         for id, session in list(self._sessions.items()):
-            if not session.results and session.used_ms <= now_ms - CLOSED_MS:
-                del self._sessions[id]
-                _note(self._changed_sessions, id)
+            is_closed = not session.results and session.owner != REMOVED_OWNER
+            if is_closed and session.used_ms <= now_ms - CLOSED_MS:
+                self._remove(id)
 
     def check_invariants(self, now_ms: int) -> None:
         """Raise ProtocolBug unless the sessions are consistent at the store's time `now_ms`."""
@@ -202,8 +329,18 @@ class Sessions:
                 Code.OVERLOADED not in session.results.values(),
                 "a command that must be retried has no result",
             )
-        details_bytes = sum(size for _, size in self._details.values())
+        details_bytes = sum(details.size for details in self._details.values())
         require(self._details_bytes == details_bytes, "the size of the results equals a recount")
+        recount = Counter[str]()
+        for session in self._sessions.values():
+            recount[session.owner] += _memory_of(session)
+        for (id, number), details in self._details.items():
+            if (payer := self._payer(id, number)) is not None:
+                recount[payer] += details.memory_bytes
+        require(
+            self.memory_by_owner == recount and self.memory_bytes == recount.total(),
+            "the memory of each user's sessions equals a recount",
+        )
 
     def track_changes(self) -> None:
         """Start recording changes for `take_changed_sessions` and `take_changed_details`."""
@@ -235,13 +372,27 @@ class Sessions:
 
     def snapshot_details(self) -> list[Details]:
         """The complete results that are remembered, oldest first."""
-        return [(id, number, result) for (id, number), (result, _) in self._details.items()]
+        return [(id, number, details.result) for (id, number), details in self._details.items()]
 
 
 def _note(changed: dict[KeyT, None] | None, key: KeyT) -> None:
     if changed is not None:
         changed.pop(key, None)
         changed[key] = None
+
+
+def _memory_of(session: Session) -> int:
+    """The memory that is charged for a session, without the details of its results."""
+    if session.owner == REMOVED_OWNER:
+        return REMOVED_SESSION_BYTES
+    return SESSION_BYTES + RESULT_BYTES * len(session.results)
+
+
+def _count_parts(result: WriteResult | RangeResult) -> int:
+    """The number of items and nested results in a result."""
+    if isinstance(result, RangeResult):
+        return len(result.items)
+    return len(result.previous) + len(result.results) + sum(map(_count_parts, result.results))
 
 
 def _copy(session: Session) -> Session:

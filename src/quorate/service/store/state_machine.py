@@ -7,31 +7,33 @@ the time that leaders write into the log.
 from __future__ import annotations
 
 import contextlib
+import sys
 from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, zip_longest
 from typing import Any, get_args
 
 import msgspec
+from msgspec.structs import replace
 
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
 from quorate.service.api.items import Item
 from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
-from quorate.service.api.users import Directory, Identity
+from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
-from quorate.service.store import cursor
+from quorate.service.store import cursor, quotas, usage
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
     StoredItem,
 )
 from quorate.service.store.history import Change, History, change_size
-from quorate.service.store.invariants import violation
+from quorate.service.store.invariants import require, violation
 from quorate.service.store.keyspace import Keyspace
-from quorate.service.store.leases import Leases, StoredLease
+from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
-from quorate.service.store.sessions import Details, Session, Sessions
+from quorate.service.store.sessions import REMOVED_OWNER, SESSION_RESERVE_BYTES, Details, Session, Sessions
 from quorate.service.store.transaction import TxnExecution
 from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
@@ -40,13 +42,25 @@ STORE_BYTES_MAX = 4 << 30
 """The default quota of a store."""
 RESERVE_BYTES = 8 << 20
 """How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
+HEADER_USERS_BYTES = 1 << 20
+"""A larger table of users is moved from the header of a snapshot into chunks."""
+_USER_DICTS = "users", "roles", "tokens", "user_versions"
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
+_Describing = (
+    messages.Info | messages.WhoAmI | messages.ListUsers | messages.ListLeases
+    | messages.ListUsage | messages.DescribeLeases
+)  # fmt: skip
+_Description = StoreInfo | Identity | Directory | list[int] | list[Usage] | list[LeaseInfo] | Code
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """The first part of a snapshot. Items, leases and the history follow in chunks."""
+    """The first part of a snapshot. Items, leases and the history follow in chunks, and so do the
+    sessions and users for which it has no room.
+
+    PBFT's checkpoints hash the encoded header, so new state belongs in `SnapshotChunk`.
+    """
 
     slot: int
     revision: int
@@ -73,11 +87,39 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
         leases: Leases.
         undo: Changes, oldest first, as key, revision and old item. Their new items can be derived
             from the later changes and the current items, so no value is stored twice.
+        owners: The owner of each of the `items`; empty if none has one.
+        sessions: Sessions that follow those of the header.
+        details: Complete results that follow those of the header.
+        users: Users, roles and tokens to add to those of the header.
+        role_quotas: The quotas of roles.
+        has_evicted: Whether idle sessions have been evicted to make room.
     """
 
     items: cursor.Chunk = []
     leases: list[StoredLease] = []
     undo: list[tuple[bytes, int, StoredItem | None]] = []
+    owners: list[str] = []
+    sessions: list[tuple[int, Session]] = []
+    details: list[Details] = []
+    users: UserTable | None = None
+    role_quotas: dict[str, int] = {}
+    has_evicted: bool = False
+
+    @property
+    def extends_header(self) -> bool:
+        """Whether this is one of the chunks of `StateMachine.split_header`."""
+        return self.users is not None or bool(self.role_quotas) or self.has_evicted
+
+    @staticmethod
+    def of_items(items: cursor.Chunk, owners: dict[bytes, str]) -> SnapshotChunk:
+        """The chunk for some items, with their owners."""
+        names = [owners.get(key, "") for key, _ in items] if owners else []
+        return SnapshotChunk(items, owners=names if any(names) else [])
+
+    def owned_keys(self) -> Iterator[tuple[bytes, str]]:
+        """The keys of the items that have an owner, each with its owner."""
+        pairs = zip(self.items, self.owners, strict=False)
+        return ((key, owner) for (key, _), owner in pairs if owner)
 
 
 class StateMachine:
@@ -89,7 +131,10 @@ class StateMachine:
         now_ms: The store's time.
         stamp: How `now_ms` was measured. Empty if leases may have been renewed since then.
         store_id: Distinguishes this store from all others, including its restored copies.
-        quota_bytes: The maximum memory for keys, values and leases.
+        quota_bytes: The maximum memory for keys, values, leases and sessions.
+        role_quotas: The quota of each role that has one.
+        is_metered: Whether writes are charged to quotas. False only while entries are replayed that
+            were written before quotas existed.
         user: The user whose batch is being applied; "" if authentication is disabled.
     """
 
@@ -104,7 +149,11 @@ class StateMachine:
         self.leases = Leases()
         self.sessions = Sessions()
         self.users = UserTable()
+        self.role_quotas: dict[str, int] = {}
+        self.is_metered = True
         self.user = ""
+        self._user_quota: int | None = None  # of `user`
+        self._removed_users: list[str] = []  # by the batch that is being applied
         self._caller: Caller | None = None  # of the batch that is being applied
         self._budget = WorkLimit()  # of the entry that is being applied
 
@@ -121,7 +170,20 @@ class StateMachine:
     @property
     def used_bytes(self) -> int:
         """The memory that counts towards the quota. The history has a limit of its own."""
-        return self.keyspace.memory_bytes + self.leases.memory_bytes
+        session_bytes = max(self.sessions.memory_bytes - SESSION_RESERVE_BYTES, 0)
+        return self.keyspace.memory_bytes + self.leases.memory_bytes + session_bytes
+
+    def used_bytes_of(self, user: str) -> int:
+        """The memory that counts towards the quota of a user."""
+        return (
+            self.keyspace.owners.memory_bytes.get(user, 0)
+            + LEASE_BYTES * self.leases.counts.get(user, 0)
+            + max(self.sessions.memory_by_owner.get(user, 0) - SESSION_RESERVE_BYTES, 0)
+        )
+
+    def quota_of(self, user: str) -> int | None:
+        """The quota of a user; None if only the store's quota applies."""
+        return quotas.quota_of(user, self.users, self.role_quotas, self.quota_bytes)
 
     @property
     def is_retired(self) -> bool:
@@ -130,7 +192,26 @@ class StateMachine:
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow. Keys under the reserved prefix get some extra room."""
-        return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
+        used_bytes = self.keyspace.memory_bytes + self.leases.memory_bytes
+        if self.is_metered and self.sessions.memory_bytes > SESSION_RESERVE_BYTES:
+            used_bytes = self.used_bytes
+        return used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
+
+    def check_room(self, *, reserved: bool) -> Code | None:
+        """Why the user may not make the store grow, or None if that is allowed."""
+        if not self.has_room(reserved=reserved):
+            return Code.STORE_FULL
+        if self._user_quota is None:
+            return None
+        limit = self._user_quota + (quotas.LOCK_RESERVE_BYTES if reserved else 0)
+        return Code.QUOTA_EXCEEDED if self.used_bytes_of(self.user) > limit else None
+
+    def has_room_for_sessions(self) -> bool:
+        """Whether the sessions of the user may use more memory."""
+        sessions = self.sessions
+        is_anonymous = self._caller is None  # then all sessions share one reserve
+        own_bytes = sessions.memory_bytes if is_anonymous else sessions.memory_by_owner[self.user]
+        return own_bytes <= SESSION_RESERVE_BYTES or self.check_room(reserved=False) is None
 
     def apply(self, entry: Entry) -> list[list[Result] | RequestFailed]:
         """Apply a log entry. Returns, for each batch, its results or the error that rejected it."""
@@ -159,6 +240,7 @@ class StateMachine:
         elif entry.kind is EntryKind.DROP_HISTORY:
             self.keyspace.history.compact(self.revision)
         self.expire_leases()
+        self.is_metered = entry.kind is not EntryKind.WRITES
         budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
         for batch, caller in zip_longest(entry.batches, entry.callers):
@@ -247,13 +329,33 @@ class StateMachine:
                 raise Overloaded("the user's permissions changed while the write was in flight")
             owner = caller.user
         self._budget = budget or WorkLimit()
-        results = self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
         keyspace = self.keyspace
+        sessions = self.sessions
+        keyspace.writer = self.user if self.is_metered else ""
+        self._user_quota = self.quota_of(self.user) if keyspace.writer else None
+        if self.is_metered and (
+            REMOVED_OWNER in sessions.memory_by_owner
+            or (sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(reserved=False))
+        ):
+            sessions.evict_idle(self.now_ms)
+        quota = self if self.is_metered else None
+        results = sessions.execute_once(batch, owner, self.now_ms, self._execute, quota)
+        while self._removed_users:  # only now, because the batch's own session may be among theirs
+            self._release(self._removed_users.pop())
         if keyspace.next_revision != keyspace.revision + 1:  # two writes would share a revision
             raise violation("each command commits its revision")
         if keyspace.memory_bytes < 0 or self.leases.memory_bytes < 0:
             raise violation("memory is never negative")
         return results
+
+    def _release(self, user: str) -> None:
+        """Free the sessions and the unused leases of a user who has been removed."""
+        self.sessions.release(user, self.now_ms)
+        # Leases with keys are left to expire. If Alice's lock were released now, Bob would get it
+        # while her program, which cannot know of the removal yet, still relies on it. Her other
+        # keys are acknowledged data that other users may need, so they stay, too.
+        if user in self.leases.counts:
+            self.leases.revoke_unused(user)
 
     def check_invariants(self, *, with_history: bool = True) -> None:
         """Check that all parts of the store are consistent, with themselves and with each other.
@@ -267,6 +369,7 @@ class StateMachine:
         self.leases.check_invariants(self.keyspace.leased_keys())
         self.sessions.check_invariants(self.now_ms)
         self.users.check_invariants()
+        require(self.role_quotas.keys() <= self.users.roles.keys(), "each quota has a role")
         if with_history:
             self.keyspace.history.check_invariants(self.revision, self.keyspace.get)
 
@@ -287,7 +390,7 @@ class StateMachine:
 
     def read(
         self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
-    ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | list[int] | Code | None:
+    ) -> StoredItem | RangeResult | _Description | None:
         """The result of a valid read, or an error code."""
         if isinstance(query, messages.Get):
             # A backup reads the empty key, which cannot exist, to wait for earlier writes.
@@ -316,10 +419,12 @@ class StateMachine:
         count = self.keyspace.count(query) if query.counted and more else len(items)
         return RangeResult(tuple(items), more, count, revision, self.store_id)
 
-    def _describe(
-        self, query: messages.Info | messages.WhoAmI | messages.ListUsers | messages.ListLeases
-    ) -> StoreInfo | Identity | Directory | list[int] | Code:
+    def _describe(self, query: _Describing) -> _Description:
         match query:
+            case messages.ListUsage():
+                return usage.usage_page(self, query)
+            case messages.DescribeLeases():
+                return usage.lease_page(self, query)
             case messages.Info():
                 return self._info()
             case messages.WhoAmI():
@@ -364,7 +469,13 @@ class StateMachine:
             return self._transact(put)
         keyspace = self.keyspace
         has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
-        if has_options or keyspace.memory_bytes + self.leases.memory_bytes > self.quota_bytes:
+        most_bytes = keyspace.memory_bytes + self.leases.memory_bytes + self.sessions.memory_bytes
+        quota = self._user_quota
+        if (
+            has_options
+            or most_bytes > self.quota_bytes
+            or (quota is not None and self.used_bytes_of(self.user) > quota)
+        ):
             return TxnExecution(self).run(put)
         # Fast path: a plain put, the most frequent command, cannot fail and needs no planning.
         old = keyspace.put(put.key, put.value)
@@ -388,8 +499,8 @@ class StateMachine:
         return result
 
     def _grant(self, grant: messages.Grant) -> Result:
-        if not self.has_room(reserved=True):
-            return Code.STORE_FULL
+        if (code := self.check_room(reserved=True)) is not None:
+            return code
         if grant.id in self.leases:
             return Code.LEASE_EXISTS
         lease = self.leases.grant(
@@ -492,7 +603,16 @@ class StateMachine:
         if self._caller is None:
             return Code.AUTHENTICATION_OFF
         outcome = self.users.apply(command)
-        return outcome if isinstance(outcome, Code) else self._result(outcome)
+        if isinstance(outcome, Code):
+            return outcome
+        match command:
+            case messages.SetQuota(role, quota_bytes) if quota_bytes is not None:
+                self.role_quotas[role] = quota_bytes
+            case messages.SetQuota(role) | messages.RemoveRole(role):
+                self.role_quotas.pop(role, None)
+            case messages.RemoveUser(name) if outcome and self.is_metered:
+                self._removed_users.append(name)
+        return self._result(outcome)
 
     # Snapshots.
 
@@ -524,15 +644,35 @@ class StateMachine:
             users=self.users.copy(),
         )
 
+    def split_header(self, header: Header) -> tuple[Header, list[SnapshotChunk]]:
+        """Move the users out of a current header if they are many. Returns the header, and the
+        chunks that complete it: those users, the quotas, and `has_evicted`."""
+        chunks = [
+            SnapshotChunk(role_quotas=dict(group))
+            for group in cursor.in_chunks(self.role_quotas.items(), _encoded_size)
+        ]
+        if self.sessions.has_evicted:
+            chunks.append(SnapshotChunk(has_evicted=True))
+        if _encoded_size(header.users) <= HEADER_USERS_BYTES:
+            return header, chunks
+        for name in _USER_DICTS:
+            for group in cursor.in_chunks(getattr(header.users, name).items(), _encoded_size):
+                chunks.append(SnapshotChunk(users=replace(UserTable(), **{name: dict(group)})))
+        emptied = replace(header.users, **{name: {} for name in _USER_DICTS})
+        return replace(header, users=emptied), chunks
+
     @contextlib.contextmanager
     def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
         """The state as it is now. The chunks can be read while the store keeps changing."""
-        header = self.header()
+        header, extensions = self.split_header(self.header())
+        header, sessions = split_sessions(header)
+        owners = dict(self.keyspace.owners.by_key)
         history = self.keyspace.history
         leases = _lease_chunks(self.leases.snapshot())
         undo = _undo_chunks(history.after(history.known_since))
         with self.keyspace.cursor() as items:
-            yield header, chain(map(SnapshotChunk, items), leases, undo)
+            owned = (SnapshotChunk.of_items(chunk, owners) for chunk in items)
+            yield header, chain(owned, leases, undo, extensions, sessions)
 
     @staticmethod
     def restored(header: Header, chunks: Iterable[SnapshotChunk]) -> StateMachine:
@@ -568,6 +708,28 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
 }
 
 
+def split_sessions(header: Header) -> tuple[Header, Iterator[SnapshotChunk]]:
+    """Leave only the first sessions and details in a header, so that it fits into a frame. Returns
+    that header, and chunks with the others."""
+    sessions = cursor.in_chunks(header.sessions, _encoded_size)
+    details = cursor.in_chunks(header.details, _encoded_size)
+    first_sessions = next(sessions, [])
+    first_details = next(details, [])
+    chunks = chain(
+        (SnapshotChunk(sessions=group) for group in sessions),
+        (SnapshotChunk(details=group) for group in details),
+    )
+    first = replace(header, sessions=first_sessions, details=first_details)
+    if _encoded_size(first) <= 2 * HEADER_USERS_BYTES:
+        return first, chunks
+    large = SnapshotChunk(sessions=first_sessions), SnapshotChunk(details=first_details)
+    return replace(header, sessions=[], details=[]), chain(large, chunks)
+
+
+def _encoded_size(record: object) -> int:
+    return len(encode(record))
+
+
 def _lease_chunks(leases: list[StoredLease]) -> Iterator[SnapshotChunk]:
     for start in range(0, len(leases), cursor.CHUNK_ITEMS):
         yield SnapshotChunk(leases=leases[start : start + cursor.CHUNK_ITEMS])
@@ -598,6 +760,12 @@ class Restorer:
         self._leases: dict[int, StoredLease] = {}
         self._leased_keys: dict[int, set[bytes]] = {}
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
+        self._owners: dict[bytes, str] = {}
+        self._sessions = list(header.sessions)
+        self._details = list(header.details)
+        self._users = header.users.copy()
+        self._role_quotas: dict[str, int] = {}
+        self._has_evicted = False
 
     def take_over(self, former: StateMachine, keys: Iterable[bytes], leases: Iterable[int]) -> None:
         """Start from the items and leases of `former`, except for the given `keys` and `leases`, so
@@ -616,6 +784,10 @@ class Restorer:
         for id in leases:
             self._leases.pop(id, None)
 
+    def add_owners(self, owners: Iterable[tuple[bytes, str]]) -> None:
+        """Add keys with their owners. `take_over` does not keep the former ones."""
+        self._owners.update((key, sys.intern(owner)) for key, owner in owners)
+
     def add(self, chunk: SnapshotChunk) -> None:
         """Add the next chunk."""
         self._items.update(chunk.items)
@@ -625,6 +797,14 @@ class Restorer:
                 self._leased_keys.setdefault(item[LEASE], set()).add(key)
         self._leases.update((lease.id, lease) for lease in chunk.leases)
         self._undo += chunk.undo
+        self.add_owners(chunk.owned_keys())
+        self._sessions += chunk.sessions
+        self._details += chunk.details
+        if chunk.users is not None:
+            for name in _USER_DICTS:
+                getattr(self._users, name).update(getattr(chunk.users, name))
+        self._role_quotas.update(chunk.role_quotas)
+        self._has_evicted |= chunk.has_evicted
 
     def finish(self) -> StateMachine:
         """The state, after all chunks have been added."""
@@ -642,14 +822,17 @@ class Restorer:
             revision=header.revision,
             size_bytes=self._size_bytes,
             digest=header.digest,
+            owners=self._owners,
         )
         # Data salvaged from a damaged snapshot may include keys whose leases were lost. Keep those
         # keys, under leases with the longest possible lifetime.
         for id in self._leased_keys.keys() - self._leases.keys():
             self._leases[id] = StoredLease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
         machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
-        machine.sessions = Sessions(header.sessions, header.details)
-        machine.users = header.users.copy()
+        machine.sessions = Sessions(self._sessions, self._details)
+        machine.sessions.has_evicted = self._has_evicted
+        machine.users = self._users
+        machine.role_quotas = self._role_quotas
         return machine
 
     def _history(self) -> History:

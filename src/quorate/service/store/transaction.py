@@ -61,8 +61,8 @@ class Machine(Protocol):
     def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
         """Why the user may not use a live lease, or None if that is allowed."""
 
-    def has_room(self, *, reserved: bool) -> bool:
-        """Whether the store may grow."""
+    def check_room(self, *, reserved: bool) -> Code | None:
+        """Why the user may not make the store grow, or None if that is allowed."""
 
     def check_revision(self, revision: int) -> Code | None:
         """Why a revision cannot be read, or None if it can."""
@@ -140,8 +140,9 @@ class TxnExecution:
 
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
-        if not self._machine.has_room(reserved=put.key.startswith(messages.RESERVED_PREFIX)):
-            raise error_for(Code.STORE_FULL)
+        reserved = put.key.startswith(messages.RESERVED_PREFIX)
+        if (code := self._machine.check_room(reserved=reserved)) is not None:
+            raise error_for(code)
         if put.lease:
             self._plan_attachment(put)
         if put.keep_value:  # its size is not known yet: an earlier operation may change it

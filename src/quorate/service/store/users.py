@@ -133,6 +133,8 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
                 return self._set_role(command.role)
             case messages.RemoveRole():
                 return self._remove_role(command.name)
+            case messages.SetQuota():  # the state machine keeps the quotas
+                return command.role in self.roles or Code.UNKNOWN_ROLE
             case messages.AddToken():
                 return self._add_token(command.hash, command.user, command.expires)
             case messages.RevokeToken():

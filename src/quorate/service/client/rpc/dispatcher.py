@@ -350,7 +350,7 @@ class Dispatcher:
         if response.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
             self._session.on_not_executed(response)
             self.loop.call_later(RETRY_S, self._resend, link, numbers)
-        elif response.code is Code.UNAUTHENTICATED:
+        elif response.code in (Code.UNAUTHENTICATED, Code.QUOTA_EXCEEDED):  # it has no session
             self._session.on_unauthenticated(response)
             self._flush()  # the window has room again
         elif response.count > 1:  # a single command may be the cause, so resend each separately

@@ -356,7 +356,8 @@ class ClientSession:
                 call.command = messages.NoOp()
 
     def on_unauthenticated(self, message: messages.ErrorResponse) -> None:
-        """Fail the calls of a frame whose credentials are invalid: not even NoOp would be accepted.
+        """Fail the calls of a frame for which not even NoOp would be accepted: the credentials are
+        invalid, or the user's quota has no room for the session.
 
         A command that was also sent while the credentials were valid may have been executed, so
         its call raises OutcomeUnknown.

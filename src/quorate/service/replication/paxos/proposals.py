@@ -7,7 +7,7 @@ entries therefore become larger instead of more numerous.
 from __future__ import annotations
 
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
@@ -22,6 +22,7 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.api.messages import ErrorResponse, Result, Write, Written
+from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.replication.requester import Requester, not_leader
@@ -34,6 +35,8 @@ COMMAND_BYTES = 100
 counts towards the size of an entry, because replicas cannot respond while they apply an entry."""
 PURGE_INTERVAL_S = 1.0
 """The minimum time between two proposals to drop closed sessions, or to drop the history."""
+QUEUE_SHARE = 8
+"""One user may fill an eighth of the queue. Other users' renewals wait behind all of that."""
 
 
 class _Pending(NamedTuple):
@@ -54,6 +57,7 @@ class Proposals:
             in use. The store then gets a new id before anything is written.
         statistics: Counts the writes that fail, and times the others.
         queued_bytes_max: The size of the queue beyond which writes are rejected.
+        memory: Charges the queued writes to their users.
 
     Attributes:
         batcher: Times the entries.
@@ -67,6 +71,7 @@ class Proposals:
         is_restored_copy: Callable[[], bool],
         statistics: Statistics,
         queued_bytes_max: int,
+        memory: ClientMemory,
     ) -> None:
         self.batcher = Batcher(statistics.write_latency)
         self.in_flight = False
@@ -80,6 +85,8 @@ class Proposals:
         self._number = 0  # the number of the latest write entry or tick
         self._queue: deque[_Pending] = deque()
         self._queued_bytes = 0
+        self._queued_by_user = Counter[str]()
+        self._memory = memory
         self._proposed: list[_Pending] = []  # the writes in that entry
         self._purged_s = -PURGE_INTERVAL_S
         self._dropped_history_s = -PURGE_INTERVAL_S
@@ -99,10 +106,17 @@ class Proposals:
         """The number of write batches that are queued or in flight."""
         return len(self._queue) + len(self._proposed)
 
-    def admit(self, write: Write) -> None:
-        """Raise RequestFailed if the write's deadline has passed, or the queue is full."""
+    def admit(self, requester: Requester, write: Write, caller: Caller | None) -> None:
+        """Raise RequestFailed if the write's deadline has passed, or the queue has no room."""
         if _has_expired(write):
             raise _deadline_exceeded()
+        if caller is not None:
+            own_bytes = self._queued_by_user.get(caller.user, 0)
+            if not own_bytes:
+                return  # however much the others have queued, this user can renew its leases
+            share_bytes = self._queued_bytes_max // QUEUE_SHARE
+            if own_bytes > share_bytes or not self._memory.has_room(requester):
+                raise Overloaded("too many writes of this user are queued at the leader")
         if self._queued_bytes > self._queued_bytes_max:
             raise Overloaded("the leader's write queue is full")
 
@@ -113,6 +127,14 @@ class Proposals:
         weight = len(encoded) + COMMAND_BYTES * len(write.commands)
         self._queue.append(_Pending(requester, write, encoded, weight, caller))
         self._queued_bytes += weight
+        if caller is not None:
+            self._charge(caller.user, weight)
+
+    def _charge(self, user: str, size: int) -> None:
+        self._memory.charge(user, size)
+        self._queued_by_user[user] += size
+        if not self._queued_by_user[user]:
+            del self._queued_by_user[user]
 
     def delay_s(self, now: float) -> float:
         """How long to wait for more writes before `propose_writes`."""
@@ -125,6 +147,8 @@ class Proposals:
         while self._queue and (not size or size < entry_bytes_max):
             pending = self._queue.popleft()
             size += pending.weight
+            if pending.caller is not None:
+                self._charge(pending.caller.user, -pending.weight)
             if _has_expired(pending.write):
                 pending.requester.send(ErrorResponse.of(pending.write, _deadline_exceeded()))
             else:
@@ -136,7 +160,7 @@ class Proposals:
         self.propose_store_id()  # the Leading output, which also does this, may still be pending
         batches = [pending.encoded for pending in taken]
         callers = [pending.caller for pending in taken if pending.caller is not None]
-        self._propose(EntryKind.WRITES, self._number, batches, callers)
+        self._propose(EntryKind.METERED_WRITES, self._number, batches, callers)
 
     def propose_tick(self) -> None:
         """Propose an entry that only advances the store's time, unless another is in flight."""
@@ -198,7 +222,7 @@ class Proposals:
         self.in_flight = False
         for (requester, write, _, _, _), outcome in zip(completed, outcomes, strict=False):
             if isinstance(outcome, RequestFailed):
-                if outcome.code is Code.OVERLOADED:
+                if outcome.code in (Code.OVERLOADED, Code.QUOTA_EXCEEDED):
                     self._purge_sessions()
                 requester.send(ErrorResponse.of(write, outcome))
             else:
@@ -225,6 +249,8 @@ class Proposals:
         self._proposed = []
         self.in_flight = False
         self._queue.clear()
+        for user, size in list(self._queued_by_user.items()):
+            self._charge(user, -size)
         self._queued_bytes = 0
 
 

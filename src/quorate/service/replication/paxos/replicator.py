@@ -16,10 +16,11 @@ from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.service.api import messages
-from quorate.service.api.errors import Overloaded, ServiceError, StoreFull
+from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull, error_for
 from quorate.service.api.messages import MemberRole, ReplicaRole
 from quorate.service.config import Config
 from quorate.service.replication.backup_streams import BackupStreams
+from quorate.service.replication.client_memory import Charges, memory_of
 from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.paxos.batching import Batcher
@@ -84,10 +85,12 @@ class PaxosReplicator(Replicator, RequestServer):
             self._is_restored_copy,
             self.statistics,
             config.limits.queued_write_bytes,
+            self.memory,
         )
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
-        self._responder = ReadResponder(machine)
-        self._watchers = Watchers(machine)
+        self._responder = ReadResponder(machine, self.memory)
+        self._watchers = Watchers(machine, self.memory)
+        self._read_charges = Charges(self.memory)  # until the read index is confirmed
 
         self._disk_is_copy = False
         self._flush_scheduled = False
@@ -233,7 +236,7 @@ class PaxosReplicator(Replicator, RequestServer):
     ) -> None:
         if not self.serves:
             raise not_leader()
-        self._proposals.admit(write)
+        self._proposals.admit(requester, write, caller)
         if not self._quota.admits(write, len(encoded)):
             raise self._handle_full_disk()
         self._proposals.add(requester, write, encoded, caller)
@@ -274,12 +277,16 @@ class PaxosReplicator(Replicator, RequestServer):
     def _queue_read(self, requester: Requester, read: Read) -> None:
         if not self.serves:
             raise not_leader()
+        if not self.memory.has_room(requester):
+            raise error_for(Code.QUOTA_EXCEEDED)
         self._reads.add(requester, read)
+        self._read_charges.add(requester, (type(read), read.id), memory_of(read))
         self._flush_soon()
 
     def unwatch(self, requester: Requester, id: int) -> None:
         self._watchers.remove(requester, id)
         self._reads.cancel_watch(requester, id)
+        self._read_charges.refund(requester, (messages.Watch, id))
 
     def read_snapshot(self, requester: Requester) -> None:
         self._streams.send_next(requester)
@@ -289,6 +296,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._watchers.forget(requester)
         self._responder.forget(requester)
         self._reads.forget(requester)
+        self._read_charges.refund_client(requester)
 
     async def reconfigure(self, request: messages.Reconfigure) -> None:
         if not self.leads:
@@ -364,6 +372,7 @@ class PaxosReplicator(Replicator, RequestServer):
         leader = self.leader_address()
         self._proposals.abort(leader)
         self._reads.abort(leader)
+        self._read_charges.refund_all()
         self._watchers.abort(leader)
 
     def _tick(self) -> None:
@@ -440,6 +449,7 @@ class PaxosReplicator(Replicator, RequestServer):
             self._flush_soon()
 
     def _serve_read(self, requester: Requester, read: Read) -> None:
+        self._read_charges.refund(requester, (type(read), read.id))
         if isinstance(read, messages.Watch):
             self._watchers.add(requester, read)
         else:

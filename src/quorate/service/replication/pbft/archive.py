@@ -224,9 +224,9 @@ class Archive:
             return later > self._threshold_bytes() // 2
 
         began = time.monotonic()
-        header = await asyncio.to_thread(state_tree.header_of, kept.tree)  # it has all sessions
+        header, chunks = await asyncio.to_thread(state_tree.snapshot_of, kept.tree)
         try:
-            await self._snapshots.write(header, state_tree.chunks_of(kept.tree), is_urgent)
+            await self._snapshots.write(header, chunks, is_urgent)
             replaced = [number for number in self._file_bytes if number <= kept.number]
             await asyncio.to_thread(self._remove, header.slot, replaced)
         except OSError as error:

@@ -45,6 +45,10 @@ PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 RESULT_BYTES_MAX = 32
 """The maximum size of a command's result in a response, unless the result has items."""
 
+METERED = ";quotas"
+"""Ends the settings in the stamp of a batch whose writes are charged to quotas. Older logs lack it,
+and a write that was acknowledged then must not be rejected when it is replayed."""
+
 _NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
 
@@ -72,7 +76,8 @@ class Executor:
         """Execute operations at the time that was agreed for them, and return their results."""
         if batch.stamp is not None:
             self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
-            self._agreed_access = self.access.under(batch.stamp.settings)
+            self._agreed_access = self.access.under(batch.stamp.settings.removesuffix(METERED))
+            self.machine.is_metered = batch.stamp.settings.endswith(METERED)
             self.advance_time(batch.stamp)
         return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
 
@@ -120,18 +125,21 @@ class Executor:
         """Whether a write is so old, by its client's clock, that its session may be gone."""
         # A client increments a counter and exits. An hour later a faulty primary orders the same
         # request again, with the client's valid signature. Only the session recognizes it as a
-        # duplicate, so closed sessions are never purged here. Once the table is so full that idle
-        # sessions are evicted, old writes have to be rejected instead.
+        # duplicate, so closed sessions are never purged here. Once idle sessions are evicted,
+        # because the table is full or to make room in a quota, old writes have to be rejected instead.
         is_old = 0 < write.expires_ms < self.machine.now_ms - IDLE_MS // 2
-        return is_old and self.machine.sessions.is_full
+        sessions = self.machine.sessions
+        return is_old and (sessions.is_full or sessions.has_evicted)
 
-    def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
-        """Raise RequestFailed unless the client currently has permission for this watch."""
-        self._admit_watch(self.access, client, watch)
+    def admit_watch(self, client: NodeId, watch: messages.Watch) -> str:
+        """Return the client's user, or "" if authentication is disabled. Raises RequestFailed
+        unless the client currently has permission for this watch."""
+        return self._admit_watch(self.access, client, watch)
 
-    def _admit_watch(self, access: AccessControl, client: NodeId, watch: messages.Watch) -> None:
+    def _admit_watch(self, access: AccessControl, client: NodeId, watch: messages.Watch) -> str:
         messages.validate_bound(max(len(watch.start), len(watch.end)))
-        access.authorize(client, watch, self.machine.now_ms / 1000)
+        _, caller = access.authorize(client, watch, self.machine.now_ms / 1000)
+        return "" if caller is None else caller.user
 
     def _begin_watch(self, client: NodeId, watch: messages.Watch) -> messages.Changes:
         machine = self.machine

@@ -26,7 +26,7 @@ from quorate.service.config import Config
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.execution import Executor
+from quorate.service.replication.pbft.execution import METERED, Executor
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
@@ -58,7 +58,7 @@ class PbftReplicator(Replicator):
             agreed_clock(config), self.machine, lambda: self._replica.leads, self._tick
         )
         self.reads = FastReads(self.executor, self.ticker.has_due_lease)
-        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch, self._tick)
+        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch, self._tick, self.memory)
 
     @property
     def _replica(self) -> Replica:
@@ -67,7 +67,7 @@ class PbftReplicator(Replicator):
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        clock = replace(agreed_clock(config), settings=_root_hash(config))
+        clock = replace(agreed_clock(config), settings=_root_hash(config) + METERED)
         group = replace(replica_group(config), clock=clock)
         return shipped_replica(config.node, group, bytes.fromhex(config.first_state))
 

@@ -25,6 +25,7 @@ from quorate.service.store.state_machine import (
     SnapshotChunk,
     StateMachine,
     encode,
+    split_sessions,
 )
 
 BLOCK_REVISIONS = 32
@@ -33,13 +34,17 @@ BLOCK_REVISIONS = 32
 Undo = tuple[bytes, int, StoredItem | None]
 _Values = dict[bytes, Any]
 _HISTORY_KEY = struct.Struct(">QI")  # the block, and the part of it
+_EXTENSION = b"x"
+_OWNER = b"o"
 
 
 class Table(enum.IntEnum):
     """The kinds of records."""
 
     HEADER = 0
-    """One record with the counters, the limits and the users."""
+    """One record with the counters, the limits and the users, whose key is empty. A new table would
+    change the digest of every existing checkpoint, so later kinds of state are kept here, too: the
+    chunks that extend the header (_EXTENSION), and the owner of each key (_OWNER)."""
     ITEMS = 1
     LEASES = 2
     HISTORY = 3
@@ -54,18 +59,21 @@ EMPTY = InnerNode.of([merkle.EMPTY] * len(Table))
 """The tree without any record."""
 
 _DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
-    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, Header]),
+    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, msgspec.Raw]),
     Table.ITEMS: msgspec.msgpack.Decoder(tuple[bytes, StoredItem]),
     Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, StoredLease]),
     Table.HISTORY: msgspec.msgpack.Decoder(tuple[bytes, list[Undo]]),
     Table.SESSIONS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, tuple[int, Session]]]),
     Table.DETAILS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, Details]]),
 }
+_HEADER_TYPES: dict[bytes, type] = {b"": Header, _EXTENSION: SnapshotChunk, _OWNER: str}
 
 
 def read_record(piece: bytes, digest: bytes) -> Leaf:
     """The record in a piece that has this digest."""
     key, value = _DECODERS[piece[0]].decode(memoryview(piece)[1:])
+    if piece[0] == Table.HEADER:
+        value = msgspec.msgpack.decode(value, type=_HEADER_TYPES.get(key[:1], Header))
     return Leaf(piece[0], key, value, digest, len(piece))
 
 
@@ -138,6 +146,8 @@ class StateTree:
     def _track(self) -> None:
         self._keys = self._machine.keyspace.track_changes()
         self._leases = self._machine.leases.track_changes()
+        self._owned_keys = self._machine.keyspace.owners.track_changes()
+        self._extensions = _with_prefix(self.tree, _EXTENSION).keys()
         self._machine.sessions.track_changes()
         self._sessions = _Chain(_values(self.tree, Table.SESSIONS))
         self._details = _Chain(_values(self.tree, Table.DETAILS))
@@ -152,7 +162,7 @@ class StateTree:
         """Hash what has changed, and return the tree of the store as it is now."""
         machine = self._machine
         changes: dict[Table, _Values] = {
-            Table.HEADER: {b"": machine.header_without_sessions()},
+            Table.HEADER: self._header_changes(),
             Table.ITEMS: {key: machine.keyspace.get(key) for key in self._keys},
             Table.LEASES: {encode(id): machine.leases.get(id) for id in self._leases},
             Table.HISTORY: self._history_changes(),
@@ -164,6 +174,17 @@ class StateTree:
         self._revision = machine.revision
         self.tree = updated(self.tree, {table: _edits(table, it) for table, it in changes.items()})
         return self.tree
+
+    def _header_changes(self) -> _Values:
+        machine = self._machine
+        header, chunks = machine.split_header(machine.header_without_sessions())
+        extensions = _numbered(chunks)
+        changes: _Values = dict.fromkeys(self._extensions) | extensions | {b"": header}
+        self._extensions = extensions.keys()
+        owners = machine.keyspace.owners.by_key
+        changes.update((_OWNER + key, owners.get(key)) for key in self._owned_keys)
+        self._owned_keys.clear()
+        return changes
 
     def _history_changes(self) -> _Values:
         """The history changes at its two ends, so the blocks between them stay as they are."""
@@ -196,6 +217,9 @@ class StateTree:
                 list(chain.from_iterable(_history(tree))),
             )
         )
+        restorer.add_owners(_owners(tree).items())
+        for chunk in _extensions(tree):
+            restorer.add(chunk)
         self._machine.install(restorer.finish())
         self.tree = tree
         self._track()
@@ -206,17 +230,26 @@ def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> InnerNode:
     items: _Values = {}
     leases: _Values = {}
     undo: list[Undo] = []
+    owners: _Values = {}
+    extensions = []
+    header = replace(header, sessions=list(header.sessions), details=list(header.details))
     for chunk in chunks:
+        owners.update((_OWNER + key, owner) for key, owner in chunk.owned_keys())
+        header.sessions += chunk.sessions
+        header.details += chunk.details
+        if chunk.extends_header:
+            extensions.append(chunk)
         items.update(chunk.items)
         leases.update((encode(lease.id), lease) for lease in chunk.leases)
         undo += chunk.undo
     tables = {Table.ITEMS: items, Table.LEASES: leases, Table.HISTORY: _blocks(undo)}
     tables.update(_header_tables(header))
+    tables[Table.HEADER] |= owners | _numbered(extensions)
     return updated(EMPTY, {table: _edits(table, values) for table, values in tables.items()})
 
 
 def header_of(tree: InnerNode) -> Header:
-    """The header of the snapshot of a tree. Changing its sessions does not change the tree."""
+    """The header of a tree, with all sessions. Changing them does not change the tree."""
     header: Header = _values(tree, Table.HEADER)[b""]
     sessions = [
         (id, replace(session, results=dict(session.results)))
@@ -226,10 +259,15 @@ def header_of(tree: InnerNode) -> Header:
     return replace(header, sessions=sessions, details=details)
 
 
-def chunks_of(tree: InnerNode) -> Iterator[SnapshotChunk]:
-    """Yield the chunks of the snapshot of a tree."""
+def snapshot_of(tree: InnerNode) -> tuple[Header, Iterator[SnapshotChunk]]:
+    """The snapshot of a tree, like that of `StateMachine.snapshot`."""
+    header, sessions = split_sessions(header_of(tree))
+    return header, chain(_chunks(tree, _owners(tree)), _extensions(tree), sessions)
+
+
+def _chunks(tree: InnerNode, owners: dict[bytes, str]) -> Iterator[SnapshotChunk]:
     for group in _groups(tree, Table.ITEMS):
-        yield SnapshotChunk(items=[(record.key, record.value) for record in group])
+        yield SnapshotChunk.of_items([(record.key, record.value) for record in group], owners)
     for group in _groups(tree, Table.LEASES):
         yield SnapshotChunk(leases=[record.value for record in group])
     for block in _history(tree):
@@ -244,6 +282,24 @@ def key_count(tree: InnerNode) -> int:
 
 def _values(tree: InnerNode, table: Table) -> _Values:
     return {record.key: record.value for record in merkle.records(tree.children[table])}
+
+
+def _with_prefix(tree: InnerNode, prefix: bytes) -> _Values:
+    records = merkle.records(tree.children[Table.HEADER])
+    return {record.key: record.value for record in records if record.key.startswith(prefix)}
+
+
+def _owners(tree: InnerNode) -> dict[bytes, str]:
+    return {key.removeprefix(_OWNER): owner for key, owner in _with_prefix(tree, _OWNER).items()}
+
+
+def _extensions(tree: InnerNode) -> list[SnapshotChunk]:
+    chunks = _with_prefix(tree, _EXTENSION)
+    return [chunks[key] for key in sorted(chunks)]
+
+
+def _numbered(extensions: list[SnapshotChunk]) -> _Values:
+    return {_EXTENSION + index.to_bytes(4): chunk for index, chunk in enumerate(extensions)}
 
 
 def _edits(table: int, values: _Values) -> Edits:

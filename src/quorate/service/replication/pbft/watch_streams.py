@@ -14,7 +14,7 @@ from typing import Any
 from quorate.kernel import NodeId
 from quorate.runtime import Node
 from quorate.service.api import messages
-from quorate.service.api.errors import Overloaded, RequestFailed
+from quorate.service.api.errors import Code, Overloaded, RequestFailed, error_for
 from quorate.service.api.pbft.watch_messages import (
     PUSH_BYTES,
     WINDOW_BYTES,
@@ -23,6 +23,7 @@ from quorate.service.api.pbft.watch_messages import (
     Received,
     Subscribe,
 )
+from quorate.service.replication.client_memory import Charges, ClientMemory, memory_of
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store.state_machine import StateMachine
 
@@ -93,18 +94,23 @@ class Feeds:
     Args:
         node: The node, to which clients are linked.
         machine: The store.
-        admit: Raises RequestFailed unless the named client has permission for the watch.
+        admit: Returns the user of the named client. Raises RequestFailed unless that user has
+            permission for the watch.
         tick: Requests a tick, so that the agreed time advances.
+        memory: Charges the watches to their users.
     """
 
     def __init__(
         self,
         node: Node,
         machine: StateMachine,
-        admit: Callable[[NodeId, messages.Watch], None],
+        admit: Callable[[NodeId, messages.Watch], str],
         tick: Callable[[], None],
+        memory: ClientMemory,
     ) -> None:
-        self.watchers = Watchers(machine)
+        self.watchers = Watchers(machine, memory)
+        self._memory = memory
+        self._early_charges = Charges(memory)
         self._node = node
         self._machine = machine
         self._admit = admit
@@ -185,6 +191,7 @@ class Feeds:
     def _subscribe(self, feed: Feed, subscription: Subscribe) -> None:
         request = subscription.request
         feed.drop(request.id)
+        self._early_charges.refund(feed, request.id)
         self.watchers.remove(feed, request.id)
         if isinstance(request, messages.Unwatch) or not self._admit_or_reject(feed, request):
             return
@@ -194,7 +201,10 @@ class Feeds:
             limit = WATCHES_MAX if is_full else EARLY_WATCHES_MAX
             error = Overloaded(f"too many watches for one client (limit {limit:,})")
             feed.send(messages.ErrorResponse.of(request, error))
+        elif not self._memory.has_room(feed):
+            feed.send(messages.ErrorResponse.of(request, error_for(Code.QUOTA_EXCEEDED)))
         elif is_early:
+            self._early_charges.add(feed, request.id, memory_of(request))
             feed.early[request.id] = subscription
             self._with_early[feed] = None
         else:
@@ -211,7 +221,7 @@ class Feeds:
     def _admit_or_reject(self, feed: Feed, watch: messages.Watch) -> bool:
         """Return whether a watch is permitted. If it is not, end it with an error."""
         try:
-            self._admit(feed.client, watch)
+            self._memory.users[feed] = self._admit(feed.client, watch)
         except RequestFailed as error:
             self.watchers.remove(feed, watch.id)
             feed.send(messages.ErrorResponse.of(watch, error))
@@ -228,6 +238,8 @@ class Feeds:
         if feed is not None:
             self.watchers.forget(feed)
             self._with_early.pop(feed, None)
+            self._early_charges.refund_client(feed)
+            self._memory.users.pop(feed, None)
 
     def _schedule_sweep(self) -> None:
         if self._feeds and self._sweep_timer is None:
