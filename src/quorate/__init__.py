@@ -49,8 +49,10 @@ if TYPE_CHECKING:
     from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
     from quorate.service.api.users import Identity as Identity
+    from quorate.service.api.users import LeaseInfo as LeaseInfo
     from quorate.service.api.users import Role as Role
     from quorate.service.api.users import Token as Token
+    from quorate.service.api.users import Usage as Usage
     from quorate.service.api.users import User as User
     from quorate.service.api.values import Duration as Duration
     from quorate.service.client.async_client import AsyncClient as AsyncClient
@@ -148,7 +150,7 @@ _EXPORTS = {
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
     "quorate.service.api.items": ("Change", "Item", "Items", "KeyEvent"),
-    "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
+    "quorate.service.api.users": ("Identity", "LeaseInfo", "Role", "Token", "Usage", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
     "quorate.service.client.sync_users": ("Users",),
     "quorate.errors": ("InvalidType", "InvalidValue", "QuorateError", "StorageError", "UsageError"),

@@ -295,6 +295,21 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Remove a user and its tokens.",
             ["quorate user remove web"],
         ),
+        "user usage": Command(
+            f"{SERVICE}.users:usage_command",
+            "Show each user's memory and quota.",
+            ["quorate user usage"],
+        ),
+        "lease list": Command(
+            f"{SERVICE}.leases:list_command",
+            "List the leases.",
+            ["quorate lease list", "quorate lease list --user web"],
+        ),
+        "lease revoke": Command(
+            f"{SERVICE}.leases:revoke_command",
+            "Revoke leases, and delete their keys.",
+            ["quorate lease revoke 902345678901234", "quorate lease revoke --user web"],
+        ),
         "role list": Command(
             f"{SERVICE}.users:list_roles_command", "List the roles.", ["quorate role list"]
         ),
@@ -305,6 +320,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate role set shop --read shop/ --write shop/ --lock shop/",
                 "quorate role set viewer --read ''",
             ],
+        ),
+        "role quota": Command(
+            f"{SERVICE}.users:set_quota_command",
+            "Set the quota of a role's users.",
+            ["quorate role quota shop --size 512MiB", "quorate role quota shop --default"],
         ),
         "role remove": Command(
             f"{SERVICE}.users:remove_role_command", "Remove a role.", ["quorate role remove shop"]
@@ -494,6 +514,7 @@ GROUPS = {
     "cert": "Issue, renew and revoke certificates.",
     "user": "Manage the users of a cluster.",
     "role": "Manage roles and their permissions.",
+    "lease": "List and revoke the leases of all users.",
     "token": "Create and revoke the tokens of users.",
     "bench": "Measure protocols in virtual time.",
 }

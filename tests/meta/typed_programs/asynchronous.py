@@ -50,6 +50,8 @@ async def keys() -> None:
     assert_type((await client.mirror("limits/", Limits)).value["uploads"], int)
     assert_type(client.health().problems[0].reason, quorate.HealthReason)
     assert_type(await client.users.roles(), list[quorate.Role])
+    assert_type(await client.users.usage(), list[quorate.Usage])
+    assert_type(await client.users.leases(user="web"), list[quorate.LeaseInfo])
     async with client.lease(10) as lease:
         await client.txn(then=[quorate.Key("workers/1").put("busy", lease=lease)])
     async with client.watch("config/") as stream:

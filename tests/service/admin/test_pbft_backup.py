@@ -56,7 +56,7 @@ def backed_up_values(liar: str) -> set[bytes]:
         for name in ("n2", "n3", "n4"):
             world.host(name).disk.slow(0.01, 0.02)  # so the liar answers first
         _, tree = await copy_store(PbftConnector(cluster.members), 30, no_progress)
-        items = [item for chunk in state_tree.chunks_of(tree) for _, item in chunk.items]
+        items = [item for chunk in state_tree.snapshot_of(tree)[1] for _, item in chunk.items]
         assert len(items) == 20
         return {item[0] for item in items}
 

@@ -71,7 +71,7 @@ def test_a_tree_follows_its_store_and_gives_another_store_the_same_state(seed: i
         assert copy.read(messages.Info()) == store.read(messages.Info())
         assert copy.keyspace.history.after(0) == store.keyspace.history.after(0)
         write(copy, 1, OpenSession(), Put(b"own", b"", ttl_ms=500), Delete(b"1", b"2"), session=9)
-    saved = StateMachine.restored(state_tree.header_of(tree), state_tree.chunks_of(tree))
+    saved = StateMachine.restored(*state_tree.snapshot_of(tree))
     assert tree_of(saved).digest == tree.digest
     assert encoded(saved)[:2] == encoded(store)[:2]
 

@@ -9,11 +9,13 @@ import typer
 from msgspec.structs import asdict, replace
 
 from quorate._util import terminal
+from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
-from quorate.cli.units import time_option
-from quorate.service.api.users import Identity, Role
+from quorate.cli.units import size_option, time_option
+from quorate.errors import UsageError
+from quorate.service.api.users import Identity, Role, Usage
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.targets.kinds import find_target
 
@@ -75,6 +77,24 @@ def set_role_command(
         )
 
 
+def set_quota_command(
+    name: RoleName,
+    size: Annotated[int | None, size_option("The quota of each user, such as 512MiB.")] = None,
+    default: Annotated[bool, typer.Option("--default", help="Use the default again.")] = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: Timeout = 5.0,
+) -> None:
+    """Set how much memory each user with a role may use for keys, leases, sessions and watches.
+
+    A user gets the largest quota among its roles. The default is a quarter of the store's quota,
+    and at most 128 MiB. `quorate user usage` shows the quota of each user.
+    """
+    if default == (size is not None):
+        raise UsageError("pass either --size, such as --size 512MiB, or --default")
+    with connect(endpoints, timeout) as client:
+        client.users.set_quota(name, size)
+
+
 def remove_role_command(
     name: RoleName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
@@ -116,7 +136,11 @@ def set_user_command(
 def remove_user_command(
     name: UserName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
-    """Remove a user and its tokens, and close its connections. Exits with 1 if not found."""
+    """Remove a user and its tokens, and close its connections. Exits with 1 if not found.
+
+    The user's keys stay. Its leases that have keys last until they expire, or until
+    `quorate lease revoke --user` revokes them.
+    """
     with connect(endpoints, timeout) as client:
         return 0 if client.users.remove(name) else fail(f"user not found: {name}", NOT_FOUND)
 
@@ -131,6 +155,29 @@ def list_users_command(
         terminal.print_json([asdict(user) for user in found])
     else:
         terminal.table(("user", "roles"), [(it.name, " ".join(it.roles) or "–") for it in found])
+
+
+def usage_command(
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
+) -> None:
+    """Show how much memory each user makes every replica keep, and the user's quota.
+
+    The first 2 MiB of a user's sessions do not count as used.
+    """
+    with connect(endpoints, timeout) as client:
+        found = client.users.usage()
+    if json:
+        terminal.print_json([asdict(usage) for usage in found])
+    else:
+        headings = "user", "used", "quota", "keys", "leases", "sessions"
+        terminal.table(headings, map(_usage_row, found))
+
+
+def _usage_row(usage: Usage) -> list[str]:
+    name = f"{usage.user} (removed)" if usage.is_removed else usage.user or "(no user)"
+    quota = "–" if usage.quota_bytes is None else format_size(usage.quota_bytes)
+    parts = usage.key_bytes, usage.lease_bytes, usage.session_bytes
+    return [name, format_size(usage.used_bytes), quota, *map(format_size, parts)]
 
 
 # Tokens.

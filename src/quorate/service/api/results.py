@@ -82,7 +82,8 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
         compacted: The oldest revision that can be read, or watched from.
         keys: The number of keys.
         leases: The number of leases.
-        used_bytes: The memory that keys, values and leases use on each replica.
+        used_bytes: The memory that keys, values, leases and sessions use on each replica. The
+            first 2 MiB of sessions are not counted.
         quota_bytes: Puts are rejected while `used_bytes` exceeds this.
         history_changes: The maximum number of changes that the history keeps.
         history_bytes: The maximum memory for the history, in addition to `used_bytes`.

@@ -12,8 +12,17 @@ import msgspec
 from quorate._util.redaction import Redacted
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, new_token, token_id
-from quorate.service.api.users import Directory, Identity, Role, Token, User
-from quorate.service.api.values import Duration, as_bytes, as_list, as_str, qualified_name, seconds
+from quorate.service.api.users import Directory, Identity, LeaseInfo, Role, Token, Usage, User
+from quorate.service.api.values import (
+    Duration,
+    as_bytes,
+    as_int64,
+    as_list,
+    as_str,
+    optional_int,
+    qualified_name,
+    seconds,
+)
 from quorate.service.client.core import ClientCore
 from quorate.service.client.namespaces import checked_namespace
 
@@ -35,13 +44,13 @@ class NewToken(Redacted, msgspec.Struct, frozen=True):
 
 
 class AsyncUsers:
-    """The users, roles and tokens of a cluster.
+    """The users, roles and tokens of a cluster, and what each user makes its replicas keep.
 
     Created by `AsyncClient.users`.
 
     Every method except `whoami` requires the role `admin`, and raises `PermissionDenied` otherwise.
-    Changes raise `Unsupported` if authentication is disabled, as it is for a folder. Each call uses
-    the client's timeout, and can fail like any other read or write.
+    Changes to users, roles and tokens raise `Unsupported` if authentication is disabled, as it is
+    for a folder. Each call uses the client's timeout, and can fail like any other read or write.
     """
 
     def __init__(self, store: ClientCore) -> None:
@@ -91,6 +100,22 @@ class AsyncUsers:
         )
         await self._store.write(messages.SetRole(role))
 
+    async def set_quota(self, role: str, quota_bytes: int | None) -> None:
+        """Set how much memory each user with a role may use. `set_role` does not change this.
+
+        A user gets the largest quota among its roles, or the default if none of them has one.
+
+        Args:
+            role: The name of the role.
+            quota_bytes: The quota, in bytes. None means the default, which is a quarter of the
+                store's quota, but at least 1 MiB and at most 128 MiB.
+
+        Raises:
+            InvalidArgument: If the role does not exist or is `admin`, or the quota is negative.
+        """
+        size = optional_int(quota_bytes, "quota_bytes")
+        await self._store.write(messages.SetQuota(as_str(role, "role"), size))
+
     async def remove_role(self, name: str) -> bool:
         """Remove a role, and revoke it from its users.
 
@@ -126,7 +151,10 @@ class AsyncUsers:
         await self._store.write(messages.SetUser(user))
 
     async def remove(self, name: str) -> bool:
-        """Remove a user and its tokens, and close its connections. Its leases will expire.
+        """Remove a user and its tokens, and close its connections.
+
+        The user's sessions and its leases without keys are freed immediately. Its keys stay, and
+        its other leases, including those of locks, last until they expire or are revoked.
 
         Args:
             name: The name of the user.
@@ -143,6 +171,59 @@ class AsyncUsers:
             The users, sorted by name.
         """
         return (await self._directory()).users
+
+    # What users hold.
+
+    async def usage(self) -> builtins.list[Usage]:
+        """List how much memory each user makes every replica keep, with the user's quota.
+
+        Returns:
+            An entry for each user, sorted by name. The first has the name "", and covers whatever
+            belongs to no user. Removed users are listed as long as they own keys or leases.
+        """
+        found: builtins.list[Usage] = []
+        while True:
+            query = messages.ListUsage(found[-1].user if found else None)
+            page = msgspec.convert(await self._store.read(query), builtins.list[Usage])
+            found += page
+            if len(page) < messages.LISTED_PAGE_MAX:
+                return found
+
+    async def leases(self, *, user: str | None = None) -> builtins.list[LeaseInfo]:
+        """List the leases. A long list is read in pages, between which the leases may change.
+
+        Args:
+            user: List only the leases of this user.
+
+        Returns:
+            The leases, sorted by id.
+        """
+        owner = None if user is None else as_str(user, "user")
+        found: builtins.list[LeaseInfo] = []
+        while True:
+            query = messages.DescribeLeases(owner, found[-1].id if found else None)
+            page = msgspec.convert(await self._store.read(query), builtins.list[LeaseInfo])
+            found += page
+            if len(page) < messages.LISTED_PAGE_MAX:
+                return found
+
+    async def revoke_lease(self, id: int, *, force: bool = False) -> bool:
+        """Revoke a lease, and delete its keys. Users who are not administrators can revoke only
+        their own leases.
+
+        Args:
+            id: The id of the lease.
+            force: Revoke even the lease of a lock, a group or a job. The next waiter then gets the
+                lock at once, while the holder relies on it until its next renewal.
+
+        Returns:
+            Whether the lease existed.
+
+        Raises:
+            InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
+        """
+        command = messages.Revoke(as_int64(id, "id"), guest=not force)
+        return (await self._store.write(command)).succeeded
 
     # Tokens.
 

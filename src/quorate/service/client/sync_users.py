@@ -5,7 +5,7 @@ from __future__ import annotations
 import builtins
 from collections.abc import Iterable
 
-from quorate.service.api.users import Identity, Role, Token, User
+from quorate.service.api.users import Identity, LeaseInfo, Role, Token, Usage, User
 from quorate.service.api.values import Duration
 from quorate.service.client.async_users import AsyncUsers, NewToken
 from quorate.service.client.loop_thread import LoopThread
@@ -63,6 +63,21 @@ class Users:
             self._async.set_role(name, namespace=namespace, read=read, write=write, lock=lock)
         )
 
+    def set_quota(self, role: str, quota_bytes: int | None) -> None:
+        """Set how much memory each user with a role may use. `set_role` does not change this.
+
+        A user gets the largest quota among its roles, or the default if none of them has one.
+
+        Args:
+            role: The name of the role.
+            quota_bytes: The quota, in bytes. None means the default, which is a quarter of the
+                store's quota, but at least 1 MiB and at most 128 MiB.
+
+        Raises:
+            InvalidArgument: If the role does not exist or is `admin`, or the quota is negative.
+        """
+        self._loop.call(self._async.set_quota(role, quota_bytes))
+
     def remove_role(self, name: str) -> bool:
         """Remove a role, and revoke it from its users.
 
@@ -95,7 +110,10 @@ class Users:
         self._loop.call(self._async.set(name, roles=roles))
 
     def remove(self, name: str) -> bool:
-        """Remove a user and its tokens, and close its connections. Its leases will expire.
+        """Remove a user and its tokens, and close its connections.
+
+        The user's sessions and its leases without keys are freed immediately. Its keys stay, and
+        its other leases, including those of locks, last until they expire or are revoked.
 
         Args:
             name: The name of the user.
@@ -112,6 +130,43 @@ class Users:
             The users, sorted by name.
         """
         return self._loop.call(self._async.list())
+
+    def usage(self) -> builtins.list[Usage]:
+        """List how much memory each user makes every replica keep, with the user's quota.
+
+        Returns:
+            An entry for each user, sorted by name. The first has the name "", and covers whatever
+            belongs to no user. Removed users are listed as long as they own keys or leases.
+        """
+        return self._loop.call(self._async.usage())
+
+    def leases(self, *, user: str | None = None) -> builtins.list[LeaseInfo]:
+        """List the leases. A long list is read in pages, between which the leases may change.
+
+        Args:
+            user: List only the leases of this user.
+
+        Returns:
+            The leases, sorted by id.
+        """
+        return self._loop.call(self._async.leases(user=user))
+
+    def revoke_lease(self, id: int, *, force: bool = False) -> bool:
+        """Revoke a lease, and delete its keys. Users who are not administrators can revoke only
+        their own leases.
+
+        Args:
+            id: The id of the lease.
+            force: Revoke even the lease of a lock, a group or a job. The next waiter then gets the
+                lock at once, while the holder relies on it until its next renewal.
+
+        Returns:
+            Whether the lease existed.
+
+        Raises:
+            InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
+        """
+        return self._loop.call(self._async.revoke_lease(id, force=force))
 
     def create_token(self, user: str, *, ttl: Duration | None = None) -> NewToken:
         """Create another token for a user. Only its hash is sent to the cluster.

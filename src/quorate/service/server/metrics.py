@@ -139,7 +139,9 @@ class ReplicaCollector(Collector):
 
     def _store(self, report: Report) -> Iterator[Metric]:
         machine = self._backend.machine
-        yield _gauge("store_size_bytes", "Memory for keys, values and leases.", machine.used_bytes)
+        yield _gauge(
+            "store_size_bytes", "Memory for keys, leases and sessions.", machine.used_bytes
+        )
         yield _gauge("store_quota_bytes", "The quota for the store's size.", machine.quota_bytes)
         yield _gauge("store_keys", "Keys, including those of locks and jobs.", report.keys)
         yield _gauge("store_leases", "Live leases.", len(machine.leases))
@@ -147,6 +149,27 @@ class ReplicaCollector(Collector):
         yield _gauge("store_revision", "The revision of the store.", report.revision)
         yield _gauge(
             "store_diverged", "Whether the stores of the replicas differ.", bool(report.warning)
+        )
+        yield from self._users()
+
+    def _users(self) -> Iterator[Metric]:
+        machine = self._backend.machine
+        local_bytes = self._backend.memory.by_user
+        shares = [
+            (machine.used_bytes_of(user) + local_bytes.get(user, 0)) / max(quota_bytes, 1)
+            for user in machine.users.users
+            if (quota_bytes := machine.quota_of(user)) is not None
+        ]
+        # The metrics need no login, so they do not name users.
+        yield _gauge(
+            "user_quota_ratio_max",
+            "The largest share of its quota that a user has used.",
+            max(shares, default=0),
+        )
+        yield _gauge(
+            "server_client_memory_bytes",
+            "Memory for watches and queued requests.",
+            sum(local_bytes.values()),
         )
 
     def _disk(self, report: Report) -> Iterator[Metric]:

@@ -33,7 +33,13 @@ from quorate.service.store.invariants import require, violation
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
-from quorate.service.store.sessions import REMOVED_OWNER, SESSION_RESERVE_BYTES, Details, Session, Sessions
+from quorate.service.store.sessions import (
+    REMOVED_OWNER,
+    SESSION_RESERVE_BYTES,
+    Details,
+    Session,
+    Sessions,
+)
 from quorate.service.store.transaction import TxnExecution
 from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit

@@ -9,10 +9,12 @@ import pytest
 
 from quorate import Code, Overloaded
 from quorate.service.api import messages
+from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos import proposals
 from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.log_entry import EntryKind, Stamp
+from quorate.service.store.state_machine import StateMachine
 from service.fakes import (
     FakeClient,
     FakeNode,
@@ -29,7 +31,12 @@ class Leader:
         self.node = FakeNode()
         self.client = FakeClient()
         self.proposals = Proposals(
-            self.node.submitted.append, lambda: (0, Stamp()), lambda: False, Statistics(), 64 << 20
+            self.node.submitted.append,
+            lambda: (0, Stamp()),
+            lambda: False,
+            Statistics(),
+            ClientMemory(StateMachine()),
+            64 << 20,
         )
 
     def propose(self, *writes: messages.Write) -> None:
@@ -76,4 +83,4 @@ def test_closed_sessions_are_purged_once_a_second_while_there_are_too_many(
         leader.proposals.applied(leader.node.entries()[-1], [Overloaded("too many sessions")])
     assert leader.refusals() == [Code.OVERLOADED] * 2
     kinds = [entry.kind for entry in leader.node.entries()]
-    assert kinds == [EntryKind.WRITES, EntryKind.PURGE_SESSIONS, EntryKind.WRITES]
+    assert kinds == [EntryKind.METERED_WRITES, EntryKind.PURGE_SESSIONS, EntryKind.METERED_WRITES]

@@ -204,7 +204,7 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
         await asyncio.sleep(0)
         assert [entry.kind for entry in node.entries()] == [
             EntryKind.RESTORED,
-            EntryKind.WRITES,
+            EntryKind.METERED_WRITES,
         ]
 
     asyncio.run(body())

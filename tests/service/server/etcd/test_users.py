@@ -64,6 +64,20 @@ def test_tokens_and_certificates_have_the_rights_of_their_user(leads: bool) -> N
     run(body, leads=leads, has_users=True)
 
 
+def test_a_user_over_its_quota_is_told_so_and_can_delete() -> None:
+    async def body(root: Etcd) -> None:
+        app = root.as_caller(token=await add_user(root))
+        async with root.native() as client:
+            await client.users.set_quota("app", 1_000)
+        await app.put(b"app/a", bytes(1_000))
+        with refused(EtcdError.QUOTA_EXCEEDED):
+            await app.put(b"app/b")
+        await app.call(Method.DELETE_RANGE, **APP)
+        await app.put(b"app/b")
+
+    run(body, has_users=True)
+
+
 @pytest.mark.parametrize("leads", [True, False])
 def test_a_watch_ends_with_its_right(leads: bool) -> None:
     async def body(root: Etcd) -> None:

@@ -56,8 +56,8 @@ class Proposals:
         is_restored_copy: Returns whether the data directory is a copy, whose original may still be
             in use. The store then gets a new id before anything is written.
         statistics: Counts the writes that fail, and times the others.
-        queued_bytes_max: The size of the queue beyond which writes are rejected.
         memory: Charges the queued writes to their users.
+        queued_bytes_max: The size of the queue beyond which writes are rejected.
 
     Attributes:
         batcher: Times the entries.
@@ -70,8 +70,8 @@ class Proposals:
         read_clock: Callable[[], tuple[int, Stamp]],
         is_restored_copy: Callable[[], bool],
         statistics: Statistics,
-        queued_bytes_max: int,
         memory: ClientMemory,
+        queued_bytes_max: int,
     ) -> None:
         self.batcher = Batcher(statistics.write_latency)
         self.in_flight = False

@@ -84,8 +84,8 @@ class PaxosReplicator(Replicator, RequestServer):
             self._lease_clock.read,
             self._is_restored_copy,
             self.statistics,
-            config.limits.queued_write_bytes,
             self.memory,
+            config.limits.queued_write_bytes,
         )
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
         self._responder = ReadResponder(machine, self.memory)

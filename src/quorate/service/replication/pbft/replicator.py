@@ -58,7 +58,9 @@ class PbftReplicator(Replicator):
             agreed_clock(config), self.machine, lambda: self._replica.leads, self._tick
         )
         self.reads = FastReads(self.executor, self.ticker.has_due_lease)
-        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch, self._tick, self.memory)
+        self.feeds = Feeds(
+            self.node, self.machine, self.executor.admit_watch, self._tick, self.memory
+        )
 
     @property
     def _replica(self) -> Replica:

@@ -1,0 +1,90 @@
+"""Commands on the leases of all users: `quorate lease list` and `lease revoke`."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+from msgspec.structs import asdict
+
+from quorate._util import terminal
+from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import NOT_FOUND, fail
+from quorate.cli.service.options import Endpoints, Timeout
+from quorate.errors import UsageError
+from quorate.service.api.errors import Code, InvalidArgument
+from quorate.service.api.users import LeaseInfo
+from quorate.service.config import DEFAULT_FOLDER
+
+KEY_CHARACTERS_SHOWN = 40
+
+
+def list_command(
+    user: Annotated[
+        str | None, typer.Option("--user", metavar="USER", help="List only this user's leases.")
+    ] = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: Timeout = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """List the leases, with their users and the first of their keys."""
+    with connect(endpoints, timeout) as client:
+        leases = client.users.leases(user=user)
+    if json:
+        terminal.print_json([asdict(it) | {"first_key": _first_key(it)} for it in leases])
+    else:
+        terminal.table(("id", "user", "ttl", "left", "keys", "first key"), map(_row, leases))
+
+
+def revoke_command(
+    ids: Annotated[
+        list[int] | None, typer.Argument(metavar="[ID]...", help="IDs from `quorate lease list`.")
+    ] = None,
+    user: Annotated[
+        str | None, typer.Option("--user", metavar="USER", help="Revoke all leases of this user.")
+    ] = None,
+    force: Annotated[
+        bool, typer.Option("--force", help="Also revoke the leases of locks, groups and jobs.")
+    ] = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: Timeout = 5.0,
+    json: terminal.Json = False,
+) -> int:
+    """Revoke leases, and delete their keys. Exits with 1 if a lease was not found or was kept.
+
+    The lease of a lock is kept unless you pass --force, because the next waiter would get the lock
+    while its holder may still rely on it.
+    """
+    if bool(ids) == (user is not None):
+        raise UsageError("pass either the IDs of leases or --user; see `quorate lease list`")
+    revoked: list[int] = []
+    missing: list[int] = []
+    kept: list[int] = []
+    with connect(endpoints, timeout) as client:
+        for id in ids or [lease.id for lease in client.users.leases(user=user)]:
+            try:
+                (revoked if client.users.revoke_lease(id, force=force) else missing).append(id)
+            except InvalidArgument as error:
+                if error.code is not Code.RESERVED_LEASE:
+                    raise
+                kept.append(id)
+    if json:
+        terminal.print_json({"revoked": revoked, "not_found": missing, "kept": kept})
+    else:
+        print(f"leases revoked: {len(revoked):,}")
+    if kept:
+        return fail(f"leases of locks, groups or jobs were kept: {len(kept):,}; pass --force", 1)
+    return fail(f"lease not found: {missing[0]}", NOT_FOUND) if ids and missing else 0
+
+
+def _first_key(lease: LeaseInfo) -> str:
+    return lease.first_key.decode(errors="backslashreplace")
+
+
+def _row(lease: LeaseInfo) -> list[str]:
+    key = _first_key(lease)
+    if len(key) > KEY_CHARACTERS_SHOWN:
+        key = key[:KEY_CHARACTERS_SHOWN] + "…"
+    escaped = repr(key)[1:-1]  # any user can choose a key, and put escape sequences into it
+    times = f"{lease.ttl:g}s", f"{lease.remaining:.0f}s"
+    return [str(lease.id), lease.user or "–", *times, str(lease.keys), escaped or "–"]

@@ -1,0 +1,121 @@
+"""Watches and queued requests are charged to their user, and refunded when they end."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate import Code
+from quorate.service.api import messages as m
+from quorate.service.replication import client_memory, watchers
+from quorate.service.replication.client_memory import ClientMemory
+from quorate.service.replication.watchers import Watchers
+from service.fakes import FakeClient
+from service.secured import ROOT, SecuredReplica
+from service.store.machines import opened, write
+
+QUOTA = 50_000
+REQUESTS = {
+    "watches": (lambda id: m.Watch(id, b"a", b"b", m.NO_REVISION), Code.QUOTA_EXCEEDED),
+    "reads": (lambda id: m.Query(id, [m.Get(b"a" * 1_000)] * 2), Code.QUOTA_EXCEEDED),
+    "writes": (lambda id: m.Write(id, 1, 1, 0, [m.OpenSession()] * 20), Code.OVERLOADED),
+}
+
+
+@pytest.fixture(autouse=True)
+def small_reserve(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(client_memory, "RESERVE_BYTES", 10_000)
+
+
+async def with_users(directory: Path) -> tuple[SecuredReplica, Any, Any]:
+    replica = await SecuredReplica(directory).start()
+    alice = await replica.add_user("alice", read=(b"",))
+    bob = await replica.add_user("bob", read=(b"",))
+    await replica.write(ROOT, m.SetQuota("alice", QUOTA))
+    return replica, alice, bob
+
+
+def errors_of(*clients: FakeClient) -> set[Code]:
+    return {it.code for each in clients for it in each.received if type(it) is m.ErrorResponse}
+
+
+@pytest.mark.parametrize("kind", REQUESTS)
+def test_the_requests_of_all_connections_of_a_user_share_its_quota(
+    kind: str, tmp_path: Path
+) -> None:
+    async def main() -> None:
+        replica, alice, bob = await with_users(tmp_path)
+        memory = replica.backend.memory
+        request, code = REQUESTS[kind]
+        clients = [replica.send(alice, request(id)) for id in range(100, 200)]
+        assert errors_of(*clients) == {code}
+        assert QUOTA < memory.by_user["alice"] < QUOTA + 5_000
+        assert not isinstance(await replica.ask(bob, request(200)), m.ErrorResponse)
+        assert ("alice" in memory.by_user) == (kind == "watches")
+        for client in clients:
+            replica.handler.disconnected(client)
+        assert "alice" not in memory.by_user
+        assert not memory.users.keys() & set(clients)
+
+    asyncio.run(main())
+
+
+def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> None:
+    async def main() -> None:
+        replica, alice, bob = await with_users(tmp_path)
+        client = FakeClient()
+        client.congested = True
+        client.unsent_bytes = 1 << 30
+        for _ in range(60):  # with one id, so that each would replace the charge for the last
+            replica.handler.handle(alice, m.Query(1, [m.Info()] * 2), client)
+            await replica.ask(bob, m.Query(1, [m.Info()]))
+        assert errors_of(client) == {Code.QUOTA_EXCEEDED}
+        replica.handler.disconnected(client)
+        assert replica.backend.memory.by_user == {}
+
+    asyncio.run(main())
+
+
+def test_one_user_fills_only_its_share_of_the_queue_of_writes(tmp_path: Path) -> None:
+    async def main() -> None:
+        replica, _, bob = await with_users(tmp_path)
+        put = m.Put(b"a", bytes(m.VALUE_BYTES_MAX))
+        clients = [replica.send(ROOT, replica.batch(put)) for _ in range(20)]
+        assert errors_of(*clients) == {Code.OVERLOADED}
+        assert (await replica.write(bob, m.Grant(1_000))).succeeded
+
+    asyncio.run(main())
+
+
+class SlowClient(FakeClient):
+    """A client whose buffer is full after each message."""
+
+    def send(self, message: Any) -> None:
+        super().send(message)
+        self.congested = True
+
+
+def test_a_stalled_watch_keeps_no_value_that_the_history_has_dropped() -> None:
+    async def main() -> None:
+        store = opened()
+        puts = [m.Put(b"%d" % number, bytes(m.VALUE_BYTES_MAX)) for number in range(6)]
+        write(store, 2, *puts, m.SetLimits(quota_bytes=1 << 19, history_changes=2))
+        memory = ClientMemory(store)
+        table = Watchers(store, memory)
+        client = SlowClient()
+        for id in 1, 2:
+            client.congested = False
+            table.add(client, m.Watch(id, b"", b"", m.NO_REVISION))
+            await asyncio.sleep(0)
+        assert watchers.BACKLOG_BYTES < memory.by_user[""] < 2 * watchers.BACKLOG_BYTES
+        write(store, 9, *(m.Delete(put.key) for put in puts))
+        table.notify()
+        assert errors_of(client) == {Code.COMPACTED}
+        assert not store.keyspace.has_cursors
+        table.abort("")
+        assert memory.by_user == {}
+
+    asyncio.run(main())
