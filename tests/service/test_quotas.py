@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import json
+import random
 import subprocess
 import sys
 from collections.abc import Awaitable, Callable
@@ -54,13 +55,13 @@ def test_a_quota_holds_through_a_failover(protocol: str, seeds: int) -> None:
     async def work(world: World, root: AsyncClient, connect: Connect) -> None:
         async with connect(await limited_user(root, "web")) as web, web.lock("web/a", ttl=30):
             puts = [asyncio.create_task(web.put(f"web/{it}", bytes(3_000))) for it in range(20)]
-            await asyncio.sleep(world.random.uniform(0, 0.01))
+            await asyncio.sleep(random.uniform(0, 0.01))
             world.host("n1").crash()
             outcomes = await asyncio.gather(*puts, return_exceptions=True)
             assert {type(it) for it in outcomes} == {int, QuotaExceeded}
-            assert await web.count("web/") == sum(type(it) is int for it in outcomes) == 6
+            assert await web.count(prefix="web/") == sum(type(it) is int for it in outcomes) == 6
             await root.put("other", bytes(2 * QUOTA))
-            await web.delete_range("web/")
+            await web.delete_range(prefix="web/")
             await web.put("web/again", "")
 
     in_world(protocol, work, seeds)

@@ -111,6 +111,7 @@ def test_a_stalled_watch_keeps_no_value_that_the_history_has_dropped() -> None:
             table.add(client, m.Watch(id, b"", b"", m.NO_REVISION))
             await asyncio.sleep(0)
         assert watchers.BACKLOG_BYTES < memory.by_user[""] < 2 * watchers.BACKLOG_BYTES
+        client.congested = True
         write(store, 9, *(m.Delete(put.key) for put in puts))
         table.notify()
         assert errors_of(client) == {Code.COMPACTED}

@@ -122,6 +122,7 @@ def test_a_session_without_room_keeps_its_results_and_continues_slowly() -> None
     store = Store()
     (_, put) = store.send("alice", 1, 1, m.OpenSession(), m.Put(b"a", b""))
     store.fill_sessions("alice")
+    store.run("root", m.SetQuota("app", 0))
     assert store.send("alice", 1, 2, m.Put(b"a", b"")) == [put]
     commands = [m.Delete(b"a", previous=True), *[m.NoOp()] * 4]
     first, *_, fourth, fifth = store.send("alice", 1, 3, *commands, floor=3)

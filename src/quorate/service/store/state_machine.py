@@ -662,8 +662,9 @@ class StateMachine:
         if _encoded_size(header.users) <= HEADER_USERS_BYTES:
             return header, chunks
         for name in _USER_DICTS:
-            for group in cursor.in_chunks(getattr(header.users, name).items(), _encoded_size):
-                chunks.append(SnapshotChunk(users=replace(UserTable(), **{name: dict(group)})))
+            groups = cursor.in_chunks(getattr(header.users, name).items(), _encoded_size)
+            tables = (replace(UserTable(), **{name: dict(group)}) for group in groups)
+            chunks += (SnapshotChunk(users=table) for table in tables)
         emptied = replace(header.users, **{name: {} for name in _USER_DICTS})
         return replace(header, users=emptied), chunks
 

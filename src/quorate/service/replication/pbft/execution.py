@@ -126,7 +126,7 @@ class Executor:
         # A client increments a counter and exits. An hour later a faulty primary orders the same
         # request again, with the client's valid signature. Only the session recognizes it as a
         # duplicate, so closed sessions are never purged here. Once idle sessions are evicted,
-        # because the table is full or to make room in a quota, old writes have to be rejected instead.
+        # because the table or a quota is full, old writes have to be rejected instead.
         is_old = 0 < write.expires_ms < self.machine.now_ms - IDLE_MS // 2
         sessions = self.machine.sessions
         return is_old and (sessions.is_full or sessions.has_evicted)

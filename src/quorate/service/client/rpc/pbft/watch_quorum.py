@@ -37,6 +37,7 @@ class ReplicaEvents:
         store_id: The store that the replica's latest page named.
         is_in_sync: Whether the replica's Progress messages apply to the watch.
         has_failed: Whether the replica has ended the watch with an error.
+        is_over_quota: Whether it has done so because of the user's quota.
     """
 
     def __init__(self) -> None:
@@ -45,6 +46,7 @@ class ReplicaEvents:
         self.store_id = 0
         self.is_in_sync = False
         self.has_failed = False
+        self.is_over_quota = False
         self._complete = messages.NO_REVISION
         self._last: Place = (messages.NO_REVISION, 0)
 

@@ -305,7 +305,12 @@ class QuorumWatches:
         if not source.has_failed:
             source.has_failed = True
             source.is_in_sync = False
-            if quorum.is_agreed(sum(each.has_failed for each in quorum.by_replica.values())):
+            source.is_over_quota = response.code is Code.QUOTA_EXCEEDED
+            # Each replica counts its own watches, so an ordered request cannot settle this error:
+            # it would admit the watch again, and the same replicas would reject it again.
+            if quorum.is_agreed(sum(each.is_over_quota for each in quorum.by_replica.values())):
+                self._on_error(replace(response, message="", leader=""))
+            elif quorum.is_agreed(sum(each.has_failed for each in quorum.by_replica.values())):
                 self._ask(quorum.remainder(response.id))
 
     def _schedule_check(self) -> None:
