@@ -17,6 +17,7 @@ from quorate import AsyncClient, Client, LocalCluster, QuotaExceeded
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.replication import client_memory
+from quorate.service.replication.pbft import replicator
 from quorate.service.store import sessions, state_machine
 from quorate.testing import World, simulate
 from service.simulated_pbft import SimulatedCluster
@@ -105,6 +106,22 @@ def test_watches_count_towards_the_quota(protocol: str, monkeypatch: pytest.Monk
             assert (await anext(web.watch("web/"))).is_snapshot
 
     in_world(protocol, work)
+
+
+def test_one_user_cannot_take_all_places_for_clients_of_pbft(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(replicator, "CLIENTS_MAX", 3)
+
+    async def work(_: World, root: AsyncClient, connect: Connect) -> None:
+        greedy, other = [await limited_user(root, name) for name in ("greedy", "other")]
+        async with connect(greedy) as first, connect(greedy) as second, connect(other) as late:
+            watches = [client.watch("greedy/") for client in (first, second)]
+            for watch in watches:
+                await anext(watch)
+            assert await late.put("other/a", "", timeout=5)
+
+    in_world("pbft", work)
 
 
 @each_protocol

@@ -262,14 +262,23 @@ class Transport:
         return True
 
     def _evict_for(self, client: NodeId) -> bool:
-        """Disconnect the oldest unknown client to make room for a known one, if possible."""
-        if self._is_unknown(client):
+        """Disconnect another client to make room for a known one, if possible: the oldest unknown
+        client, or else the newest of an account that has more than its share."""
+        own = self.clients.account_of(client)
+        if own is None:
             return False
-        clients = (each for each in self._queues if each not in self.peers)
-        unknown = next(filter(self._is_unknown, clients), None)
-        if unknown is not None:
-            self._remove(unknown)
-        return unknown is not None
+        by_account: dict[str | None, list[NodeId]] = {own: []}
+        for each in self._queues:
+            if each not in self.peers:
+                by_account.setdefault(self.clients.account_of(each), []).append(each)
+        largest = max(by_account.values(), key=len)
+        if None in by_account:
+            self._remove(by_account[None][0])
+        elif len(largest) > len(by_account[own]):  # one user must not keep all others out
+            self._remove(largest[-1])
+        else:
+            return False
+        return True
 
     def _is_unknown(self, client: NodeId) -> bool:
         return self.clients.account_of(client) is None

@@ -132,6 +132,15 @@ def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
     assert [each.abort.called for each in clients] == [True] + [False] * 28
 
 
+def test_a_user_with_many_connections_displaces_only_its_own() -> None:
+    port = Port(limit=32)
+    port.handler.knows = lambda _: True
+    idle = port.connect("holder")
+    flood = [port.connect("greedy") for _ in range(40)]
+    assert not idle.abort.called
+    assert [each.abort.called for each in flood] == [True] * 12 + [False] * 28
+
+
 def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("quorate.service.server.connection_limits.UNAUTHENTICATED_BYTES_MAX", 3_000)
     monkeypatch.setattr("quorate.service.server.connection_limits.MEMORY_CHECK_BYTES", 1)

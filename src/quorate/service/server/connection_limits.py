@@ -82,7 +82,8 @@ class Connections:
         self._clients_max = limit - min(
             limit // 16 + 1, UNAUTHENTICATED_MAX
         )  # leaves room to log in
-        self._clients: dict[LimitedConnection, None] = {}  # the longest idle first
+        self._clients: dict[LimitedConnection, str] = {}  # their accounts, the longest idle first
+        self._clients_of: Counter[str] = Counter()  # by account
         self._unauthenticated: dict[LimitedConnection, None] = {}  # the oldest first
         self._unauthenticated_at: Counter[str] = Counter()  # by host
         self._relayed: set[LimitedConnection] = set()
@@ -104,16 +105,20 @@ class Connections:
         self._unauthenticated_at[connection.host] += 1
         self._enforce_limits()
 
-    def admit(self, connection: LimitedConnection) -> None:
-        """Record that a connection has authenticated."""
+    def admit(self, connection: LimitedConnection, account: str = "") -> None:
+        """Record that a connection has authenticated. `account` identifies its credentials."""
         if connection in self._unauthenticated:
             self._remove_unauthenticated(connection)
-            self._clients[connection] = None
+            self._clients[connection] = account
+            self._clients_of[account] += 1
             self._enforce_limits()
 
     def remove(self, connection: LimitedConnection) -> None:
         """Remove a connection that has ended."""
-        self._clients.pop(connection, None)
+        if (account := self._clients.pop(connection, None)) is not None:
+            self._clients_of[account] -= 1
+            if not self._clients_of[account]:
+                del self._clients_of[account]
         self._relayed.discard(connection)
         self._forwarded.pop(connection, None)
         if connection in self._unauthenticated:
@@ -128,8 +133,7 @@ class Connections:
     def touch(self, connection: LimitedConnection) -> None:
         """Record activity on a connection, which moves it to the end of the eviction order."""
         if connection in self._clients:
-            del self._clients[connection]
-            self._clients[connection] = None
+            self._clients[connection] = self._clients.pop(connection)
 
     def start_relay(
         self, connection: LimitedConnection, relay: Callable[[], Coroutine[Any, Any, None]]
@@ -157,7 +161,11 @@ class Connections:
     def _enforce_limits(self) -> None:
         while len(self._clients) + len(self._clients.keys() & self._relayed) > self._clients_max:
             self.warn("too many clients: closing the connection that has been idle longest")
-            self._evict(next(iter(self._clients)))
+            # Evict from the account with the most connections. Otherwise one user could open
+            # connections until another's lock holder is disconnected between any two renewals.
+            most = max(self._clients_of.values())
+            clients = self._clients.items()
+            self._evict(next(it for it, account in clients if self._clients_of[account] == most))
         while (
             len(self) + len(self._relayed) > self.limit
             or self.unauthenticated > UNAUTHENTICATED_MAX

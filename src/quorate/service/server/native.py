@@ -225,7 +225,7 @@ class NativeConnection(asyncio.Protocol):
         principal = self._principal or ANONYMOUS
         self._is_authenticated = self._handler.knows(principal)
         if self._is_authenticated:
-            self._connections.admit(self)
+            self._connections.admit(self, principal.account)
             self.meter.log_in(principal.account or self)
         return self._is_authenticated
 

@@ -177,7 +177,7 @@ class EtcdClientConnection(asyncio.Protocol):
         principal = Principal(self._token_hash, self._common_name)
         is_known = self._port.knows(principal)
         if is_known and not self.meter.is_authenticated:
-            self._connections.admit(self)
+            self._connections.admit(self, principal.account)
             self.meter.log_in(principal.account or self)
         return CallCredentials(
             token=token,
