@@ -7,8 +7,6 @@ command does.
 
 from __future__ import annotations
 
-from collections.abc import Hashable
-
 from quorate.service.api import messages
 from quorate.service.replication.requester import Requester
 from quorate.service.store.state_machine import StateMachine
@@ -67,12 +65,12 @@ class Charges:
 
     def __init__(self, memory: ClientMemory) -> None:
         self._memory = memory
-        self._by_client: dict[Requester, dict[Hashable, tuple[str, int]]] = {}
+        self._by_client: dict[Requester, dict[object, tuple[str, int]]] = {}
 
     def __contains__(self, requester: Requester) -> bool:
         return requester in self._by_client
 
-    def add(self, requester: Requester, key: Hashable, size: int) -> None:
+    def add(self, requester: Requester, key: object, size: int) -> None:
         """Charge a client's user for the thing called `key`, in place of any earlier charge."""
         if key in self._by_client.get(requester, ()):
             self.refund(requester, key)
@@ -80,7 +78,7 @@ class Charges:
         self._by_client.setdefault(requester, {})[key] = user, size
         self._memory.charge(user, size)
 
-    def refund(self, requester: Requester, key: Hashable) -> None:
+    def refund(self, requester: Requester, key: object) -> None:
         """Refund the charge for `key`, if there is one."""
         charges = self._by_client.get(requester, {})
         if key in charges:
