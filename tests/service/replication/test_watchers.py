@@ -237,7 +237,6 @@ async def test_a_watch_that_falls_behind_the_history_says_so_or_resynchronizes()
     for put in puts(20):
         leader.apply(put)
     client.catch_up()
-    assert (await strict.next()).revision == 1
     with pytest.raises(Compacted, match="revision 1 "):
         await strict.next()
     snapshot = lenient.changes[-1]
