@@ -82,8 +82,8 @@ nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 		tests/service/conformance tests/service/postgres_live \
 		-k "postgres-calm or pgbouncer-calm or postgres_live" || exit; \
 	done
-	PYTHONPATH=tests $(PY) -m service.postgres_live.faults 1200 $(SEED)
-	PYTHONPATH=tests $(PY) -m service.postgres_live.soak 480
+	$(call record,postgres-faults,$(PY) -m service.postgres_live.faults 1200 $(SEED))
+	$(call record,postgres-soak,$(PY) -m service.postgres_live.soak 800)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
@@ -94,7 +94,8 @@ first-hour: $(READY) # follows the README in a new virtual environment
 
 # `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
-BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-jobs bench-outbox bench-commit
+BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-postgres \
+	bench-jobs bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
 ETCD := --etcd benchmarks/peers/bin
@@ -124,6 +125,9 @@ bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(call record,locks,$(PY) benchmarks/locks.py)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
+bench-postgres: $(READY)
+	bash scripts/lock-peers
+	$(call record,locks-postgres,$(PY) benchmarks/locks.py postgres)
 bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import contextlib
-import os
-import shutil
-import signal
 import socket
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -28,13 +26,20 @@ tickTime=500
 admin.enableServer=false
 maxClientCnxns=200
 """
+LOCK_TABLE = """
+CREATE TABLE locks (name text PRIMARY KEY, holder uuid, until timestamptz);
+INSERT INTO locks VALUES ('ledger', NULL, now());
+GRANT ALL ON locks TO PUBLIC
+"""
 
 
 class Service(NamedTuple):
-    """A running service: the address for each of its clients, and a function that restarts it."""
+    """A running service: the address for each of its clients, a function that restarts it, and the
+    id of its main process if its processor time is measured."""
 
     places: list[str]
     restart: Callable[[], None] | None
+    pid: int | None = None
 
 
 def free_port() -> int:
@@ -46,9 +51,7 @@ def free_port() -> int:
 
 
 @contextlib.contextmanager
-def server(
-    command: list[Any], place: str, port: int, stop: int = signal.SIGKILL, **how: Any
-) -> Iterator[Service]:
+def server(command: list[Any], place: str, port: int) -> Iterator[Service]:
     """A service that is a single process. It accepts connections once it is ready."""
     quiet = {
         "stdin": subprocess.DEVNULL,
@@ -57,14 +60,14 @@ def server(
     }
 
     def start() -> None:
-        running.append(subprocess.Popen(command, **quiet, **how))
+        running.append(subprocess.Popen(command, **quiet))
         while True:
             with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port)):
                 return
             assert running[-1].poll() is None, f"{command[0]} has ended"
 
     def end() -> None:
-        running[-1].send_signal(stop)
+        running[-1].kill()
         running.pop().wait()
 
     def restart() -> None:
@@ -86,19 +89,21 @@ def redis(directory: Path) -> AbstractContextManager[Service]:
     return server(command, str(port), port)
 
 
-def postgresql(directory: Path) -> AbstractContextManager[Service]:
-    """PostgreSQL with its own defaults."""
-    programs, port = max(Path("/usr/lib/postgresql").glob("*/bin")), free_port()
-    how: dict[str, Any] = {"cwd": directory, "user": "postgres" if os.getuid() == 0 else None}
-    if how["user"]:
-        shutil.chown(directory, "postgres")
-    data = directory / "data"
-    subprocess.run(
-        [programs / "initdb", "-D", data, "-U", "postgres"], check=True, capture_output=True, **how
-    )
-    command = [programs / "postgres", "-D", data, "-k", directory, "-p", str(port)]
-    place = f"host=127.0.0.1 port={port} user=postgres"
-    return server(command, place, port, signal.SIGQUIT, **how)
+@contextlib.contextmanager
+def postgresql(_: Path, *, pooled: bool = False) -> Iterator[Service]:
+    """PostgreSQL with its own defaults, but for more connections; perhaps behind PgBouncer."""
+    from servers.pgbouncer import PgBouncer
+    from servers.postgres import Postgres, role_url
+
+    with contextlib.ExitStack() as stack:
+        database = stack.enter_context(Postgres(shared_buffers="128MB", max_connections=200))
+        port = database.port
+        if pooled:
+            pooler = PgBouncer(database, default_pool_size=20, server_round_robin=0)
+            port = stack.enter_context(pooler).port
+        created = database.create_role_database()
+        created.sql(LOCK_TABLE)
+        yield Service([role_url(created, port)] * 2, database.restart, database.pid)
 
 
 def zookeeper(directory: Path) -> AbstractContextManager[Service]:
@@ -134,5 +139,6 @@ def pysyncobj(_: Path) -> Iterator[Service]:
 
 SERVICES: dict[str, Callable[[Path], AbstractContextManager[Service]]] = {
     "quorate": quorate, "redis_py": redis, "pottery": redis, "postgresql": postgresql,
-    "kazoo": zookeeper, "pysyncobj": pysyncobj,
+    "kazoo": zookeeper, "pysyncobj": pysyncobj, "lock_table": postgresql,
+    "quorate_postgres": postgresql, "quorate_pgbouncer": partial(postgresql, pooled=True),
 }  # fmt: skip

@@ -3,8 +3,10 @@
 Shows who holds the lock when the holder pauses, dies or works for longer than its lease, and when
 the service restarts. Also measures how long it takes to acquire and release the lock.
 
-Usage, after scripts/lock-peers: PYTHONPATH=. python benchmarks/locks.py [SYSTEM…] >
-results/locks.json
+With the argument `postgres`, it measures instead what Quorate costs on PostgreSQL, beside the other
+locks that a team with that database would consider. See lock_costs.py.
+
+Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [postgres] [SYSTEM…]
 """
 
 from __future__ import annotations
@@ -22,6 +24,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -45,7 +48,14 @@ CONTENDERS = 64
 def quorate(place: str) -> Callable[[], Any]:
     from quorate import AsyncClient
 
-    q = AsyncClient(place.split(","))
+    q = AsyncClient(place)
+    return lambda: q.lock("ledger", ttl=TTL_S)
+
+
+def quorate_blocking(place: str) -> Callable[[], Any]:
+    from quorate import Client
+
+    q = Client(place)
     return lambda: q.lock("ledger", ttl=TTL_S)
 
 
@@ -76,6 +86,28 @@ def postgresql(place: str) -> Callable[[], Any]:
             yield
         finally:
             db.execute("SELECT pg_advisory_unlock(42)")
+
+    return lock
+
+
+def lock_table(place: str) -> Callable[[], Any]:
+    import uuid
+
+    import psycopg
+
+    db, me = psycopg.connect(place, autocommit=True), uuid.uuid4()
+    take = "UPDATE locks SET holder = %s, until = now() + %s * interval '1 s' "
+    take += "WHERE name = 'ledger' AND until <= now()"
+    free = "UPDATE locks SET until = now() WHERE name = 'ledger' AND holder = %s"
+
+    @contextlib.contextmanager
+    def lock() -> Iterator[None]:
+        while not db.execute(take, (me, TTL_S)).rowcount:
+            time.sleep(0.01)
+        try:
+            yield
+        finally:
+            db.execute(free, (me,))
 
     return lock
 
@@ -112,10 +144,19 @@ def pysyncobj(place: str) -> Callable[[], Any]:
     return lock
 
 
-SYSTEMS = {
-    each.__name__: each for each in (quorate, redis_py, pottery, postgresql, kazoo, pysyncobj)
+SYSTEMS = {"quorate": quorate, "quorate_postgres": quorate} | {
+    each.__name__: each for each in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)
 }
-PACKAGES = {"redis_py": "redis", "postgresql": "psycopg"}
+BESIDE_POSTGRES = {
+    **{each.__name__: each for each in (postgresql, lock_table, redis_py)},
+    **dict.fromkeys(("quorate", "quorate_postgres", "quorate_pgbouncer"), quorate_blocking),
+}
+PACKAGES = {
+    "quorate_postgres": "quorate",
+    "redis_py": "redis",
+    "postgresql": "psycopg",
+    "lock_table": "psycopg",
+}
 
 
 def lines(system: Callable[..., Any]) -> int:
@@ -133,7 +174,7 @@ def note(log: int, name: str) -> None:
 
 def work(system: str, place: str, path: str, name: str) -> None:
     log = os.open(path, os.O_WRONLY | os.O_APPEND | os.O_CREAT)
-    if system == "quorate":
+    if SYSTEMS[system] is quorate:
         return asyncio.run(work_async(place, log, name))
     lock = SYSTEMS[system](place)
     note(log, f"{name} is ready")
@@ -261,7 +302,7 @@ def tried(new: Callable[[], Trial], service: Service) -> Iterator[tuple[str, flo
 def contended(system: str, place: str, contenders: int) -> list[float]:
     """How long each acquire and release took, with this many contenders for the lock."""
     took: list[float] = []
-    if system == "quorate":
+    if SYSTEMS[system] is quorate:
         asyncio.run(_contend_async(place, contenders, took))
         return took
     locks = [SYSTEMS[system](place) for _ in range(contenders)]
@@ -314,19 +355,34 @@ def measured(system: str) -> dict[str, Any]:
     return row | {"lines": lines(SYSTEMS[system])}
 
 
+def costs(system: str) -> dict[str, Any]:
+    """What one of the systems beside PostgreSQL costs."""
+    import lock_costs
+
+    with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
+        row = lock_costs.of_lock(partial(BESIDE_POSTGRES[system], service.places[0]))
+        if BESIDE_POSTGRES[system] is quorate_blocking:
+            row |= lock_costs.of_store(service)
+    return {"system": system, **row}
+
+
+def main(words: list[str]) -> None:
+    """Measure the systems that are named, or else all."""
+    from benchmarks.machine import describe_machine
+
+    measure, names = measured, words or list(SYSTEMS)
+    if words[:1] == ["postgres"]:
+        measure, names = costs, words[1:] or list(BESIDE_POSTGRES)
+    rows, load = [], round(os.getloadavg()[0], 1)
+    for name in names:
+        rows.append(measure(name))
+        print(rows[-1], file=sys.stderr, flush=True)
+    result = {"machine": describe_machine(), "load": load, "ttl_s": TTL_S, "rows": rows}
+    print(json.dumps(result, indent=1))
+
+
 if __name__ == "__main__":
     if sys.argv[1:2] == ["work"]:
         work(*sys.argv[2:])
     else:
-        from benchmarks.machine import describe_machine
-
-        rows, load = [], round(os.getloadavg()[0], 1)
-        for name in sys.argv[1:] or SYSTEMS:
-            rows.append(measured(name))
-            print(rows[-1], file=sys.stderr, flush=True)
-        print(
-            json.dumps(
-                {"machine": describe_machine(), "load": load, "ttl_s": TTL_S, "rows": rows},
-                indent=1,
-            )
-        )
+        main(sys.argv[1:])

@@ -18,6 +18,14 @@ from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
 
 STUDIES = "quorate.workbench.studies"
 RESULTS = ROOT / "benchmarks" / "results"
+LOCK_SYSTEMS = {
+    "redis_py": "redis-py",
+    "postgresql": "advisory lock, psycopg",
+    "lock_table": "lock table, psycopg",
+    "quorate": "**Quorate's cluster**",
+    "quorate_postgres": "**Quorate on PostgreSQL**",
+    "quorate_pgbouncer": "**Quorate behind PgBouncer**",
+}
 
 Parts = dict[str, object]
 """The values of the placeholders of a page."""
@@ -29,7 +37,7 @@ def pages() -> dict[str, str]:
         "speed": _speed(),
         "sizing": _sizing(),
         "etcd-api": _etcd_api(),
-        "locks": _locks(),
+        "locks": _locks() | _locks_beside_postgres(),
         "hand-over": _hand_over(),
         "outbox": _outbox(),
         "service-under-faults": _faults(),
@@ -222,9 +230,8 @@ def _span(store: dict[str, Any], when: str) -> str:
 
 def _locks() -> Parts:
     found = load_result("locks")
-    names = {"redis_py": "redis-py", "postgresql": "PostgreSQL, psycopg", "quorate": "**Quorate**"}
     systems = [
-        (f"{names.get(row['system'], row['system'])} {row['version']}", row)
+        (f"{LOCK_SYSTEMS.get(row['system'], row['system'])} {row['version']}", row)
         for row in found["rows"]
     ]
 
@@ -292,6 +299,57 @@ def _outbox() -> Parts:
         **found,
         "costs": table(("", "waiting", "per second", "processor time (ms)", "ratio"), costs),
         "speeds": table(("", "handler", "concurrency", "per second"), speeds),
+    }
+
+
+def _locks_beside_postgres() -> Parts:
+    found = load_result("locks-postgres")
+    rows = {row["system"]: row for row in found["rows"]}
+    ours, cluster = rows["quorate_postgres"], rows["quorate"]
+
+    def of_systems(columns: dict[str, str]) -> str:
+        cells = [
+            (LOCK_SYSTEMS[system], *(row.get(key, "–") for key in columns.values()))
+            for system, row in rows.items()
+            if row.keys() & columns.values()
+        ]
+        return table(("", *columns), cells)
+
+    speed = {
+        "free lock (ms)": "free_ms",
+        "4 processes: holds/s": "holds_per_s_4",
+        "hand-overs/s": "hand_overs_per_s_4",
+        "16 processes: holds/s": "holds_per_s_16",
+        "hand-overs/s ": "hand_overs_per_s_16",
+        "longest wait (ms)": "longest_ms_16",
+    }
+    load = {
+        f"{ours['idle_workers']} idle workers, % of a core: database": "idle_database_percent",
+        "each worker": "idle_worker_percent",
+        f"new process, {ours['keys']:,} keys: memory (MB)": "memory_mb",
+        "first read (ms)": "first_read_ms",
+    }
+    free = ours["free_ms"] / rows["lock_table"]["free_ms"]
+    kept = ours["hand_overs_per_s_16"] / ours["hand_overs_per_s_4"]
+    idle, workers = ours["idle_database_percent"], ours["idle_workers"]
+    added_mb = ours["memory_mb"] - cluster["memory_mb"]
+    aims = [
+        ("a free lock, relative to two updates of a row", "at most 2.5", free, free <= 2.5),
+        ("hand-overs with 16 processes, relative to 4", "at least 0.5", kept, kept >= 0.5),
+        (
+            f"{workers} idle workers, % of a core of the database",
+            "under 5 for each 100",
+            idle,
+            idle < 5 * workers / 100,
+        ),
+        ("memory beyond that of a cluster's client, MB", "at most 30", added_mb, added_mb <= 30),
+    ]
+    verdicts = [(*text, f"{it:.3g}", "yes" if is_met else "**no**") for *text, it, is_met in aims]
+    return {
+        "postgres_speed": of_systems(speed),
+        "postgres_load": of_systems(load),
+        "postgres_aims": table(("", "aim", "measured", "met"), verdicts),
+        "postgres_load_average": found["load"],
     }
 
 
@@ -441,7 +499,31 @@ def _faults() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
         ),
         "machine": found["machine"],
-    } | (_liars() | _jobs())
+    } | (_liars() | _jobs() | _postgres_faults())
+
+
+def _postgres_faults() -> Parts:
+    live, phases = load_result("postgres-faults"), load_result("postgres-soak")["result"]["phases"]
+    counts = live["result"]
+    faults = [name for name in counts if name.endswith(("kill", "pause", "restart", "ended"))]
+    headings = ("", "writes", "rows", "largest size (MB)", "final size (MB)")
+    times = {"median (ms)": "median_ms", "99 % (ms)": "p99_ms", "database (ms)": "database_ms"}
+    soak = [
+        (
+            name,
+            *(f"{phase[key]:,}" for key in ("writes", "peak_rows")),
+            *(f"{phase[key] / 1e6:.1f}" for key in ("peak_bytes", "final_bytes")),
+            *(f"{phase[key]:.2f}" for key in times.values()),
+        )
+        for name, phase in phases.items()
+    ]
+    return {
+        "postgres_minutes": live["seconds"] // 60,
+        "postgres_faults": sum(counts[name] for name in faults),
+        "postgres_revisions": counts["watched revisions"],
+        "postgres_holds": counts["holds of the ledger"] + counts["locks"],
+        "postgres_soak": table((*headings, *times), soak),
+    }
 
 
 def _liars() -> Parts:
