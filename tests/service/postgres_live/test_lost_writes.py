@@ -1,11 +1,13 @@
 """A real failover or restore loses the end of the log, while real processes hold locks.
 
-Each test has three stores on one server, which share the loss:
+Each test has four stores on one server, which share the loss:
 
 staged   One process takes a free lock with a write that will be lost, and never hears of the loss.
          Another takes the same lock afterwards. Both then post the same row.
 control  The same, but these processes lack the rules for a loss. Every promise must be broken.
 busy     Workers hand a lock around before, during and after the loss.
+unused   Its grace period outlasts the test, so even a free lock must not be granted afterwards.
+         On a slow machine, the staged store's period may be over before the successor starts.
 """
 
 from __future__ import annotations
@@ -160,7 +162,7 @@ def test_holders_share_neither_a_lock_nor_a_token_after_a_loss(
     server = stack.enter_context(Postgres())
     # With this grace period, the control's former holder relies on its lock however slow the
     # machine is. Its successor does not wait for the period.
-    stores = [create_store(server, grace_s) for grace_s in (GRACE_S, HANG_S, GRACE_S)]
+    stores = [create_store(server, grace_s) for grace_s in (GRACE_S, HANG_S, GRACE_S, HANG_S)]
     loss: Loss = LOSSES[kind](server, stores, stack)
     ledgers = [
         stack.enter_context(contextlib.closing(Ledger(tmp_path / f"{name}.db")))
@@ -182,6 +184,8 @@ def test_holders_share_neither_a_lock_nor_a_token_after_a_loss(
     assert staged.succeed() == Damage()
     assert ledgers[0].writers_since(0) == {"successor"}
     assert control.succeed() == Damage(overlapping_holds=1, repeated_tokens=1, doubled_rows=1)
+    with Client(role_url(stores[3], *loss.ports), timeout=HANG_S) as client:
+        assert not client.lock("ledger").acquire(timeout=1)
     await_rows_of_all_workers(busy)
     assert busy.damage() == Damage()
     check_logs(tmp_path)
