@@ -50,7 +50,7 @@ _NOT_APPENDED = error_for(Code.DEADLINE_EXCEEDED, "the write was not appended")
 """Makes the client send a write again, as one that has certainly had no effect."""
 
 
-class Admission(NamedTuple):
+class LinkTerms(NamedTuple):
     """What a client learns when the follower begins to serve it.
 
     Attributes:
@@ -67,7 +67,7 @@ class Admission(NamedTuple):
 class FollowerClient(Requester, Protocol):
     """The follower's side of a link."""
 
-    def admit(self, admission: Admission) -> None:
+    def admit(self, admission: LinkTerms) -> None:
         """Report that requests are served from now on."""
 
     def drop(self, error: RequestFailed | None) -> None:
@@ -287,7 +287,7 @@ class LogFollower:
         while self._joining:
             client = self._joining.pop(0)
             self._service.clients[client] = None
-            client.admit(Admission(copy.epoch, self.reader.losses, head.grace_ms / 1000))
+            client.admit(LinkTerms(copy.epoch, self.reader.losses, head.grace_ms / 1000))
         return self._service
 
     def _report_epoch(self, epoch: int, grace_ms: int, grace_left_ms: int) -> None:

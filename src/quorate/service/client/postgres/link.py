@@ -19,7 +19,7 @@ from quorate.service.api.errors import (
     Unavailable,
     WritesLost,
 )
-from quorate.service.client.postgres.follower import Admission, FollowerClient, LogFollower
+from quorate.service.client.postgres.follower import FollowerClient, LinkTerms, LogFollower
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.leader import Connector
 
@@ -61,7 +61,7 @@ class DatabaseConnector(Connector):
         self._acquire = acquire
         self._on_grace = on_grace
         self._host: FollowerHost | None = None
-        self._admission: Admission | None = None
+        self._admission: LinkTerms | None = None
         self._has_new_epoch = False
         self._has_used_keys = False
         self._must_report_loss = False
@@ -142,7 +142,7 @@ class DatabaseLink(Link, FollowerClient):
         check: Callable[[messages.Write | messages.Query], None],
     ) -> None:
         self._loop = asyncio.get_running_loop()
-        self.admission: asyncio.Future[Admission] = self._loop.create_future()
+        self.admission: asyncio.Future[LinkTerms] = self._loop.create_future()
         self.lost = asyncio.Event()
         # Writes expire by this process's clock, and the follower translates their deadlines.
         self.hello = messages.Hello(now_ms=_local_ms())
@@ -194,7 +194,7 @@ class DatabaseLink(Link, FollowerClient):
         if not self.lost.is_set():
             self._receiver(self, message)
 
-    def _on_admitted(self, admission: Admission) -> None:
+    def _on_admitted(self, admission: LinkTerms) -> None:
         if not self.admission.done():
             self.admission.set_result(admission)
 
@@ -210,7 +210,7 @@ class DatabaseLink(Link, FollowerClient):
         self.congested = self._sent - self._delivered > UNDELIVERED_MAX
         self._call_client(self._deliver, message)
 
-    def admit(self, admission: Admission) -> None:
+    def admit(self, admission: LinkTerms) -> None:
         self._call_client(self._on_admitted, admission)
 
     def drop(self, error: RequestFailed | None) -> None:
