@@ -124,6 +124,7 @@ def test_one_user_cannot_take_all_places_for_clients_of_pbft(
     in_world("pbft", work)
 
 
+@pytest.mark.nightly("pbft")
 @each_protocol
 def test_an_operator_finds_and_frees_what_a_user_holds(protocol: str, tmp_path: Path) -> None:
     def quorate(*words: str, exit_code: int = 0) -> str:

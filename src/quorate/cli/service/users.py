@@ -175,9 +175,13 @@ def usage_command(
 
 def _usage_row(usage: Usage) -> list[str]:
     name = f"{usage.user} (removed)" if usage.is_removed else usage.user or "(no user)"
-    quota = "–" if usage.quota_bytes is None else format_size(usage.quota_bytes)
+    quota = "–" if usage.quota_bytes is None else _size(usage.quota_bytes)
     parts = usage.key_bytes, usage.lease_bytes, usage.session_bytes
-    return [name, format_size(usage.used_bytes), quota, *map(format_size, parts)]
+    return [name, _size(usage.used_bytes), quota, *map(_size, parts)]
+
+
+def _size(size_bytes: int) -> str:
+    return format_size(size_bytes) if size_bytes >= 1 << 20 else f"{size_bytes / 1024:.1f} KiB"
 
 
 # Tokens.

@@ -3,17 +3,37 @@
 from __future__ import annotations
 
 import heapq
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from quorate.service.api import messages
 from quorate.service.api.users import LeaseInfo, Usage
-from quorate.service.store.leases import LEASE_BYTES, StoredLease
+from quorate.service.store.keyspace import Keyspace
+from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
+from quorate.service.store.sessions import Sessions
+from quorate.service.store.users import UserTable
 
-if TYPE_CHECKING:
-    from quorate.service.store.state_machine import StateMachine
+
+class MeteredStore(Protocol):
+    """The parts of the state machine that the lists are made from."""
+
+    keyspace: Keyspace
+    leases: Leases
+    sessions: Sessions
+    users: UserTable
+    now_ms: int
+
+    @property
+    def used_bytes(self) -> int:
+        """The memory that counts towards the store's quota."""
+
+    def used_bytes_of(self, user: str) -> int:
+        """The memory that counts towards the quota of a user."""
+
+    def quota_of(self, user: str) -> int | None:
+        """The quota of a user; None if only the store's quota applies."""
 
 
-def all_usage(machine: StateMachine) -> list[Usage]:
+def all_usage(machine: MeteredStore) -> list[Usage]:
     """The usage of each user and of each removed one that still owns something, sorted by name.
     The first entry is the rest of the store, which belongs to no user."""
     key_bytes = machine.keyspace.owners.memory_bytes
@@ -41,13 +61,13 @@ def all_usage(machine: StateMachine) -> list[Usage]:
     return [rest, *named]
 
 
-def usage_page(machine: StateMachine, query: messages.ListUsage) -> list[Usage]:
+def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
     """The result of ListUsage."""
     later = [it for it in all_usage(machine) if query.after is None or it.user > query.after]
     return later[: messages.LISTED_PAGE_MAX]
 
 
-def lease_page(machine: StateMachine, query: messages.DescribeLeases) -> list[LeaseInfo]:
+def lease_page(machine: MeteredStore, query: messages.DescribeLeases) -> list[LeaseInfo]:
     """The result of DescribeLeases."""
     ids = (
         lease.id
@@ -58,7 +78,7 @@ def lease_page(machine: StateMachine, query: messages.DescribeLeases) -> list[Le
     return [_describe(machine, machine.leases[id]) for id in first]
 
 
-def _describe(machine: StateMachine, lease: StoredLease) -> LeaseInfo:
+def _describe(machine: MeteredStore, lease: StoredLease) -> LeaseInfo:
     keys = machine.leases.keys(lease.id)
     return LeaseInfo(
         lease.id,
