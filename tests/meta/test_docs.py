@@ -16,6 +16,7 @@ PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])
 HISTORY = sorted([ROOT / "CHANGELOG.md", *DOCS.glob("adr/0024-*.md")])
 """Pages that list names which no longer exist."""
 CREATED = {
+    "NODE.toml",
     "solution.py",
     "./cluster",
     "./monday",

@@ -59,13 +59,17 @@ class Site:
             listen = replace(config.listen, http="")
             await serve(replace(config, directory=data, listen=listen), file=file)
 
-        async def scenario(world: World) -> None:
+        async def scenario(world: World) -> bool:
             self.world = world
             for name in self.names:
                 world.host(name).run(replica, name)
             await world.host("operator").run(program)
+            return True
 
-        run_seed(scenario, seed)
+        outcome = run_seed(scenario, seed)
+        if outcome.error is not None:
+            raise outcome.error
+        assert outcome.result
 
     def rollout(self, *skipped: str, directory: Path | None = None) -> Rollout:
         def deploy() -> None:
