@@ -72,12 +72,15 @@ class Site:
         assert outcome.result
 
     def rollout(self, *skipped: str, directory: Path | None = None) -> Rollout:
+        def copy(source: Path, target: Path) -> None:
+            target.write_bytes(source.read_bytes())
+
         def deploy() -> None:
             for name in sorted(set(self.names) - self.forgotten):
                 for file in (f"{name}.toml", f"{name}.pem"):
-                    write = (self.hosts / file).write_bytes
-                    content = (self.directory / file).read_bytes()
-                    asyncio.get_running_loop().call_later(random.uniform(0, 1.5), write, content)
+                    paths = self.directory / file, self.hosts / file
+                    delay_s = random.uniform(0, 1.5)
+                    asyncio.get_running_loop().call_later(delay_s, copy, *paths)
 
         return Rollout(directory or self.directory, deploy, 4, skipped)
 
