@@ -12,7 +12,7 @@ FROM python:3.13-slim
 COPY --from=build /opt/quorate /opt/quorate
 # A new Docker volume gets the owner of the directory on which it is mounted.
 RUN useradd --uid 10001 --user-group --home-dir /var/lib/quorate quorate \
-    && install -d -o quorate -g quorate -m 700 /etc/quorate /var/lib/quorate
+    && install -d -o quorate -g quorate -m 700 /etc/quorate /var/lib/quorate /var/backups/quorate
 USER 10001:10001
 WORKDIR /var/lib/quorate
 # The data is one level below the volume, because a replica also writes a file beside it.

@@ -99,3 +99,33 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 20Gi }
+---
+# This has an effect only if the cluster's network plugin enforces network policies.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: quorate
+spec:
+  podSelector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+  policyTypes: [Ingress, Egress]
+  ingress:
+    - from: # replicas
+        - podSelector:
+            matchLabels: { app.kubernetes.io/name: quorate }
+      ports: [{ port: 7001 }, { port: 7101 }]
+    - from: # programs: label their pods. Add the port 7101 for PBFT, and 7301 for etcd's API.
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels: { quorate-client: "true" }
+      ports: [{ port: 7001 }]
+    - from: # Prometheus. The kubelet's probes are always allowed.
+        - namespaceSelector:
+            matchLabels: { kubernetes.io/metadata.name: monitoring }
+      ports: [{ port: 7201 }]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels: { app.kubernetes.io/name: quorate }
+      ports: [{ port: 7001 }, { port: 7101 }]
+    - ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }] # DNS

@@ -8,6 +8,7 @@ import os
 import re
 import shlex
 import subprocess
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -20,6 +21,9 @@ DOCKERFILE = DEPLOY / "Dockerfile"
 COMPOSE = DEPLOY / "compose.yaml"
 KUBERNETES = DEPLOY / "kubernetes.yaml"
 UNIT = DEPLOY / "quorate@.service"
+BACKUP_JOB = DEPLOY / "kubernetes-backup.yaml"
+BACKUP_UNIT = DEPLOY / "quorate-backup.service"
+BACKUP_TIMER = DEPLOY / "quorate-backup.timer"
 GUIDE = ROOT / "docs" / "guides" / "deploy.md"
 
 
@@ -44,10 +48,11 @@ class Replica:
 
 @dataclass
 class Deployment:
-    """The hosts for `quorate init`, and the replicas by their names."""
+    """The hosts for `quorate init`, the replicas by their names, and what copies their files."""
 
     hosts: list[str]
     replicas: dict[str, Replica]
+    copy_files: Callable[[], object] = lambda: None
 
 
 def instruction(name: str) -> str:
@@ -72,11 +77,14 @@ def documented(file: Path, pattern: str) -> list[str]:
 
 
 def compose(root: Path) -> Deployment:
-    """The compose file. All replicas mount root/cluster."""
+    """The compose file. The volume `admin` is root itself, and the others are below it."""
     services = yaml.safe_load(COMPOSE.read_text())["services"]
-    *hosts, _, config = documented(COMPOSE, r"cli init (.*)")
-    assert f"config:{config}" in services["cli"]["volumes"]
-    assert services.pop("cli")["environment"] == {"QUORATE": f"{config}/connection"}
+    hosts = documented(COMPOSE, r"cli init (.*)")
+    cli, copy, _ = (services.pop(name) for name in ("cli", "copy", "backup"))
+    assert cli["environment"] == {"QUORATE": f"{instruction('WORKDIR')}/cluster/connection"}
+    assert cli["volumes"][:2] == [f"admin:{instruction('WORKDIR')}", "config:/etc/quorate"]
+    (root / "config").mkdir()
+    script = copy["entrypoint"][-1].replace("/etc/quorate", "config")
     assert hosts == list(services)  # a service's name is its host name
     replicas = {}
     for name, service in services.items():
@@ -84,11 +92,11 @@ def compose(root: Path) -> Deployment:
         (writable,) = (path for _, path, *options in mounts if "ro" not in options)
         replicas[name] = Replica(
             *in_image(service.get("command"), service["environment"]),
-            {path: root / volume.replace("config", "cluster") for volume, path, *_ in mounts},
+            {path: root if volume == "admin" else root / volume for volume, path, *_ in mounts},
             writable,
             [service["healthcheck"]["test"][1:]],
         )
-    return Deployment(hosts, replicas)
+    return Deployment(hosts, replicas, lambda: subprocess.check_call(script, shell=True, cwd=root))
 
 
 def kubernetes(root: Path) -> Deployment:
@@ -143,6 +151,15 @@ def systemd(root: Path) -> Deployment:
         command = shlex.split(unit["Service"]["ExecStart"].replace("%i", name))
         replicas[name] = Replica(command, {}, {state: root / name}, state)
     return Deployment(["host1", "host2", "host3"], replicas)
+
+
+def backup_commands() -> list[list[str]]:
+    """The arguments of `quorate` in the scheduled backup of each deployment."""
+    loop = yaml.safe_load(COMPOSE.read_text())["services"]["backup"]["entrypoint"][-1]
+    _, job = yaml.safe_load_all(BACKUP_JOB.read_text())
+    (container,) = job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
+    lines = re.findall(r"quorate (backup [^;\n]*)", f"{loop}\n{BACKUP_UNIT.read_text()}")
+    return [container["args"], *map(shlex.split, lines)]
 
 
 def _expanded(word: str, environment: dict[str, str]) -> str:

@@ -8,12 +8,14 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+import yaml
 
 from deploy import files
 from deploy.files import Deployment, Replica
@@ -21,7 +23,9 @@ from meta.source import ROOT
 from quorate import Client, Unauthenticated
 from quorate.cli import run as quorate
 from quorate.service.addresses import DEFAULT_PORT
+from quorate.service.admin.backup_file import read_backup
 from quorate.service.config import load_config
+from quorate.testing import temporary_store
 from servers.ports import free_port
 from waiting import HANG_S, wait_until
 
@@ -68,6 +72,7 @@ def test_replicas_listen_on_the_exposed_ports_and_write_to_their_own_volumes(
 ) -> None:
     deployment = describe(tmp_path)
     assert quorate(["init", *deployment.hosts, "--dir", str(tmp_path / "cluster")]) == 0
+    deployment.copy_files()
     hosts = {name: Host(replica) for name, replica in deployment.replicas.items()}
     assert len({host.writable for host in hosts.values()}) == 3
     for name, host in hosts.items():
@@ -85,10 +90,12 @@ def test_replicas_listen_on_the_exposed_ports_and_write_to_their_own_volumes(
 def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
     describe: Describe, tmp_path: Path
 ) -> None:
-    replicas = describe(tmp_path).replicas
+    deployment = describe(tmp_path)
+    replicas = deployment.replicas
     ports = {name: port for port, name in enumerate(replicas, free_port())}
     addresses = [f"{name}=127.0.0.1:{port}" for name, port in ports.items()]
     assert quorate(["init", *addresses, "--dir", str(tmp_path / "cluster")]) == 0
+    deployment.copy_files()
     connection = (tmp_path / "cluster" / "connection").read_text().strip()
     hosts = [Host(replica, ports[name]) for name, replica in replicas.items()]
 
@@ -107,6 +114,101 @@ def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
         for process in processes:
             process.terminate()
         assert [process.wait(HANG_S) for process in processes] == [0, 0, 0]
+
+
+@each_deployment
+def test_no_replica_can_read_roots_token_or_the_key_of_the_ca(
+    describe: Describe, tmp_path: Path
+) -> None:
+    deployment = describe(tmp_path)
+    assert quorate(["init", *deployment.hosts, "--dir", str(tmp_path / "cluster")]) == 0
+    deployment.copy_files()
+    (token,) = re.findall(r"qrt_\w+", (tmp_path / "cluster" / "connection").read_text())
+    key = (tmp_path / "cluster" / "ca.key").read_text()
+    for replica in deployment.replicas.values():
+        found = [it for at in replica.volumes.values() for it in at.rglob("*") if it.is_file()]
+        assert len(found) >= 2
+        assert [it for it in found if token in it.read_text() or key in it.read_text()] == []
+
+
+@pytest.mark.nightly
+@pytest.mark.slow
+@each_deployment
+def test_a_backup_is_restored_into_the_volumes(describe: Describe, tmp_path: Path) -> None:
+    """One volume survives. The replicas start before the data arrives, as Kubernetes needs it."""
+    deployment = describe(tmp_path)
+    cluster = tmp_path / "cluster"
+    ports = {name: port for port, name in enumerate(deployment.replicas, free_port())}
+    addresses = [f"{name}=127.0.0.1:{port}" for name, port in ports.items()]
+    assert quorate(["init", *addresses, "--dir", str(cluster)]) == 0
+    deployment.copy_files()
+    connection = (cluster / "connection").read_text().strip()
+    hosts = [Host(replica, ports[name]) for name, replica in deployment.replicas.items()]
+
+    with contextlib.ExitStack() as stack, Client(connection, timeout=HANG_S) as client:
+
+        def start(host: Host) -> subprocess.Popen[bytes]:
+            process = stack.enter_context(host.start())
+            stack.callback(process.kill)
+            return process
+
+        processes = [start(host) for host in hosts]
+        client.put("colour", "green")
+        assert quorate(["backup", str(tmp_path / "saved"), "--endpoints", connection]) == 0
+        client.put("colour", "red")
+        for process in processes:
+            process.kill()
+            process.wait()
+        for host in hosts[:2]:
+            shutil.rmtree(next(path for path in host.writable.iterdir() if path.is_dir()))
+        assert quorate(["restore", str(tmp_path / "saved"), str(cluster), "--wait", "0"]) == 0
+        deployment.copy_files()
+        first, *_ = (start(host) for host in hosts)
+        wait_until(lambda: list(hosts[0].writable.glob("*/*.wal")))
+        (file,) = cluster.glob("*.restore")
+        shutil.copy(file, hosts[0].writable)
+        first.terminate()
+        first.wait(HANG_S)
+        start(hosts[0])
+        assert client.get("colour").value == b"green"
+        for host in hosts:
+            wait_until(host.is_healthy)
+
+
+def test_each_scheduled_backup_writes_a_file(tmp_path: Path) -> None:
+    commands = files.backup_commands()
+    assert len(commands) == 3
+    with temporary_store(), Client(timeout=HANG_S) as client:
+        client.put("colour", "green")
+        for number, (command, _, *options) in enumerate(commands):
+            (directory := tmp_path / str(number)).mkdir()
+            assert quorate([command, str(directory), *options]) == 0
+            assert [read_backup(file)[0].keys for file in directory.iterdir()] == [1]
+
+
+def test_the_network_policy_admits_the_backup_job_but_only_replicas_to_the_peer_port() -> None:
+    objects = {each["kind"]: each for each in yaml.safe_load_all(files.KUBERNETES.read_text())}
+    policy = objects["NetworkPolicy"]["spec"]
+    replica = objects["StatefulSet"]["spec"]["template"]["metadata"]["labels"]
+    _, job = yaml.safe_load_all(files.BACKUP_JOB.read_text())
+
+    def open_ports(labels: dict[str, str]) -> set[int]:
+        """The ports for a pod with these labels in the replicas' own namespace."""
+        return {
+            port["port"]
+            for rule in policy["ingress"]
+            for source in rule["from"]
+            if not source.get("namespaceSelector")
+            and source["podSelector"]["matchLabels"].items() <= labels.items()
+            for port in rule["ports"]
+        }
+
+    assert policy["podSelector"]["matchLabels"] == replica
+    assert open_ports(replica) == {7001, 7101}
+    assert open_ports(job["spec"]["jobTemplate"]["spec"]["template"]["metadata"]["labels"]) == {
+        7001
+    }
+    assert open_ports({}) == set()
 
 
 def test_the_image_is_built_from_files_that_exist_and_are_not_ignored() -> None:

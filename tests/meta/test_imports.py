@@ -88,6 +88,10 @@ MAY_IMPORT: dict[str, set[str]] = {
         *API, *CORE, "service.etcd", "service.store", "service.replication", "service.trust",
     },
     # The front end reaches the leader as a native client does.
+    "service.server.data_directory": {
+        *API, *CORE, "service.admin.backup_file", "service.replication", "service.store",
+    },
+    "service.server.generation_check": {*API, "service.client.rpc", "service.server"},
     "service.server.etcd": {
         *API, *CORE, "service.client.rpc", "service.etcd", "service.replication", "service.server",
     },

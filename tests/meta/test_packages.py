@@ -60,8 +60,8 @@ def test_pytest_finds_the_fixture() -> None:
 
 def test_the_changelog_and_the_deployments_name_this_version() -> None:
     assert re.search(rf"^## {re.escape(__version__)}\b", (ROOT / "CHANGELOG.md").read_text(), re.M)
-    manifest = (ROOT / "deploy" / "kubernetes.yaml").read_text()
-    assert re.findall(r"image: \S+/quorate:(\S+)", manifest) == [__version__]
+    manifests = "".join(file.read_text() for file in ROOT.glob("deploy/kubernetes*.yaml"))
+    assert re.findall(r"image: \S+/quorate:(\S+)", manifests) == 2 * [__version__]
 
 
 def test_a_release_needs_tag_version_and_changelog_to_agree() -> None:

@@ -33,7 +33,7 @@ KIND_TEST = re.compile(
 )
 ALLOWED = {
     # These write a replica's configuration or certificate, and use no store.
-    "cli/service/backup.py": 2,
+    "cli/service/backup.py": 3,
     "cli/service/certs.py": 2,
     "cli/service/init.py": 1,
     "cli/service/serve.py": 1,
@@ -41,6 +41,7 @@ ALLOWED = {
     "service/admin/cluster_init.py": 4,
     "service/admin/local_cluster.py": 1,
     "service/admin/pbft_rekey.py": 1,
+    "service/admin/restore.py": 2,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
     # The handshake, in which the credentials decide how a replica is verified.

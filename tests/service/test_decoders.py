@@ -38,7 +38,6 @@ from quorate.service.admin import backup_file
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
-from quorate.service.admin.restore import write_data_directory
 from quorate.service.api import messages, values
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
@@ -60,6 +59,7 @@ from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.replication.statistics import Statistics
 from quorate.service.server import frame_heads, native
+from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.etcd import call_dispatch, json_messages, protobuf_scan
 from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls

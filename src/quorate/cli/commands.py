@@ -233,7 +233,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "member replace": Command(
             f"{SERVICE}.members:replace_command",
             "Rebuild a damaged member's data.",
-            ["quorate member replace n3 --dir /etc/quorate"],
+            ["quorate member replace n3 --dir /etc/quorate", "quorate member replace n3"],
         ),
         "grow": Command(
             f"{SERVICE}.grow:grow_command",
@@ -260,9 +260,10 @@ SECTIONS: dict[str, dict[str, Command]] = {
             f"{SERVICE}.backup:restore_command",
             "Restore a backup to a folder, PostgreSQL or a cluster.",
             [
+                "quorate restore monday.backup ./cluster",
                 "quorate restore monday.backup ./restored",
                 "quorate restore monday.backup postgresql://db.example.com/shop",
-                "quorate restore monday.backup ./cluster host1 host2 host3",
+                "quorate restore monday.backup ./new host1 host2 host3",
             ],
         ),
         "verify-backup": Command(

@@ -74,6 +74,9 @@ CONNECTION_FILE = "connection"
 """The file beside CLUSTER_FILE that has root's connection string."""
 OPERATOR_KEY_FILE = "operator.key"
 """The file beside CLUSTER_FILE with the key that signs it. No replica may have this file."""
+RESTORE_SUFFIX = ".restore"
+"""Ends the name of the file with which a restored cluster's first replica begins."""
+GENERATION_SEPARATOR = "#"
 ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
@@ -221,7 +224,14 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     operator: str = ""
     epoch: int = 0
     signature: str = ""
+    generation: Annotated[int, msgspec.Meta(ge=0)] = 0
     replicas: dict[str, Replica]
+
+    @property
+    def instance(self) -> str:
+        """The name of the cluster, qualified by its generation if it was restored from a backup."""
+        suffix = f"{GENERATION_SEPARATOR}{self.generation}" if self.generation else ""
+        return self.cluster + suffix
 
     def clients(self) -> dict[str, str]:
         """Return the client address of each replica."""
@@ -353,16 +363,18 @@ def _listener(setting: str, advertised: Address) -> Address:
 
 
 def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
-    """Load a replica's configuration, with paths that are valid in the working directory.
+    """Load a replica's configuration as its server does, with paths that are valid here.
 
     Args:
         path: The TOML file. With None, all settings come from `environ`.
-        environ: Environment variables, which override the file.
+        environ: The variables that override the file; by default, those of this process.
 
     Raises:
         UsageError: If the file cannot be read, or a setting is invalid.
     """
-    config = read_config(path, environ)
+    # The environment applies unless the caller opts out. A container's image sets
+    # QUORATE_DIRECTORY, and a command that read only the file would repair the wrong directory.
+    config = read_config(path, os.environ if environ is None else environ)
 
     def beside(name: str) -> str:
         return name and str((path.parent if path else Path()) / os.path.expanduser(name))
@@ -373,7 +385,7 @@ def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
 
 
 def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
-    """Like `load_config`, but with paths as they are written, so that it can be saved again."""
+    """Read a file as it is written, so that it can be saved again. Only `environ` overrides it."""
     return _read(path, Config, environ)
 
 

@@ -228,3 +228,31 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
     monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)
     assert run(["member", "remove", "n3", "--endpoints", "host1,host2"]) == 0
     assert asked == ["n1", "n2"]
+
+
+@pytest.mark.parametrize("source", ["--dir", "QUORATE_CONFIG", "QUORATE_NODE"])
+def test_a_member_is_replaced_with_the_settings_that_its_server_has(
+    source: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    endpoints = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in endpoints.items()})
+    secret = "a secret of all replicas"
+    report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints)
+    monkeypatch.setattr(members, "reports_by_node", AsyncMock(return_value={"n2": report}))
+    options = ["--dir", str(tmp_path)] if source == "--dir" else []
+    if source == "QUORATE_NODE":
+        replicas = msgspec.json.encode(config.replicas).decode()
+        variables = {"NODE": "n1", "CLUSTER": "c", "SECRET": secret, "REPLICAS": replicas}
+    else:
+        save_config(config.of("n1", secret), tmp_path / "n1.toml")
+        variables = {} if options else {"CONFIG": str(tmp_path / "n1.toml")}
+    for name, value in (variables | {"DIRECTORY": str(tmp_path / "data")}).items():
+        monkeypatch.setenv(f"QUORATE_{name}", value)
+
+    assert run(["member", "replace", "n1", *options]) == BAD_ARGUMENTS  # there is nothing to do
+    assert "QUORATE_DIRECTORY" in capsys.readouterr().err
+    (tmp_path / "data").mkdir()
+    (tmp_path / "data/000000000001.wal").touch()
+    assert run(["member", "replace", "n3", *options]) == BAD_ARGUMENTS
+    assert run(["member", "replace", "n1", *options]) == 0
+    assert [file.parent.name for file in tmp_path.rglob("*.wal")] == ["old-1"]

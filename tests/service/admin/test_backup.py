@@ -17,11 +17,11 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.backup_file import BackupWriter, read_backup
-from quorate.service.admin.restore import write_data_directory
 from quorate.service.api.messages import Grant, MemberAction, Put, RaiseTokens
 from quorate.service.client.core import ClientCore
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Members, Replica
+from quorate.service.server.data_directory import write_data_directory
 from quorate.service.store import cursor
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate

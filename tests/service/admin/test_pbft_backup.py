@@ -15,7 +15,7 @@ from quorate.runtime import run
 from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
-from quorate.service.admin.restore import restore_pbft
+from quorate.service.admin.restore import restore_new_cluster
 from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.messages import (
     AddToken,
@@ -97,7 +97,9 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
     folder = tmp_path / "cluster"
 
     async def body() -> None:
-        _, connection = await restore_pbft(tmp_path / "first", folder, hosts())
+        _, connection = await restore_new_cluster(
+            tmp_path / "first", folder, hosts(), protocol="pbft"
+        )
         configs = [load_config(path) for path in sorted(folder.glob("n*.toml"))]
         for _ in range(2):  # the second time, each replica has the store on its own disk
             servers = [Server(config, lambda _: None) for config in configs]
@@ -158,4 +160,4 @@ def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(tmp_pat
         assert held.token > former_token
     kill_server(tmp_path / "folder")
     assert not quorate(["restore", file, str(tmp_path / "again"), *hosts(), "--protocol", "pbft"])
-    assert [path.name for path in (tmp_path / "again").glob("*/*.state")] == ["000000000000.state"]
+    assert [path.name for path in (tmp_path / "again").glob("*.restore")] == ["n1.restore"]

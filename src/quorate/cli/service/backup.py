@@ -13,30 +13,38 @@ import typer
 from msgspec.structs import replace
 
 from quorate._util import terminal
+from quorate._util.files import explain_os_errors
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.grow import grow_command
-from quorate.cli.service.init import COPY_FILES, Insecure, print_next_steps
+from quorate.cli.service.init import Insecure, print_next_steps, print_replicas
 from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.service.addresses import URL
+from quorate.service.addresses import URL, redact
 from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
-from quorate.service.admin.cluster_init import replicas_on
 from quorate.service.admin.force_new_cluster import salvage
-from quorate.service.admin.restore import restore, restore_pbft
+from quorate.service.admin.restore import ClusterRestore, lock_wait_s, restore, restore_new_cluster
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.core import ClientCore
-from quorate.service.config import DEFAULT_FOLDER, Protocol
+from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
 from quorate.service.targets.kinds import find_target
 
+DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
+DATED_PATTERN = "quorate-????????T??????Z.backup"
 BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup file.")]
 
 
 def backup_command(
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="The backup file to create.")],
+    file: Annotated[
+        Path,
+        typer.Argument(
+            metavar="FILE",
+            help="The backup file to create, or a directory in which to name it after the time.",
+        ),
+    ],
     endpoints: Endpoints = DEFAULT_FOLDER,
     survivor: Annotated[
         list[Path] | None,
@@ -54,6 +62,16 @@ def backup_command(
             "use it get an error. Fails if a lock is held.",
         ),
     ] = False,
+    keep: Annotated[
+        int | None,
+        typer.Option(
+            min=1,
+            metavar="COUNT",
+            help="With a directory: after a successful backup, delete all but this many of the "
+            "files that this command has named there.",
+            show_default="all",
+        ),
+    ] = None,
     timeout: Timeout = 60.0,
     json: terminal.Json = False,
 ) -> None:
@@ -63,6 +81,10 @@ def backup_command(
     readable only by its owner. Use `quorate restore` to create a folder, a store in PostgreSQL or a
     cluster from it.
     """
+    if file.is_dir():
+        file /= time.strftime(DATED_NAME, time.gmtime())
+    elif keep is not None:
+        raise UsageError(f"--keep requires an existing directory, got {file}")
     if file.exists():
         raise UsageError(f"{file} already exists; choose another file name")
     if not file.parent.is_dir():
@@ -80,8 +102,18 @@ def backup_command(
                 asyncio.run(target.retire(timeout))
             info = asyncio.run(target.backup(file, timeout, on_progress=on_progress))
     _print(f"{file} has", replace(info, retired=retire), json)
+    if keep is not None:
+        _delete_older(file, keep)
     if retire and not json:
         print("The store is retired. Create its successor with `quorate restore`.")
+
+
+def _delete_older(latest: Path, keep: int) -> None:
+    """Delete the oldest backups beside `latest`, but never that one, whatever the clock said."""
+    others = sorted(set(latest.parent.glob(DATED_PATTERN)) - {latest}, reverse=True)
+    with explain_os_errors(f"cannot delete old backups in {latest.parent}"):
+        for file in others[keep - 1 :]:
+            file.unlink()
 
 
 def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
@@ -102,15 +134,16 @@ def restore_command(
         str,
         typer.Argument(
             metavar="FOLDER|URL",
-            help="The new folder, or the URL of a PostgreSQL database. Use env:VARIABLE to read "
-            "the URL from the environment, which keeps the password out of the process list.",
+            help="The directory of `quorate init`, a new folder, or the URL of a PostgreSQL "
+            "database. Use env:VARIABLE to read the URL from the environment, which keeps the "
+            "password out of the process list.",
         ),
     ] = DEFAULT_FOLDER,
     hosts: Annotated[
         list[str] | None,
         typer.Argument(
             metavar="HOST…",
-            help="Create a cluster with one replica per host. List this machine first.",
+            help="Create a new cluster with one replica per host, as `quorate init` does.",
             show_default=False,
         ),
     ] = None,
@@ -118,27 +151,97 @@ def restore_command(
         Protocol, typer.Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
     ] = "multi_paxos",
     insecure: Insecure = False,
+    wait: Annotated[
+        float | None,
+        time_option(
+            "For the same cluster: the longest TTL of the programs' locks. The command waits that "
+            "long, so that no lock gets two holders.",
+            show_default="60s, or the longest in the backup",
+        ),
+    ] = None,
+    without: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="NODE",
+            help="For the same cluster: remove a replica whose host is gone. Can be repeated.",
+        ),
+    ] = None,
 ) -> None:
-    """Restore a backup to a new folder, to PostgreSQL or, with hosts, to a new cluster.
+    """Restore a backup: to the same cluster, a new cluster, a new folder or PostgreSQL.
 
-    An existing store is never overwritten. Locks and group memberships are not restored. Stop the
-    old store first, or make the backup with --retire: the new store does not know which locks the
-    old one grants.
+    With the directory of `quorate init`, this restores the same cluster. It keeps its name,
+    certificates, users and settings, and running programs continue with their connection strings.
+    Stop the replicas first, and copy their new files to them afterwards.
+
+    Otherwise it creates a new store, and never overwrites one. Stop the old store first, or make
+    the backup with --retire: the new store does not know which locks the old one grants.
+
+    Locks and group memberships are not restored.
     """
+    folder = Path(destination)
+    if not hosts and (folder / CLUSTER_FILE).exists():
+        if insecure or protocol != "multi_paxos":
+            raise UsageError(
+                f"--protocol and --insecure are for a new cluster, but {folder} has its settings"
+            )
+        return _restore_same_cluster(file, folder, without or [], wait)
+    if without or wait is not None:
+        raise UsageError(
+            "--wait and --without require the directory of `quorate init`, and no hosts; got "
+            f"{redact(destination)}"
+        )
     if URL.match(destination) or destination.startswith("env:"):  # a typo must not become a folder
         if hosts or protocol != "multi_paxos":
             raise UsageError("hosts and --protocol are for a cluster; pass a folder, not a URL")
         return _restore_to_url(file, read_url(destination))
-    folder = Path(destination)
-    endpoints = split_endpoints(" ".join(hosts)) if hosts else []
-    if protocol == "pbft":
-        return _restore_pbft(file, folder, endpoints, insecure)
-    replicas_on(endpoints)  # validates the hosts before anything is created
+    if hosts or protocol != "multi_paxos":
+        return _restore_new_cluster(file, folder, hosts or [], protocol, insecure)
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
     _print_restored(folder, info)
-    if hosts:
-        grow_command(folder, hosts, insecure)
+
+
+def _restore_same_cluster(
+    file: Path, directory: Path, without: list[str], wait_s: float | None
+) -> None:
+    cluster = ClusterRestore(directory, without)
+    with progress_on_stderr() as on_progress:
+        info, store = read_backup(file, on_progress=on_progress)
+    cluster.check_backup(file, info)
+    with exit_on_service_error(str(directory)):
+        asyncio.run(cluster.check_is_stopped())
+    # A program renews a lock of 60 s just before all replicas fail, and may rely on it for a
+    # minute without hearing from anybody. The restored cluster does not know that lock, so it must
+    # not be able to start, and grant the lock to another program, until that minute has passed.
+    if wait_s := lock_wait_s(info, store) if wait_s is None else wait_s:
+        terminal.warn(f"Waiting {wait_s:g} s for the programs' locks to expire; see --wait.")
+        time.sleep(wait_s)
+        with exit_on_service_error(str(directory)):
+            asyncio.run(cluster.check_is_stopped())
+    cluster.write(store)
+    _print(f"{directory} has", info)
+    print(_where_the_data_is(cluster.restore_file))
+    print_replicas(directory)
+    print("Programs keep their connection strings.")
+    print("Make sure that no old replica still runs where this machine cannot reach it.")
+
+
+def _restore_new_cluster(
+    file: Path, folder: Path, hosts: list[str], protocol: Protocol, insecure: bool
+) -> None:
+    endpoints = split_endpoints(" ".join(hosts)) if hosts else []
+    with progress_on_stderr() as on_progress:
+        restoring = restore_new_cluster(
+            file, folder, endpoints, protocol=protocol, insecure=insecure, on_progress=on_progress
+        )
+        info, connection = asyncio.run(restoring)
+    _print_restored(folder, info)
+    print(_where_the_data_is(ClusterRestore(folder).restore_file))
+    print_next_steps(folder, connection)
+
+
+def _where_the_data_is(file: Path) -> str:
+    return f"The data is in {file}. Put it next to the data directory of {file.stem}."
 
 
 def _restore_to_url(file: Path, url: str) -> None:
@@ -152,16 +255,6 @@ def _print_restored(name: object, info: BackupInfo) -> None:
     _print(f"{name} has", info)
     if not info.retired:
         print("The original was not retired: if both are used, a lock can have two holders.")
-
-
-def _restore_pbft(file: Path, folder: Path, hosts: list[str], insecure: bool) -> None:
-    with progress_on_stderr() as on_progress:
-        restoring = restore_pbft(file, folder, hosts, insecure=insecure, on_progress=on_progress)
-        info, connection = asyncio.run(restoring)
-    _print_restored(folder, info)
-    first = next(iter(replicas_on(hosts)))
-    data = f"{first} has the data: copy the directory {folder / first} along with its files."
-    print_next_steps(folder, connection, f"{data}\n{COPY_FILES}")
 
 
 def raise_tokens_command(

@@ -13,7 +13,7 @@ from quorate._util.files import explain_os_errors, write_file
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.service.admin.cluster_init import checked_name, hosts_of
 from quorate.service.api.errors import Unsupported
-from quorate.service.config import CLUSTER_FILE, load_config, load_members
+from quorate.service.config import CLUSTER_FILE, load_members, read_config
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
 
 Directory = Annotated[Path, typer.Option("--dir", help="The directory created by `quorate init`.")]
@@ -37,7 +37,7 @@ def renew_command(
 
     authority = Authority.load(directory)
     known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
-    configs = [load_config(directory / f"{checked_name(node)}.toml") for node in nodes or known]
+    configs = [read_config(directory / f"{checked_name(node)}.toml") for node in nodes or known]
     files = {}
     for config in configs:
         file = files[config.node] = directory / f"{checked_name(config.node)}.pem"

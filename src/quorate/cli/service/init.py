@@ -18,7 +18,7 @@ from quorate.service.config import (
     load_members,
 )
 from quorate.service.connection_string import ConnectionString
-from quorate.service.location import split_endpoints
+from quorate.service.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
 COPY_FILES = "Copy each replica's files to its host, and start it there:"
@@ -64,10 +64,8 @@ def init_command(
         print_next_steps(directory, connection)
 
 
-def print_next_steps(
-    directory: Path, connection: ConnectionString, on_hosts: str = COPY_FILES
-) -> None:
-    """Print the files and the command of each replica, and the connection string.
+def print_replicas(directory: Path, on_hosts: str = COPY_FILES) -> None:
+    """Print the files and the command of each replica.
 
     `on_hosts` tells the user how to distribute the files. It is omitted if all replicas are local.
     """
@@ -77,15 +75,22 @@ def print_next_steps(
     else:
         print(on_hosts)
     replicas = members.clients()
-    is_secure = connection.credentials.uses_tls
+    is_secure = resolve(directory).credentials.uses_tls
     for node, endpoint in replicas.items():
         files = f"{shlex.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
         print(f"  {endpoint}  {files}  quorate serve --config {node}.toml")
     if len(replicas) == 2:
         print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
+
+
+def print_next_steps(
+    directory: Path, connection: ConnectionString, on_hosts: str = COPY_FILES
+) -> None:
+    """Print the replicas as `print_replicas` does, and the connection string."""
+    print_replicas(directory, on_hosts)
     print("To connect programs and commands to the cluster:")
     print(f"  export QUORATE={shlex.quote(connection.reveal())}")
-    if is_secure:
+    if connection.credentials.uses_tls:
         print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
         print(f"Keep {directory} private: its ca.key issues and renews certificates.")
     if connection.credentials.operator:

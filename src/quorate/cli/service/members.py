@@ -20,10 +20,11 @@ from quorate.service.addresses import client_address, redact
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
-from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config
+from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config, read_config
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.targets.kinds import find_target
 
+DEFAULT_DIRECTORY = Path("quorate-data")
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
 
 
@@ -69,7 +70,7 @@ def add_command(
     from quorate.service.admin.member_change_files import authority_beside, create_config_file
 
     # Validate the arguments before changing the membership.
-    template = None if like is None else load_config(like)
+    template = None if like is None else read_config(like)
     authority = None if like is None else authority_beside(like)
     if authority is not None:
         checked_name(node)
@@ -105,8 +106,13 @@ def lead_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
 def replace_command(
     node: Name,
     directory: Annotated[
-        Path, typer.Option("--dir", help="The directory that contains the member's TOML file.")
-    ] = Path("quorate-data"),
+        Path | None,
+        typer.Option(
+            "--dir",
+            help="The directory that contains the member's TOML file.",
+            show_default="that of $QUORATE_CONFIG, or quorate-data",
+        ),
+    ] = None,
     endpoints: Annotated[
         str,
         typer.Option(metavar="HOST,…", help="Other members, if those in its file no longer exist."),
@@ -115,7 +121,8 @@ def replace_command(
     """Prepare a member whose data is corrupt or lost to rejoin. Run this on the member's host.
 
     The old data is moved aside. When the member restarts, it copies the state from the other
-    members, and votes again once they have readmitted it.
+    members, and votes again once they have readmitted it. Environment variables override the
+    file as they do for `quorate serve`, so run this with those of the replica.
     """
     # Imported lazily, because loading the runtime would slow down the other commands' startup.
     from quorate.runtime.disk import used_mark
@@ -123,29 +130,45 @@ def replace_command(
         add_replicas,
         check_data_directory,
         find_config_file,
-        move_data_aside,
     )
+    from quorate.service.server.data_directory import has_data, move_data_aside
 
-    file = find_config_file(node, directory)
+    file: Path | None = find_config_file(node, directory or DEFAULT_DIRECTORY)
+    if directory is None and (named := os.environ.get("QUORATE_CONFIG")):
+        file = Path(named)
+    elif "QUORATE_NODE" in os.environ and not (file and file.exists()):
+        file = None  # all settings are in the environment
     config = load_config(file)
+    if config.node != node:
+        raise UsageError(
+            f"the settings in {file or 'the environment'} must be those of {node}, got those of "
+            f"{config.node}; run this command on the host of {node}. Nothing was changed"
+        )
     more_endpoints = find_target(endpoints).connection_string().endpoints if endpoints else ()
     credentials = Credentials(insecure=config.insecure)
     if config.tls is not None or config.auth is not None:
-        target = find_target(endpoints or os.environ.get("QUORATE") or directory)
+        target = find_target(endpoints or os.environ.get("QUORATE") or (file or Path()).parent)
         credentials = target.connection_string().credentials
         if config.tls is not None and not credentials.uses_tls:
             raise UsageError(
                 "cluster uses TLS, so QUORATE must be set to its connection string; nothing was "
                 "changed"
             )
-    with exit_on_service_error(endpoints or str(file)):
+    with exit_on_service_error(endpoints or str(file or node)):
         survivor = _check_replaceable(node, config, more_endpoints, credentials)
     data = Path(config.directory)
     try:
         check_data_directory(file, data)
+        # Update the file first. It may be read-only, and then the data must stay where it is.
+        is_updated = file is not None and add_replicas(config.cluster, _replicas(survivor), file)
+        if not (is_updated or has_data(data) or used_mark(data).exists() or any(data.glob("end*"))):
+            raise UsageError(
+                f"{data} has no data of {node} to replace. If that is its data directory, just "
+                "start the replica; otherwise set QUORATE_DIRECTORY as it is set for the replica. "
+                "Nothing was changed"
+            )
         if data.exists():
             _report_old_data(move_data_aside(node, data))
-        add_replicas(config.cluster, _replicas(survivor), file)
         used_mark(data).unlink(missing_ok=True)
     except OSError as error:
         raise UsageError(

@@ -124,7 +124,7 @@ def serve_command(
     if not adversary:
         run_replica(config, record, with_parent=with_parent, log_format=log_format)
         return
-    loaded = load_config(config, os.environ)
+    loaded = load_config(config)
     _check_adversary(adversary, allow_byzantine)
     print(f"{loaded.node} is Byzantine: {adversary}", file=sys.stderr)
     wrap = partial(as_byzantine, name=adversary, replicas=tuple(sorted(loaded.replicas)))

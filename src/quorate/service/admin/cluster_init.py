@@ -113,11 +113,11 @@ def init_cluster(
     insecure: bool = False,
     etcd: bool = False,
     protocol: Protocol = "multi_paxos",
-    first_state: str = "",
+    plain_on_loopback: bool = False,
 ) -> ConnectionString:
     """Write the files of a new cluster, and return root's connection string.
 
-    The cluster is empty, unless it runs PBFT and is given the digest of its `first_state`.
+    With `plain_on_loopback`, a cluster on loopback gets neither TLS nor authentication.
 
     Raises:
         UsageError: If a host or the name is invalid, or the directory is in use or not writable.
@@ -130,7 +130,7 @@ def init_cluster(
         replicas=replicas_on(hosts),
     )
     cluster = with_keys(members)
-    cluster.configs = [replace(with_http(it), first_state=first_state) for it in cluster.configs]
+    cluster.configs = list(map(with_http, cluster.configs))
     if etcd:
         cluster.configs = list(map(with_etcd, cluster.configs))
     with explain_os_errors(f"cannot write to {directory}"):
@@ -140,7 +140,8 @@ def init_cluster(
                 f"{directory} is not empty; choose a new directory with --dir. To turn a folder "
                 "that programs have used into a cluster, use `quorate grow`"
             )
-        return cluster.save(directory, secure=not insecure)
+        is_plain = insecure or (plain_on_loopback and is_local(members.replicas))
+        return cluster.save(directory, secure=not is_plain)
 
 
 def save_connection(connection: ConnectionString, directory: Path) -> None:

@@ -43,7 +43,7 @@ def rebuild(directory: Path) -> None:
     configs = _read_configs(directory)
     replicas = {node: it for config in configs for node, it in config.replicas.items()}
     members = replace(configs[0].public(), replicas=replicas)
-    files = load_config(directory / f"{configs[0].node}.toml").tls
+    files = load_config(directory / f"{configs[0].node}.toml", environ={}).tls
     assert files is not None
     try:
         trust = Trust(files)

@@ -4,23 +4,19 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import itertools
-import os
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from quorate._util.files import check_links, explain_os_errors, is_root
-from quorate.errors import StorageError, UsageError
-from quorate.runtime.disk import LOCK_FILE, Disk, open_directory
+from quorate.errors import UsageError
 from quorate.service.admin.cluster_init import with_certificate, with_http
 from quorate.service.config import (
     CLUSTER_FILE,
     Listen,
     Members,
     Replica,
-    load_config,
     load_members,
     read_config,
     save_config,
@@ -39,13 +35,13 @@ def authority_beside(template: Path) -> Authority | None:
     return Authority.load(template.parent) if (template.parent / CA_KEY_FILE).exists() else None
 
 
-def check_data_directory(file: Path, directory: Path) -> None:
+def check_data_directory(file: Path | None, directory: Path) -> None:
     """As root, raise OSError unless the owner of a TOML file also owns its data directory.
 
     Otherwise a user could edit the file, and so make root move the files of another user.
     """
     check_links(directory)
-    if not is_root() or not directory.exists():
+    if file is None or not is_root() or not directory.exists():
         return
     if file.stat().st_uid not in (0, directory.stat().st_uid):
         raise PermissionError(errno.EACCES, f"directory must have the same owner as {file}")
@@ -57,7 +53,7 @@ def find_config_file(node: str, directory: Path) -> Path:
     if not usual.exists():
         for file in sorted(directory.glob("*.toml")):
             with contextlib.suppress(UsageError):
-                if load_config(file).node == node:
+                if read_config(file).node == node:
                     return file
     return usual
 
@@ -86,46 +82,19 @@ def create_config_file(
     _save(new, template.with_name(f"{node}.toml"))
 
 
-def add_replicas(cluster: str, replicas: dict[str, Replica], file: Path) -> None:
-    """Add missing replicas to a file, if it is a configuration of this cluster.
+def add_replicas(cluster: str, replicas: dict[str, Replica], file: Path) -> bool:
+    """Add missing replicas to a file of this cluster, and return whether there were any.
 
     A node without data knows only the members in its file, and must find one that can admit it.
     """
     try:
         known = load_members(file) if file.name == CLUSTER_FILE else read_config(file)
     except UsageError:  # not a configuration of Quorate
-        return
+        return False
     if known.cluster != cluster or replicas.keys() <= known.replicas.keys():
-        return
+        return False
     _save(replace(known, replicas=replicas | known.replicas), file)
-
-
-def move_data_aside(node: str, directory: Path) -> Path:
-    """Move a node's data into a new subdirectory, and return that.
-
-    The directory itself stays: it may be a volume, and contain other files.
-
-    Raises:
-        UsageError: If the node is running.
-    """
-    try:
-        lock = open_directory(directory, Disk())
-    except StorageError as error:
-        raise UsageError(
-            f"cannot open the data directory of {node}: {error}; check that the replica is "
-            "stopped and its disk is mounted"
-        ) from error
-    try:
-        candidates = (directory / f"old-{number}" for number in itertools.count(1))
-        aside = next(path for path in candidates if not path.exists())
-        aside.mkdir(mode=0o700)
-        files = [file for file in directory.iterdir() if file.suffix in ("", ".wal", ".state")]
-        for file in sorted(files, key=lambda file: file.name == LOCK_FILE):  # the lock file last
-            if file.is_file():
-                file.rename(aside / file.name)
-    finally:
-        os.close(lock)
-    return aside
+    return True
 
 
 def _save(config: Members, file: Path) -> None:

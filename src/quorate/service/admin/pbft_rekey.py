@@ -41,6 +41,7 @@ from quorate.service.config import (
 )
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.location import read_connection_string, resolve
+from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 
 ANNOUNCE_S = 10.0
@@ -105,6 +106,30 @@ class OperatorFiles:
                 save_certificate(config, authority, self.directory)
         self.members = replace(self.members, replicas=self.members.replicas | {node: replica})
         self.sign(config)
+
+    def begin_generation(self, members: Members, store: StateMachine) -> None:
+        """Let the cluster begin again from a store, with new keys for all replicas.
+
+        Replicas from before are then locked out like thieves of their keys, and running clients
+        learn of the restore in the same way as of any other new epoch.
+        """
+        from quorate.service.replication.pbft.state_tree import tree_of  # it loads the store
+
+        with store.snapshot() as snapshot:
+            digest = tree_of(*snapshot).digest.hex()
+        configs = [
+            replace(self.config_of(node), secret=new_private_key(), first_state=digest)
+            for node in members.replicas
+        ]
+        replicas = {
+            it.node: replace(members.replicas[it.node], key=public_key(it.secret)) for it in configs
+        }
+        # The directory may be a copy from before a `quorate recover`. With the next epoch of that
+        # copy, running clients would ignore the restored cluster. The generation is a Unix time.
+        self.members = replace(
+            members, replicas=replicas, epoch=max(members.epoch, members.generation)
+        )
+        self.sign(*configs)
 
     def sign(self, *changed: Config) -> None:
         """Sign the configuration for a new epoch, and write it to all files. Raises UsageError."""

@@ -1,35 +1,48 @@
-"""Creates a new store from a backup."""
+"""Restores a backup: to a new folder, to a new cluster, or to the cluster that it came from."""
 
 from __future__ import annotations
 
 import contextlib
-import secrets
+import os
 import shutil
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
 
-from quorate._util.files import check_links, temporary_beside, write_file
+from quorate._util.files import check_links, explain_os_errors, temporary_beside, write_file
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
-from quorate.protocols.multi_paxos import Snapshot
-from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
 from quorate.runtime.disk import Disk
-from quorate.runtime.wal import Wal
+from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
-from quorate.service.admin.cluster_init import init_cluster, replicas_on
+from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api.auth_tokens import token_id
+from quorate.service.api.errors import Unavailable
 from quorate.service.api.folder_layout import LOCK_FILE
-from quorate.service.api.messages import RevokeToken
-from quorate.service.config import Config, load_config
+from quorate.service.api.messages import LEASED_PREFIXES, RevokeToken
+from quorate.service.api.values import prefix_end
+from quorate.service.client.rpc.admin import reports_in
+from quorate.service.config import (
+    CLUSTER_FILE,
+    RESTORE_SUFFIX,
+    Protocol,
+    load_members,
+    read_config,
+    save_config,
+)
 from quorate.service.connection_string import ConnectionString
-from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.location import resolve
+from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.folder_daemon import folder_config
-from quorate.service.server.replica import initial_state
+from quorate.service.store.cursor import LEASE
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.targets.kinds import find_target
+
+LOCK_WAIT_MIN_S = 60.0
+"""The TTL that is assumed for locks that were acquired after the backup was taken."""
 
 
 async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
@@ -49,51 +62,149 @@ async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_prog
     return info
 
 
-async def restore_pbft(
+async def restore_new_cluster(
     file: Path,
     folder: Path,
     hosts: Sequence[str],
     *,
+    protocol: Protocol = "multi_paxos",
     insecure: bool = False,
     on_progress: OnProgress = no_progress,
 ) -> tuple[BackupInfo, ConnectionString]:
-    """Create the files of a PBFT cluster that begins with the store of a backup.
-
-    Only the first replica gets the data. Every replica gets its digest, so the others can fetch
-    the data without trusting the first.
+    """Create the files of a cluster with new credentials, which begins with the store of a backup.
 
     Returns:
         The description of the backup, and root's connection string.
 
     Raises:
-        UsageError: If the backup is unusable, there are too few hosts, or the folder exists or
-            cannot be written.
+        UsageError: If the backup or the hosts are unusable, or the folder exists or cannot be
+            written. The folder appears only when it is complete.
     """
-    from quorate.protocols.pbft.messages import quorums  # only PBFT needs these
-    from quorate.service.replication.pbft.state_tree import tree_of
-
     _check_is_new(folder)
-    names = tuple(replicas_on(hosts))
-    quorums(names)  # raises if they are too few
-    info, store = read_backup(file, on_progress=on_progress)
-    store.detach_from_original(new_origin())
-    store.set_clock(int(1000 * time.time()))  # PBFT's agreed clock follows wall-clock time
-    store.slot = 0
-    store.members = b""
-    # Revoke the old cluster's root token now. The new token replaces it only on first use, and
-    # until then anyone with the old connection string would be root in the new cluster.
-    if store.users.root_hashes:
-        store.users.apply(RevokeToken(token_id(store.users.root_hashes[-1])))
-    with store.snapshot() as snapshot:
-        digest = tree_of(*snapshot).digest.hex()
     with _staged(folder) as staging:
-        connection = init_cluster(
-            staging, hosts, insecure=insecure, protocol="pbft", first_state=digest
+        init_cluster(
+            staging,
+            hosts,
+            insecure=insecure,
+            protocol=protocol,
+            plain_on_loopback=protocol != "pbft",
         )
-        directory = Path(load_config(staging / f"{names[0]}.toml").directory)
-        directory.mkdir(mode=0o700)
-        await SnapshotStore(directory).save(store, urgent=lambda: True, on_progress=on_progress)
-    return info, connection
+        cluster = ClusterRestore(staging)
+        info, store = read_backup(file, on_progress=on_progress)
+        cluster.write(store)
+        return info, resolve(staging)
+
+
+class ClusterRestore:
+    """Begins a new generation of a cluster, in the directory that `quorate init` has written.
+
+    Args:
+        directory: The directory. Only `write` changes it.
+        without: The replicas to remove from the cluster.
+
+    Attributes:
+        members: The configuration of the cluster, without those replicas.
+
+    Raises:
+        UsageError: If a file is missing or invalid, or `without` names the wrong replicas.
+    """
+
+    def __init__(self, directory: Path, without: Collection[str] = ()) -> None:
+        self._directory = directory
+        self._former = former = load_members(directory / CLUSTER_FILE)
+        replicas = {node: it for node, it in former.replicas.items() if node not in without}
+        if not replicas or not former.replicas.keys() >= set(without):
+            raise UsageError(
+                f"--without must name some but not all of {', '.join(former.replicas)}, "
+                f"got {', '.join(without)}"
+            )
+        self.members = replace(former, replicas=replicas)
+        self._configs = [read_config(directory / f"{node}.toml") for node in replicas]
+        for node, config in zip(replicas, self._configs, strict=True):
+            if (config.cluster, config.node) != (former.cluster, node):
+                raise UsageError(
+                    f"{directory / node}.toml must be the file of {node} in {former.cluster}, got "
+                    f"that of {config.node} in {config.cluster}"
+                )
+        self._operator = None
+        if former.protocol == "pbft":
+            from quorate.service.admin.pbft_rekey import OperatorFiles  # only PBFT needs these
+            from quorate.service.api.pbft.credentials import replica_group
+
+            replica_group(self.members)  # raises if there are too few
+            self._operator = OperatorFiles(directory)
+        if not os.access(directory, os.W_OK):
+            raise UsageError(f"cannot write to {directory}: permission denied")
+
+    @property
+    def restore_file(self) -> Path:
+        """The file that has the data for the first replica."""
+        return self._directory / (min(self.members.replicas) + RESTORE_SUFFIX)
+
+    def check_backup(self, file: Path, info: BackupInfo) -> None:
+        """Raise UsageError unless a backup is of this cluster."""
+        if info.cluster != self.members.cluster:
+            raise UsageError(
+                f"{file} must be a backup of {self.members.cluster}, got one of {info.cluster}; to "
+                "create a new cluster from it, pass a new folder and the hosts"
+            )
+
+    async def check_is_stopped(self) -> None:
+        """Raise UsageError if so many replicas respond that they could still grant locks."""
+        try:
+            statuses = await find_target(resolve(self._directory)).replicas()
+        except Unavailable:  # under PBFT, no replica has sent the signed config
+            return
+        # A replica that rejects root's token is running, too.
+        running = {each.endpoint for each in statuses if each.report or each.rejection}
+        leads = self._operator is None and any(it.leads for it in reports_in(statuses))
+        if leads or 2 * len(running) > len(self._former.replicas):
+            raise UsageError(
+                f"replicas are still running at {', '.join(sorted(running))}; "
+                "stop them first, or restore to a new folder. Nothing was changed"
+            )
+
+    def write(self, store: StateMachine) -> None:
+        """Write the store and the replicas' settings. Raises UsageError; then call it again."""
+        # A counter would repeat if two copies of the directory were restored one after the other,
+        # and the replicas of the first restore could then join those of the second.
+        generation = max(int(time.time()), self._former.generation + 1)
+        members = replace(self.members, generation=generation)
+        store.detach_from_original(new_origin())
+        store.slot = 0
+        store.members = b""
+        # Revoke a former token of root now. The one in the settings replaces it only on first use,
+        # and until then anyone with the former connection string would be root.
+        auth = self._configs[0].auth
+        known = store.users.root_hashes
+        if known and auth is not None and auth.root_token_hash not in known:
+            store.users.apply(RevokeToken(token_id(known[-1])))
+        if self._operator is not None:
+            store.set_clock(int(1000 * time.time()))  # PBFT's agreed clock follows wall-clock time
+        save_store(store, members.instance, self.restore_file)
+        if self._operator is not None:
+            self._operator.begin_generation(members, store)
+            return
+        with explain_os_errors(f"cannot write to {self._directory}"):
+            for config in self._configs:
+                # Blank replicas must wait for the one with the data, and not found an empty store.
+                new = replace(
+                    config, generation=generation, replicas=members.replicas, bootstrap=False
+                )
+                save_config(new, self._directory / f"{config.node}.toml")
+            save_config(members, self._directory / CLUSTER_FILE)
+
+
+def lock_wait_s(info: BackupInfo, store: StateMachine) -> float:
+    """Return how long programs may rely on their locks after the backed-up store has stopped."""
+    if info.retired:  # no lock was held then, and none has been granted since
+        return 0.0
+    held = (
+        it
+        for prefix in LEASED_PREFIXES
+        for _, it in store.keyspace.items(prefix, prefix_end(prefix))
+    )
+    return max([LOCK_WAIT_MIN_S, *(store.leases[item[LEASE]].ttl_ms / 1000 for item in held)])
 
 
 def _check_is_new(folder: Path) -> None:
@@ -121,40 +232,3 @@ def _staged(folder: Path) -> Iterator[Path]:
         raise UsageError(f"cannot create {folder}: {why}") from error
     finally:
         shutil.rmtree(staging, ignore_errors=True)
-
-
-async def write_data_directory(
-    store: StateMachine, config: Config, *, on_progress: OnProgress = no_progress
-) -> None:
-    """Write the files of a replica that is the only member of a new cluster, and has this store.
-
-    Raises:
-        OSError: If the snapshot cannot be written.
-        StorageError: If the log cannot be written.
-    """
-    replica = initial_state(config)
-    assert isinstance(replica, Replica)
-    disk = secrets.token_hex(8)
-    store.detach_from_original(new_origin())
-    store.members = value_of(Members(1, (Member(config.node, disk, address=replica.address),)))
-    # Start at slot 1. At slot 0, a joining member would see nothing to fetch, replay only the new
-    # log, and end up without the restored keys.
-    store.slot = 1
-    restored = replace(
-        replica,
-        snapshot=Snapshot(store.slot, store.members),
-        decided=store.slot,
-        disk=disk,
-        incarnation=disk,
-        # This makes the replica treat its files as a copy, and renew the store id when it first
-        # leads. Suppose that folders A and B are restored in that order, but B is used first. If
-        # the ids dated from the restores, the fencing tokens would fall when programs moved to A.
-        storage="restored",
-    )
-    directory = Path(config.directory)
-    with contextlib.closing(Wal(directory, cluster=config.cluster, initial=replica)) as wal:
-        for work in wal.rewrite(restored):
-            work()
-        if wal.full:  # then the rewrite was skipped
-            raise StorageError("the disk is full")
-        await SnapshotStore(directory).save(store, urgent=lambda: True, on_progress=on_progress)

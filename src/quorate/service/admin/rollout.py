@@ -80,7 +80,7 @@ class Rollout:
 
     def trust_of(self, node: str) -> Trust:
         """Return the certificates in a replica's files. Raises UsageError."""
-        files = load_config(self.directory / f"{node}.toml").tls
+        files = load_config(self.directory / f"{node}.toml", environ={}).tls
         if files is None:
             raise UsageError(f"{node}.toml has no table [tls], so {node} has no certificate")
         try:

@@ -64,6 +64,8 @@ RESERVED_PREFIX = b"quorate/"
 that deletes keys to make room may need a lock for that."""
 LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
+BACKUP_PERMISSION = b"quorate/backup"
+"""A role that has exactly this prefix among its read permissions may take backups."""
 RETIRED_KEY = b"quorate/retired"
 """A store that has this key rejects all reads and writes of keys and leases; see `StoreRetired`."""
 STATUS_PREFIX = b"quorate/status/"
@@ -757,6 +759,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         proof: The signature of the PBFT replica or client.
         voucher: From a replica that proxies for an etcd client: that client's identity.
         revoked: From a replica: the client's certificate is revoked. Nothing else follows.
+        generation: From a replica: when its cluster was last restored from a backup; 0 if never.
     """
 
     version: int = VERSION
@@ -774,6 +777,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     proof: bytes = b""
     voucher: ForwardedIdentity | None = None
     revoked: bool = False
+    generation: int = 0
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):

@@ -152,7 +152,10 @@ class Replicator(abc.ABC):
     @staticmethod
     def security(config: Config) -> NodeSecurity:
         """How the node authenticates itself. By default, by a secret that all replicas share."""
-        cluster = Cluster(config.cluster, config.secret.encode())
+        # The generation is part of the name. Suppose that n3 was only unreachable while the others
+        # were restored from Monday's backup. It has the same secret, and a longer log of another
+        # history. If it could connect, it would be elected, and mix that log into the new store.
+        cluster = Cluster(config.instance, config.secret.encode())
         return NodeSecurity(cluster, None, Limits(clients=NON_MEMBERS_MAX))
 
     @abc.abstractmethod

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import os
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -55,7 +54,7 @@ class ConfigReloader:
                 continue
             seen = content
             try:
-                self._apply(load_config(self._file, os.environ))
+                self._apply(load_config(self._file))
             except UsageError as error:
                 log.warning("%s; continuing with the previous settings", error)
 

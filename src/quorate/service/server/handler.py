@@ -44,6 +44,7 @@ class Handler:
 
     def __init__(self, replicator: Replicator, report: Callable[[bool], messages.Report]) -> None:
         self.cluster = replicator.config.cluster
+        self.generation = replicator.config.generation
         self.node = replicator.config.node
         self._replicator = replicator
         self._server = replicator if isinstance(replicator, RequestServer) else None

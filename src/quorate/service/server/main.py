@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-import os
 import shlex
 import signal
 import sys
@@ -20,6 +19,8 @@ from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
 from quorate.service.addresses import Address
 from quorate.service.config import Config, LogFormat, load_config
+from quorate.service.server.data_directory import record_superseded, superseded_error
+from quorate.service.server.generation_check import wait_for_later_generation
 from quorate.service.server.log_format import configure_logging
 from quorate.service.server.replica import Server
 
@@ -37,7 +38,7 @@ def run_replica(
     log_format: LogFormat | None = None,
 ) -> None:
     """Run the replica that a TOML file describes until it is signalled to stop; see `serve`."""
-    config = load_config(file, os.environ)
+    config = load_config(file)
     configure_logging(replace(config.log, format=log_format or config.log.format), config.node)
     endpoint = config.replicas[config.node].client
 
@@ -46,7 +47,7 @@ def run_replica(
             print(f"{config.node} serves {endpoint}", flush=True)
 
     try:
-        run(serve(config, record, ready, wrap_actor, with_parent, file=file))
+        run(serve(config, record, ready, wrap_actor, with_parent, file=file, check_generation=True))
     except DataLost as error:
         arguments = shlex.join((config.node, "--dir", str(file.parent) if file else "."))
         raise DataLost(error.problem, arguments) from error
@@ -61,6 +62,7 @@ async def serve(
     *,
     check_invariants: bool = False,
     file: Path | None = None,
+    check_generation: bool = False,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
 
@@ -72,6 +74,7 @@ async def serve(
         with_parent: Whether to also stop when stdin is closed, as happens when the parent exits.
         check_invariants: Whether to check the whole store as entries are applied; see `Server`.
         file: The file that `config` came from. Changes to the credentials in it are applied.
+        check_generation: Whether to stop if the cluster is restored without this replica.
     """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
@@ -94,13 +97,25 @@ async def serve(
         loop.add_signal_handler(number, on_stop, None)
     if with_parent:
         loop.add_reader(sys.stdin.fileno(), on_stop, None)  # readable only at its end
+    if check_generation:
+        checking = loop.create_task(_stop_if_superseded(server, on_stop))
+        ended.add_done_callback(lambda _: checking.cancel())
     try:
         async with http:
             if ready is not None:
                 ready()
             await ended
     finally:
+        ended.cancel()
         await server.stop()
+
+
+async def _stop_if_superseded(server: Server, on_stop: Callable[[BaseException], None]) -> None:
+    generation = await wait_for_later_generation(server)
+    # A service manager restarts the replica, which must not serve until its next check.
+    with contextlib.suppress(OSError):
+        record_superseded(server.config, generation)
+    on_stop(superseded_error(server.config, generation))
 
 
 def can_serve_http() -> bool:

@@ -102,6 +102,7 @@ class NativeConnection(asyncio.Protocol):
             now_ms=clock_ms(),
             leads=handler.leads,
             leader=handler.leader_address(),
+            generation=handler.generation,
         )
         if self._keys is not None:
             self._greeting = self._keys.greeting(self._greeting, self._binding())

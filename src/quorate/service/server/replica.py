@@ -29,6 +29,7 @@ from quorate.service.etcd import require_extra
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
+from quorate.service.server import data_directory
 from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
@@ -150,6 +151,7 @@ class Server:
 
     async def start(self) -> None:
         """Recover, join the cluster, and listen for clients."""
+        await data_directory.prepare(self.config)
         # Lock the directory first. Loading deletes incomplete snapshots, so a second process
         # started by mistake would otherwise delete the one that the running replica is writing.
         lock = open_directory(Path(self.config.directory), Disk())

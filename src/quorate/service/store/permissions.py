@@ -64,7 +64,12 @@ class Permissions:
         queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
         records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
         plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]
-        self._readable = KeySet(map(_span, (*identity.read, *named)))
+        # The prefix must be named exactly. A backup also has the users and the stored results of
+        # their writes, which a role that may read all keys is not meant to see.
+        self._may_back_up = messages.BACKUP_PERMISSION in identity.read
+        # A backup first reads the empty key, which cannot exist, to wait for earlier writes.
+        barrier = [(b"", b"\0")] if self._may_back_up else []
+        self._readable = KeySet((*map(_span, (*identity.read, *named)), *barrier))
         self._writable = KeySet((*plain, *map(_span, records)))
         # A user can only append to the queue of a lock or group, and a key leaves the queue only
         # with its lease. If Bob could delete Alice's key, he would get the lock immediately, while
@@ -93,6 +98,11 @@ class Permissions:
     def _admins(self, request: Any) -> None:
         if not self.identity.admin:
             raise self._denied(f"send {type(request).__name__}: the admin role is required")
+
+    def _backup(self, request: messages.ReadSnapshot) -> None:
+        if not (self.identity.admin or self._may_back_up):
+            prefix = messages.BACKUP_PERMISSION.decode()
+            raise self._denied(f"take a backup without a role that has --read {prefix}")
 
     def _nobody(self, request: Any) -> None:
         raise self._denied(f"send {type(request).__name__}")
@@ -174,7 +184,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Unwatch: Permissions._anybody,
     messages.Status: Permissions._status,
     messages.Reconfigure: Permissions._admins,
-    messages.ReadSnapshot: Permissions._admins,
+    messages.ReadSnapshot: Permissions._backup,
     # Reads.
     messages.Get: Permissions._get,
     messages.Range: Permissions._range,

@@ -68,7 +68,11 @@ def node_credentials(
 ) -> tuple[Cluster, Authenticator]:
     """The keys with which a replica or a client authenticates itself and its messages."""
     keys = Keys(private_key, members.keys())
-    return Cluster(members.cluster, keys=keys), Authenticator(node, members.cluster, "pbft", keys)
+    # Connections use the plain name, so that a client from before a restore can complete the
+    # handshake that tells it the new keys. Messages are bound to the generation: a restored store
+    # has no sessions, so a faulty replica could otherwise replay a client's earlier writes to it.
+    authenticator = Authenticator(node, members.instance, "pbft", keys)
+    return Cluster(members.cluster, keys=keys), authenticator
 
 
 def client_name(private_key: bytes, cluster: str, token: str) -> NodeId:

@@ -34,6 +34,7 @@ class ClusterPin:
 
     def __init__(self, location: NativeWhere = (), cluster: str = "") -> None:
         self.cluster = cluster
+        self._generation = 0
         self._location = location
         self._credentials = NO_CREDENTIALS
 
@@ -43,10 +44,16 @@ class ClusterPin:
             self._credentials = resolve(self._location).credentials
         return self._credentials
 
-    def check(self, endpoint: str, cluster: str) -> None:
+    def check(self, endpoint: str, cluster: str, generation: int = 0) -> None:
         """Raise WrongCluster unless the replica at `endpoint`, of `cluster`, may be used."""
+        known = self.cluster, self._generation
         with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
             self.cluster = resolve(self._location).cluster or self.cluster
         self.cluster = self.cluster or cluster
         if cluster != self.cluster:
             raise WrongCluster(endpoint, cluster, self.cluster)
+        # Two replicas from before a restore may still be running, and have a leader. A client that
+        # went back to them would take locks that the restored cluster knows nothing about.
+        if cluster == known[0] and generation < known[1]:
+            raise WrongCluster(endpoint, "a replica from before its restore", self.cluster)
+        self._generation = generation

@@ -183,14 +183,16 @@ class ReplicaConnection(asyncio.Protocol):
 
     async def request_relay(self, timeout_s: float) -> bool:
         """Ask the replica to relay this connection. Returns whether the leader responded."""
-        cluster = self.hello.cluster  # another cluster may have taken over the leader's address
+        # Another cluster, or another generation, may have taken over the leader's address.
+        cluster = self.hello.cluster, self.hello.generation
         if self.hello.version != messages.VERSION:
             return False  # the replica accepts no requests from this client
         self.greeted = self._loop.create_future()
         self.write(messages.Hello(relay=True))
         try:
             async with lenient_timeout(timeout_s):
-                return await self.greeted and self.hello.leads and self.hello.cluster == cluster
+                leads = await self.greeted and self.hello.leads
+                return leads and (self.hello.cluster, self.hello.generation) == cluster
         except TimeoutError:
             return False
         except asyncio.CancelledError:  # the client is closing, and does not own this link yet
@@ -281,7 +283,7 @@ async def connect(
             if credentials.operator:
                 link.authenticate()
             if port and pin is not None:  # only a folder's own server listens at its socket
-                pin.check(f"{host}:{port}", link.hello.cluster)
+                pin.check(f"{host}:{port}", link.hello.cluster, link.hello.generation)
     except BaseException:
         link.abort()
         raise

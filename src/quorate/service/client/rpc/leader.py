@@ -40,6 +40,7 @@ AVOID_S = 1.0
 """For how long a replica that timed out is tried last."""
 RELAY_S = 10.0
 """For how long the client asks other replicas to relay to a leader that it cannot connect to."""
+RESTORED = "the cluster was restored from a backup before a response arrived"
 
 
 class Connector:
@@ -52,6 +53,7 @@ class Connector:
 
     problem: str | None = None
     hint: Address | None = None
+    _generations: tuple[int, ...] = ()  # of the links since `take_discontinuity` last returned
 
     async def connect(self, receiver: Receiver) -> Link | None:
         """Make one attempt. Returns None if it fails, or raises RequestFailed if that will last."""
@@ -59,7 +61,18 @@ class Connector:
 
     def take_discontinuity(self) -> str | None:
         """If the store may have lost writes since the previous link, return why, once."""
-        return None
+        # A restored store has no sessions. Suppose that a client's first write is applied, the
+        # response is lost, and the cluster is then restored from a backup that has the write. If
+        # the client resent it, the session would be opened again and the write applied twice; or,
+        # if the call had timed out, `resolve` would report that the write had no effect.
+        is_restored = len(self._generations) > 1
+        self._generations = self._generations[-1:]
+        return RESTORED if is_restored else None
+
+    def note_generation(self, generation: int) -> None:
+        """Record the generation of the cluster to which a new link leads."""
+        if self._generations[-1:] != (generation,):
+            self._generations += (generation,)
 
     def redirect(self, leader: str) -> None:
         """Record that the replica is not the leader. `leader` is the address it named, or ""."""
@@ -160,6 +173,7 @@ class LeaderSearch(Connector):
         self.problem = None if mismatch is None else str(mismatch)
         if leads and mismatch is None:
             self._timeout_s = CONNECT_S
+            self.note_generation(link.hello.generation)
             return link
         if self._asked_at.get(leader, 0.0) + RETRY_S < now:  # neither avoided nor just asked
             self.hint = leader

@@ -115,7 +115,8 @@ class LeaderProxy(Connector):
         return link if is_usable else None
 
     def _is_our_leader(self, hello: messages.Hello) -> bool:
-        is_ours = hello.cluster == self._handler.cluster and hello.version == messages.VERSION
+        ours = self._handler.cluster, self._handler.generation, messages.VERSION
+        is_ours = (hello.cluster, hello.generation, hello.version) == ours
         return is_ours and hello.leads
 
     def _secured(self, link: ReplicaConnection, leader: str) -> asyncio.Protocol:

@@ -281,6 +281,7 @@ class PbftConnector(Connector):
             self.problem = str(error)
             return None
         self.problem = None
+        self.note_generation(self._auth.members.generation)
         self._link = QuorumConnection(self._auth, self._identity, receiver)
         await self._link.start()
         return self._link

@@ -1,0 +1,26 @@
+"""The operator's worst day, by the guides' commands, while a program keeps running."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from meta.source import ROOT
+from servers.hosts import run_in_namespaces
+
+pytestmark = [pytest.mark.slow, pytest.mark.nightly]
+
+
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_a_program_outlasts_a_rotation_and_the_loss_of_all_disks(
+    protocol: str, tmp_path: Path
+) -> None:
+    program = Path(__file__).with_name("drill.py")
+    seen = json.loads(run_in_namespaces(tmp_path, program, ROOT / "docs/guides", protocol))
+    print(seen)
+    assert (seen["new_ca"], seen["held_after_rotation"]) == (True, True)
+    assert (seen["held_after_restore"], seen["lost"]) == (False, True)
+    assert seen["restored_count"] == seen["writes"] > 0
+    assert seen["new_token"] > seen["old_token"]
