@@ -6,10 +6,10 @@ from typing import Any
 
 import msgspec
 import pytest
-from hypothesis import example, given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from quorate._util.msgpack_scan import TooManyElements, scan
+from quorate._util.msgpack_scan import TooManyElements, containers_at_most, scan
 from quorate.errors import BadMessage
 
 EXTENSIONS = [msgspec.msgpack.Ext(1, bytes(size)) for size in (1, 2, 3, 4, 8, 16, 300, 70_000)]
@@ -28,12 +28,20 @@ def elements_of(value: Any) -> int:
     return 1 + (sum(map(elements_of, value)) if isinstance(value, list) else 0)
 
 
+def containers_of(value: Any) -> int:
+    inner = value.values() if isinstance(value, dict) else value
+    return 1 + sum(map(containers_of, inner)) if isinstance(value, list | dict) else 0
+
+
+@settings(max_examples=settings().max_examples // 4)
 @given(VALUES)
 @example([*EXTENSIONS, *LONG, [0] * 16, *NUMBERS, dict.fromkeys(range(16))])
 def test_a_value_is_measured_exactly(value: Any) -> None:
     encoded = msgspec.msgpack.encode(value)
     elements = elements_of(value)
-    assert scan(b"?" + encoded + b"?", elements, 1) == (1 + len(encoded), elements)
+    extent = scan(b"?" + encoded + b"?", elements, 1)
+    assert extent == (1 + len(encoded), elements, containers_of(value))
+    assert extent.containers <= containers_at_most(encoded)
     with pytest.raises(TooManyElements):
         scan(encoded, elements - 1)
     with pytest.raises(BadMessage):

@@ -11,8 +11,9 @@ from typing import NamedTuple
 
 from quorate.errors import BadMessage
 
-ELEMENT_S = 0.5e-6
-"""An estimate of the processor time for scanning, decoding and checking one element."""
+CONTAINER_S = 1.5e-6
+"""An estimate of the processor time for decoding, checking and applying one array or map. Each
+command and each read is an array, and the scalars within it cost little."""
 
 _BIN_8 = 0xC4
 _FIXED_SIZES = {
@@ -30,6 +31,7 @@ _LENGTH_BYTES = {
     0xDC: 2, 0xDD: 4,  # arrays
     0xDE: 2, 0xDF: 4,  # maps
 }  # fmt: skip
+_NOT_HEADERS = bytes(set(range(256)) - {*range(0x80, 0xA0), *range(0xDC, 0xE0)})
 _TRUNCATED = "msgpack value is truncated"
 
 
@@ -38,10 +40,12 @@ class TooManyElements(BadMessage):
 
 
 class Extent(NamedTuple):
-    """The offset after a value, and its number of elements at all depths, including itself."""
+    """The offset after a value, its number of elements at all depths including itself, and how many
+    of those are arrays or maps."""
 
     end: int
     elements: int
+    containers: int
 
 
 def scan(data: bytes | memoryview, elements_max: int, at: int = 0) -> Extent:
@@ -53,6 +57,7 @@ def scan(data: bytes | memoryview, elements_max: int, at: int = 0) -> Extent:
     """
     sizes = _SIZES
     elements = 1
+    containers = 0
     scanned = 0
     try:
         while scanned < elements:
@@ -63,6 +68,7 @@ def scan(data: bytes | memoryview, elements_max: int, at: int = 0) -> Extent:
                     at += size
                 elif first < 0xA0:  # a short map or array
                     elements += first - 0x90 if first >= 0x90 else 2 * (first - 0x80)
+                    containers += 1
                     at += 1
                 elif first == _BIN_8:
                     at += 2 + data[at + 1]
@@ -71,6 +77,7 @@ def scan(data: bytes | memoryview, elements_max: int, at: int = 0) -> Extent:
                     length = int.from_bytes(data[at + 1 : start])
                     if first >= 0xDC:
                         elements += length if first <= 0xDD else 2 * length
+                        containers += 1
                         at = start
                     else:
                         at = start + length + (0xC7 <= first <= 0xC9)
@@ -81,7 +88,12 @@ def scan(data: bytes | memoryview, elements_max: int, at: int = 0) -> Extent:
         raise BadMessage(_TRUNCATED) from None
     if at > len(data):
         raise BadMessage(_TRUNCATED)
-    return Extent(at, elements)
+    return Extent(at, elements, containers)
+
+
+def containers_at_most(data: bytes) -> int:
+    """An upper bound for the arrays and maps in a value, which is far cheaper than a scan."""
+    return len(data.translate(None, _NOT_HEADERS))
 
 
 def array_header(data: bytes | memoryview, at: int = 0) -> tuple[int, int]:

@@ -63,7 +63,7 @@ def write(unit: object) -> Callable[[Attack], bytes]:
     def build(attack: Attack) -> bytes:
         commands: object = array(pack(unit), attack.count)
         for _ in range(attack.depth):
-            commands = [[11, [], commands]]
+            commands = [messages.Txn([], commands)]  # type: ignore[arg-type]
         return pack(["w", 7, 2, 1, 0, commands])
 
     return build
@@ -80,6 +80,7 @@ def padded(tag: str) -> Callable[[Attack], bytes]:
 
 REQUESTS: dict[str, Callable[[Attack], bytes]] = {
     "empty transactions": write([11, [], []]),
+    "transactions": write(messages.Txn([], [])),  # PBFT rejects the shorter encoding above
     "deletes": write(messages.Delete(b"k")),
     "no-ops": write(messages.NoOp()),
     "gets": query(messages.Get(b"")),
@@ -233,7 +234,7 @@ _HTTP_2 = [
     "rapid reset", "continuations", "indexed headers", "huffman headers", "settings", "pings",
     "empty messages",
 ]  # fmt: skip
-PBFT_ONLY = ["many requests", "many reads", "many messages", "many receivers"]
+PBFT_ONLY = ["many requests", "many reads", "many messages", "many receivers", "several writes"]
 SHAPES = {
     Wire.CLIENT: [HANDSHAKE, *REQUESTS],
     Wire.PEER: [HANDSHAKE, *REQUESTS, *PBFT_ONLY],

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import time
 import tracemalloc
 from collections.abc import Callable
 from pathlib import Path
@@ -22,11 +23,14 @@ from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.errors import Code
 from quorate.service.api.pbft.credentials import REQUESTS_MAX
 from quorate.service.api.pbft.state_chunk_messages import Pieces
+from quorate.service.client.rpc.pbft import quorum_connection
 from quorate.service.client.rpc.pbft.client_auth import ClientAuth
 from quorate.service.client.rpc.pbft.inspector import Inspector
+from quorate.service.client.rpc.session import COMMANDS_PER_FRAME_MAX
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
+from quorate.service.replication.pbft import admission
 from quorate.service.server import native
 from quorate.service.server.connection_limits import LOGIN_BYTES_MAX, Connections
 from quorate.service.server.etcd import http2, json_messages, kv_commands
@@ -168,6 +172,19 @@ def test_the_valid_write_with_the_most_elements_is_accepted_and_charged(tmp_path
         with mock.patch.object(replica.handler, "handle") as handle:
             client.send(messages.encode(write) + messages.encode(messages.Status()))
         assert [call.args[1] for call in handle.call_args_list] == [write]
+
+    with_replica(tmp_path, test)
+
+
+@pytest.mark.parametrize("value", [bytes(64), b"\x90" * 64], ids=["text", "like arrays"])
+def test_the_batches_of_our_client_are_not_charged(value: bytes, tmp_path: Path) -> None:
+    async def test(replica: SecuredReplica, _: BusyClock) -> None:
+        write = messages.Write(1, 1, 1, 0, [messages.Put(b"k", value)] * COMMANDS_PER_FRAME_MAX)
+        client = RawClient(replica, ROOT_TOKEN)
+        with mock.patch.object(replica.handler, "handle") as handle:
+            for _ in range(30):
+                client.send(messages.encode(write))
+        assert handle.call_count == 30
 
     with_replica(tmp_path, test)
 
@@ -315,6 +332,7 @@ def test_a_pbft_replica_drops_what_would_be_expensive_to_execute() -> None:
             (known, operation(put_of(100_000)), (1, True)),
             (known, operation(b"\x91" + MILLION), (0, True)),
             (known, lambda _: Read(1, b"\x91" + MILLION), (0, True)),
+            (known, operation(bytes(array(REQUESTS["gets"](Attack("", 10_001)), 2))), (0, True)),
             (known, operation(backups), (0, True)),
             (known, lambda _: Pieces(1, ()), (0, True)),
             (known, operation(put_of(0), tuple(map(str, range(1_000)))), (0, False)),
@@ -328,6 +346,18 @@ def test_a_pbft_replica_drops_what_would_be_expensive_to_execute() -> None:
     in_cluster(work)
 
 
+def test_an_expensive_operation_delays_the_next_one_of_its_token() -> None:
+    async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
+        await root.put("key", "")
+        with mock.patch.object(admission, "CONTAINER_S", 0.0001):
+            began_s = time.monotonic()
+            await root.txn(then=[Key("key").delete()] * 1_000)
+        await root.put("key", "")
+        assert time.monotonic() - began_s > 0.3
+
+    in_cluster(work)
+
+
 def test_the_client_of_a_pbft_cluster_stays_within_those_limits() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         await root.put("large", bytes(500_000))
@@ -336,6 +366,11 @@ def test_the_client_of_a_pbft_cluster_stays_within_those_limits() -> None:
                 await unknown.put("large", bytes(500_000))
         with mock.patch.object(messages, "ELEMENTS_MAX", 1_000), pytest.raises(InvalidArgument):
             await root.txn(then=[Key(str(number)).delete() for number in range(400)])
-        assert await root.get("large") is not None
+        # The replicas would drop these reads if they were sent as one operation.
+        with (
+            mock.patch.object(admission, "BATCH_CONTAINERS_MAX", 1_000),
+            mock.patch.object(quorum_connection, "BATCH_CONTAINERS_MAX", 1_000),
+        ):
+            await asyncio.gather(*(root.get("absent") for _ in range(2_000)))
 
     in_cluster(work)

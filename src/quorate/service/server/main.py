@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import logging
 import shlex
 import signal
@@ -43,6 +44,9 @@ def run_replica(
     endpoint = config.replicas[config.node].client
 
     def ready() -> None:
+        # Any client can trigger a full garbage collection, by sending a request with many lists.
+        # Visiting the objects of all imported modules would pause the event loop for 50 ms.
+        gc.freeze()
         with contextlib.suppress(OSError):  # the disk may be full, or the terminal gone
             print(f"{config.node} serves {endpoint}", flush=True)
 

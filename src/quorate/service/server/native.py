@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, cast
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.msgpack_scan import ELEMENT_S, TooManyElements, scan
+from quorate._util.msgpack_scan import CONTAINER_S, TooManyElements, containers_at_most, scan
 from quorate._util.net import set_keepalive
 from quorate._util.scheduling import Meter
 from quorate._util.tls import channel_binding
@@ -38,8 +38,11 @@ if TYPE_CHECKING:
     from quorate.service.server.pbft_keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
-SCANNED_BYTES_MIN = 32 << 10
-"""Frames of at least this size are scanned before they are decoded. Smaller ones are cheap."""
+CHEAP_CONTAINERS_MAX = 2048
+"""A frame with at most this many arrays is not charged for. The client's batches of plain writes
+and reads have fewer, so their throughput is not limited."""
+UNSCANNED_BYTES_MAX = 512 << 10
+"""A larger frame is always scanned, because even a flat list in it may be expensive."""
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
@@ -163,7 +166,7 @@ class NativeConnection(asyncio.Protocol):
             if index and self.meter.must_yield():
                 self._bodies = bodies[index:]
                 return self.meter.defer(self._resume)
-            if len(body) < SCANNED_BYTES_MIN or self._is_affordable(body):
+            if len(body) <= CHEAP_CONTAINERS_MAX or self._is_affordable(body):
                 self._on_frame(body)
 
     def _on_frame(self, body: bytes) -> None:
@@ -176,15 +179,18 @@ class NativeConnection(asyncio.Protocol):
             self._handler.handle(self._principal or self._identify(), message, self, body)
 
     def _is_affordable(self, body: bytes) -> bool:
-        """Charge for a large frame. If it has too many elements to be valid, reject its request."""
+        """Charge for an expensive frame. If it has too many elements, reject its request."""
+        if len(body) <= UNSCANNED_BYTES_MAX and containers_at_most(body) <= CHEAP_CONTAINERS_MAX:
+            return True
         try:
-            elements = scan(body, messages.ELEMENTS_MAX).elements
+            containers = scan(body, messages.ELEMENTS_MAX).containers
         except TooManyElements:
-            self.meter.charge(ELEMENT_S * messages.ELEMENTS_MAX)
+            self.meter.charge(CONTAINER_S * messages.OPERATIONS_MAX)
             error = messages.too_many_operations("request")
             self.send(messages.ErrorResponse.of(placeholder(body[:HEAD_BYTES]), error))
             return False
-        self.meter.charge(ELEMENT_S * elements)
+        if containers > CHEAP_CONTAINERS_MAX:
+            self.meter.charge(CONTAINER_S * containers)
         return True
 
     def _receive_before_login(self) -> None:

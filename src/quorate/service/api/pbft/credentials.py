@@ -15,6 +15,7 @@ from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.transport import Transport
 from quorate.service.api.auth_tokens import hash_token, signing_key
 from quorate.service.api.messages import (
+    OPERATIONS_MAX,
     Changes,
     ErrorResponse,
     Query,
@@ -35,6 +36,9 @@ WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
 REQUESTS_MAX = 1024
 """The maximum number of requests in one operation."""
+BATCH_CONTAINERS_MAX = OPERATIONS_MAX
+"""The maximum number of msgpack arrays in an operation that has several requests. Together they
+then cost no more than the largest single request."""
 UNAUTHENTICATED_OPERATION_BYTES_MAX = 4 << 10
 """Replicas drop larger operations of clients without a valid token, and do not respond to them."""
 

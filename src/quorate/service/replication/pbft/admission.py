@@ -7,13 +7,17 @@ replay with the same results. Only a faulty replica can have a larger operation 
 
 from __future__ import annotations
 
-from quorate._util.msgpack_scan import ELEMENT_S, array_header, scan
+from quorate._util.msgpack_scan import CONTAINER_S, array_header, scan
 from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId
 from quorate.protocols.pbft.messages import Read, Request
 from quorate.runtime.client_frames import ClientPolicy
 from quorate.service.api.messages import ELEMENTS_MAX
-from quorate.service.api.pbft.credentials import REQUESTS_MAX, UNAUTHENTICATED_OPERATION_BYTES_MAX
+from quorate.service.api.pbft.credentials import (
+    BATCH_CONTAINERS_MAX,
+    REQUESTS_MAX,
+    UNAUTHENTICATED_OPERATION_BYTES_MAX,
+)
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces
 from quorate.service.api.pbft.watch_messages import Received, Subscribe
 from quorate.service.replication.pbft.access import AccessControl
@@ -47,4 +51,10 @@ class Admission(ClientPolicy):
         requests, _ = array_header(operation)
         if requests > REQUESTS_MAX:
             raise BadMessage(f"an operation with more than {REQUESTS_MAX:,} requests")
-        return REQUEST_S * requests + ELEMENT_S * scan(operation, ELEMENTS_MAX).elements
+        containers = scan(operation, ELEMENTS_MAX).containers
+        if requests > 1 and containers > BATCH_CONTAINERS_MAX:
+            raise BadMessage("an operation with several large requests")
+        # The operation is executed long after this connection's turn. Without a charge for that, a
+        # user could queue an expensive operation for each of its connections, and a lock holder's
+        # renewal would be ordered behind all of them, after its lease had expired.
+        return REQUEST_S * requests + CONTAINER_S * containers

@@ -18,7 +18,7 @@ from typing import Any
 
 import msgspec
 
-from quorate._util.msgpack_scan import TooManyElements, scan
+from quorate._util.msgpack_scan import Extent, TooManyElements, containers_at_most, scan
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
@@ -30,6 +30,7 @@ from quorate.runtime.keys import KEY_BYTES
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, TlsError, Unavailable
 from quorate.service.api.pbft.credentials import (
+    BATCH_CONTAINERS_MAX,
     REQUESTS_MAX,
     UNAUTHENTICATED_OPERATION_BYTES_MAX,
     Responses,
@@ -188,14 +189,15 @@ class QuorumConnection:
         """Remove the requests for the next operation from the queue, and encode them."""
         taken: list[tuple[Any, bytes]] = []
         size = _LIST_BYTES
-        elements = 1  # an upper bound
+        elements_left = messages.ELEMENTS_MAX - 1
+        containers_left = BATCH_CONTAINERS_MAX - 1
         while self._unsent and size < OPERATION_BYTES and len(taken) < REQUESTS_MAX:
             encoded = messages.encode_body(self._unsent[0])
             size += len(encoded)
             if not self._is_authenticated and size > UNAUTHENTICATED_OPERATION_BYTES_MAX:
                 break
             try:
-                elements += _elements_in(encoded, messages.ELEMENTS_MAX - elements)
+                extent = _estimate(encoded, elements_left, containers_left)
             except TooManyElements:
                 if taken:
                     break
@@ -205,6 +207,10 @@ class QuorumConnection:
                 asyncio.get_running_loop().call_soon(self.watches.on_response, response)
                 size = _LIST_BYTES
             else:
+                elements_left -= extent.elements
+                containers_left -= extent.containers
+                if taken and containers_left < 0:
+                    break
                 taken.append((self._unsent.popleft(), encoded))
         return taken
 
@@ -256,9 +262,15 @@ class QuorumConnection:
             self._submit()
 
 
-def _elements_in(encoded: bytes, elements_max: int) -> int:
-    """An upper bound for the elements of a request. Raises TooManyElements above the limit."""
-    return len(encoded) if len(encoded) <= elements_max else scan(encoded, elements_max).elements
+def _estimate(encoded: bytes, elements_max: int, containers_max: int) -> Extent:
+    """Upper bounds for a request, or exact counts if those bounds exceed the limits.
+
+    Raises:
+        TooManyElements: If the request has more than `elements_max` elements.
+    """
+    bound = Extent(len(encoded), len(encoded), containers_at_most(encoded))
+    is_within = bound.elements <= elements_max and bound.containers <= containers_max
+    return bound if is_within else scan(encoded, elements_max)
 
 
 class PbftConnector(Connector):
