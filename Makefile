@@ -34,7 +34,7 @@ check: $(READY)
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-campaigns nightly-seeds nightly-live nightly-soak nightly-commit nightly-etcd \
-	nightly-postgres nightly-byzantine nightly-mutation nightly-package first-hour
+	nightly-postgres nightly-byzantine nightly-floods nightly-mutation nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
@@ -43,7 +43,7 @@ SERVICE := tests/service
 APPLICATIONS := tests/service/applications
 PACKAGE := tests/meta/test_packages.py
 FIRST_HOUR := tests/meta/test_first_hour.py
-.PHONY: $(NIGHTLY) mysql
+.PHONY: $(NIGHTLY) mysql fuzz-floods
 
 nightly: $(NIGHTLY)
 nightly-checker: $(READY)
@@ -73,6 +73,10 @@ nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 nightly-commit: $(READY) mysql
 	PYTHONPATH=tests $(PY) -m service.sql.two_phase.harness.campaigns
+nightly-floods: $(READY)
+	PYTHONPATH=.:tests $(PY) -m service.hostile.flood 120
+fuzz-floods: $(READY) # rewrites the corpus of expensive requests
+	PYTHONPATH=tests $(PY) -m service.hostile.fuzzer
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
 nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
@@ -95,7 +99,7 @@ first-hour: $(READY) # follows the README in a new virtual environment
 # `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-postgres \
-	bench-jobs bench-outbox bench-commit
+	bench-jobs bench-floods bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
 ETCD := --etcd benchmarks/peers/bin
@@ -132,6 +136,8 @@ bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)
 	$(call record,hand-over,$(PY) -m frameworks.servers 5)
+bench-floods: $(READY)
+	$(call record,floods,$(PY) -m service.hostile.flood)
 bench-outbox: $(READY)
 	$(call record,outbox,$(PY) -m benchmarks.outbox)
 bench-commit: $(READY)

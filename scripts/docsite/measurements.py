@@ -40,6 +40,7 @@ def pages() -> dict[str, str]:
         "locks": _locks() | _locks_beside_postgres(),
         "hand-over": _hand_over(),
         "outbox": _outbox(),
+        "floods": _floods(),
         "service-under-faults": _faults(),
         "atomic-commit": _atomic_commit(),
         "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
@@ -350,6 +351,45 @@ def _locks_beside_postgres() -> Parts:
         "postgres_load": of_systems(load),
         "postgres_aims": table(("", "aim", "measured", "met"), verdicts),
         "postgres_load_average": found["load"],
+    }
+
+
+def _floods() -> Parts:
+    found = load_result("floods")
+    protocols = {"multi_paxos": "Paxos", "pbft": "PBFT"}
+    attackers = {False: "no token", True: "a user"}
+
+    def caused_by(figure: float, attack: dict[str, Any]) -> str:
+        return f"{figure:.{0 if figure >= 10 else 1}f} ({attack['shape']})"
+
+    costs = [
+        (
+            f"{protocols[row['target']['protocol']]}, {row['target']['wire']}",
+            attackers[row["target"]["has_token"]],
+            caused_by(row["byte_us"], row["byte_attack"]),
+            caused_by(row["pause_ms"], row["pause_attack"]),
+        )
+        for row in found["costs"]
+    ]
+    floods = [
+        (
+            f"{protocols[row['protocol']]}, {attackers[row['has_token']]}",
+            f"{row['sent_mib']:,.0f}",
+            f"{row['cpu_share']:.0%}",
+            f"{row['pause_ms']:.0f}",
+            row["growth_mib"],
+            f"{row['median_write_ms']:,.0f} / {row['slowest_write_ms']:,.0f}",
+            "kept" if row["kept_lock"] else "lost",
+            "none" if row["kept_leader"] else "yes",
+        )
+        for row in found["floods"]
+    ]
+    headings = "", "sent (MiB)", "leader's core", "longest pause (ms)", "growth (MiB)"
+    return {
+        **found,
+        "seconds": f"{found['seconds']:g}",
+        "costs": table(("port", "attacker", "µs per byte", "longest pause (ms)"), costs),
+        "floods": table((*headings, "write: median / max (ms)", "lock", "election"), floods),
     }
 
 

@@ -103,6 +103,15 @@ def test_every_function_that_a_page_names_with_its_file_exists() -> None:
     assert offenders(missing) == []
 
 
+def test_every_test_that_the_threat_model_names_exists() -> None:
+    sources = "".join(path.read_text() for path in (ROOT / "tests").rglob("test_*.py"))
+    defined = set(re.findall(r"^(?:async )?def (\w+)", sources, re.MULTILINE))
+    evidence = (DOCS / "explanation/threat-model.md").read_text().partition("## The tests")[2]
+    named = set(re.findall(r"`([a-z0-9]+(?:_[a-z0-9]+){3,})`", evidence))
+    assert named
+    assert named - defined == set()
+
+
 def test_every_quorate_command_that_a_page_shows_exists() -> None:
     known = {command.split()[0] for command in all_commands()}
     shown = re.compile(r"(?:^(?:\$ )?(?:\.venv/bin/)?|`)quorate ([a-z][a-z-]*)", re.MULTILINE)

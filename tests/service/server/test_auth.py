@@ -211,6 +211,17 @@ def test_a_removed_guard_is_caught(
     asyncio.run(body())
 
 
+def test_the_log_has_only_hashes_of_tokens_and_a_hash_is_no_token(tmp_path: Path) -> None:
+    async def body(replica: SecuredReplica, alice: Principal) -> None:
+        log = b"".join(replica.log)
+        assert alice.token_hash.encode() in log
+        assert b"the token of" not in log
+        thief = Principal.of(token=alice.token_hash)
+        assert await replica.write(thief, m.NoOp()) is Code.UNAUTHENTICATED
+
+    run(body, tmp_path)
+
+
 def test_without_authentication_nobody_can_plant_a_user() -> None:
     results = StateMachine().write(first_write(m.AdoptRootToken("0" * 64)))
     assert results[-1] is Code.AUTHENTICATION_OFF
