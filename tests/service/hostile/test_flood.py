@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
+from quorate.service.admin import local_cluster_configs
+from quorate.service.admin.cluster_init import with_keys
+from quorate.service.config import Members
 from service.hostile.attacker import TARGETS, attacked_cluster
 from service.hostile.flood import flood
 from service.hostile.fuzzer import load_corpus
@@ -29,6 +34,13 @@ def test_a_flood_costs_neither_a_lock_nor_the_leader(
     # timeouts. `make nightly-floods` keeps the defaults.
     if protocol == "multi_paxos":
         monkeypatch.setenv("QUORATE_TIMING_ELECTION_TIMEOUT", "2")
+    else:
+
+        def with_longer_delay(members: Members, *args: Any, **options: Any) -> Any:
+            clocks = replace(members.clocks, max_delay=5.0)  # it is signed with the keys
+            return with_keys(replace(members, clocks=clocks), *args, **options)
+
+        monkeypatch.setattr(local_cluster_configs, "with_keys", with_longer_delay)
     corpus = [
         (target, attacks)
         for target, attacks in load_corpus()
