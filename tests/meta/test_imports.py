@@ -94,6 +94,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.server.generation_check": {*API, "service.client.rpc", "service.server"},
     "service.server.etcd": {
         *API, *CORE, "service.client.rpc", "service.etcd", "service.replication", "service.server",
+        "service.client.fencing",
     },
     "service.server.metrics": {
         *API, "service.server", "service.sql.status",

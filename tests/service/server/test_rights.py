@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 from quorate import Code, Identity, PermissionDenied, Role, User
 from quorate.service.api import messages as m
 from quorate.service.api.auth_tokens import token_id
+from quorate.service.api.etcd_queue_keys import QueueKey
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.store import permissions
 from service.secured import ROOT, SecuredReplica
@@ -99,6 +100,11 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.Revoke(1), ALL),
     (m.TimeToLive(1), ALL),
     (m.LeaveRevisionZero(), ALL),
+    (m.Enqueue(QUEUE, 1, b""), LOCK),
+    (m.Enqueue(QUEUE, 1, b"", m.Txn([], [m.Put(b"quorate/else", b"")])), ADMIN),
+    (m.Enqueue(b"quorate/locks/app/", 1, b""), ADMIN),
+    (m.Dequeue(QueueKey(QUEUE, 1, 1).key), LOCK),
+    (m.Proclaim(QueueKey(QUEUE, 1, 1).key, b""), LOCK),
     (m.Compact(0), ADMIN),
     (m.SetLimits(), ADMIN),
     (m.RaiseTokens(1), ADMIN),

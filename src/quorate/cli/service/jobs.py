@@ -194,7 +194,7 @@ def _state(job: JobStatus) -> str:
         states.append("overdue" if job.overdue else "running")
     elif not job.workers:
         states.append("no worker")
-    holder = f"\n{job.holder.host}:{job.holder.pid}" if job.holder else ""
+    holder = f"\n{job.holder}" if job.holder else ""
     return (", ".join(states) or "idle") + holder
 
 

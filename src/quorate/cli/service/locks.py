@@ -117,7 +117,7 @@ def _row(entry: QueueEntry) -> tuple[str, ...]:
     holder = entry.holder
     since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
     state = "holding" if entry.holds else "waiting"
-    return entry.lock, state, f"{holder.host}:{holder.pid}", since, str(entry.token)
+    return entry.lock, state, str(holder), since, str(entry.token)
 
 
 class _LockedCommand:

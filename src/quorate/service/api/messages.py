@@ -19,6 +19,7 @@ from quorate.errors import BadMessage
 from quorate.service.api import users
 from quorate.service.api.auth_tokens import HASH_PATTERN
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX, QueueKey, is_queue
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
 
@@ -62,7 +63,7 @@ LENGTH_BYTES = 4
 RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys. They can be written even if the store is full: a program
 that deletes keys to make room may need a lock for that."""
-LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
+LEASED_PREFIXES = LOCKS_PREFIX, b"quorate/groups/"
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 BACKUP_PERMISSION = b"quorate/backup"
 """A role that has exactly this prefix among its read permissions may take backups."""
@@ -285,7 +286,8 @@ class Revoke(StrictStruct, frozen=True, tag=9):
     """Revoke a lease and delete its keys. Succeeds unless the lease no longer exists.
 
     `guest` marks the command of an etcd client, which knows nothing of Quorate's locks and jobs.
-    Such a command fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX.
+    Such a command fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX,
+    other than those that Enqueue creates.
     """
 
     lease: int
@@ -328,6 +330,43 @@ class RaiseTokens(StrictStruct, frozen=True, tag=20):
     """Make all later fencing tokens greater than `above`, by giving the store a new id."""
 
     above: int
+
+
+class Enqueue(StrictStruct, frozen=True, tag=21):
+    """Append an etcd client's key to the queue of a lock, unless its lease already has one there.
+
+    The `results` are a page with that key, a page with the first key of the queue, and the result
+    of `txn`. It does not succeed if the lease has a place that was taken the other way: with a
+    plain key instead of without one, or the reverse. See `etcd_queue_keys`.
+
+    Attributes:
+        queue: The prefix of the queue.
+        lease: The client's lease.
+        value: The value of a new key.
+        txn: Creates the client's plain key at the same revision, if it needs one.
+    """
+
+    queue: bytes
+    lease: int
+    value: bytes
+    txn: Txn | None = None
+
+
+class Dequeue(StrictStruct, frozen=True, tag=22):
+    """Delete a key that Enqueue has created. Succeeds if it was deleted.
+
+    With `if_waiting`, the key stays if it is the first of its queue, and thus holds the lock.
+    """
+
+    key: bytes
+    if_waiting: bool = False
+
+
+class Proclaim(StrictStruct, frozen=True, tag=23):
+    """Replace the value of a key that Enqueue has created. Succeeds if the key exists."""
+
+    key: bytes
+    value: bytes
 
 
 class SetUser(StrictStruct, frozen=True, tag=30):
@@ -389,7 +428,7 @@ UserCommand = (
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
     | Grant | KeepAlive | Revoke | TimeToLive | Compact | LeaveRevisionZero | SetLimits
-    | RaiseTokens | UserCommand
+    | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -408,7 +447,7 @@ def parts_of(command: Command | Range) -> Iterator[Command | Range | Comparison]
 
 def may_grow_store(command: Command) -> bool:
     """Whether a command may increase the size of the store."""
-    return any(isinstance(part, Put) for part in parts_of(command))
+    return any(isinstance(part, Put | Enqueue | Proclaim) for part in parts_of(command))
 
 
 def validate(command: Command | Range, depth: int = 0) -> None:
@@ -429,6 +468,12 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_ttl(command.ttl_ms)
             if not -LEASE_ID_MAX - 1 <= command.id <= LEASE_ID_MAX:
                 raise InvalidArgument(f"lease id must be a signed 64-bit integer, got {command.id}")
+        case Enqueue():
+            _validate_enqueue(command)
+        case Dequeue():
+            _validate_queue_key(command.key, b"")
+        case Proclaim():
+            _validate_queue_key(command.key, command.value)
         case Compact():
             _validate_number("revision", command.revision)
         case RaiseTokens():
@@ -448,6 +493,21 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
         case AddToken():
             _validate_token(command)
+
+
+def _validate_enqueue(command: Enqueue) -> None:
+    if not is_queue(command.queue):
+        raise InvalidArgument(f"queue must be the prefix of one lock, got {command.queue[:80]!r}")
+    _validate_queue_key(QueueKey(command.queue, 0, command.lease).key, command.value)
+    if command.txn is not None:
+        validate(command.txn)
+
+
+def _validate_queue_key(key: bytes, value: bytes) -> None:
+    # An etcd client that could name any key would be able to delete that of a native holder.
+    if (place := QueueKey.parse(key)) is None:
+        raise InvalidArgument(f"key must be that of an etcd client in a queue, got {key[:80]!r}")
+    _validate_put(Put(key, value, place.lease))
 
 
 def _validate_name(kind: str, name: str) -> None:
@@ -601,6 +661,8 @@ class Write(StrictStruct, frozen=True, tag="w"):
         for command in self.commands:
             if type(command) is Txn:
                 parts += _count_parts(command)
+            elif type(command) is Enqueue and command.txn is not None:
+                parts += _count_parts(command.txn)
             if parts > OPERATIONS_MAX:
                 raise too_many_operations()
             validate(command)

@@ -23,6 +23,7 @@ from typing import Any
 import msgspec
 from sortedcontainers import SortedList
 
+from quorate.service.api.etcd_queue_keys import QueueKey
 from quorate.service.api.messages import RESERVED_PREFIX
 from quorate.service.store.invariants import require, violation
 
@@ -52,6 +53,11 @@ class StoredLease(
     ends_with_keys: bool
     owner: str = ""
     is_chosen: bool = False
+
+
+def _is_native(key: bytes) -> bool:
+    """Whether a key is reserved, and not the place of an etcd client in the queue of a lock."""
+    return key.startswith(RESERVED_PREFIX) and QueueKey.parse(key) is None
 
 
 class _TrackedLeases(dict[int, StoredLease]):
@@ -99,9 +105,7 @@ class Leases:
         return Counter(lease.owner for lease in self._leases.values())
 
     def _count_reserved_keys(self) -> Counter[int]:
-        return Counter(
-            id for id, own in self._keys.items() for key in own if key.startswith(RESERVED_PREFIX)
-        )
+        return Counter(id for id, own in self._keys.items() for key in own if _is_native(key))
 
     def _count_memory(self) -> int:
         key_count = sum(map(len, self._keys.values()))
@@ -138,7 +142,7 @@ class Leases:
         return sorted(self._keys.get(id, ()))
 
     def is_reserved(self, id: int) -> bool:
-        """Whether a reserved key, such as that of a lock, is attached to the lease."""
+        """Whether a native client's reserved key, such as that of a lock, has this lease."""
         return id in self._reserved_keys
 
     def ids(self) -> list[int]:
@@ -193,7 +197,7 @@ class Leases:
         if id not in self._leases:  # the key would never be deleted
             raise violation("keys are attached only to live leases")
         self._keys.setdefault(id, set()).add(key)
-        if key.startswith(RESERVED_PREFIX):
+        if _is_native(key):
             self._reserved_keys[id] += 1
         self.memory_bytes += LEASED_KEY_BYTES
 
@@ -201,7 +205,7 @@ class Leases:
         """Detach a key from its lease, because the key was overwritten or deleted."""
         keys = self._keys[id]
         keys.remove(key)
-        if key.startswith(RESERVED_PREFIX):
+        if _is_native(key):
             self._reserved_keys[id] -= 1
             if not self._reserved_keys[id]:
                 del self._reserved_keys[id]

@@ -130,7 +130,9 @@ class Permissions:
     # Keys.
 
     def _put(self, put: messages.Put) -> None:
-        if not (put.sequential and self._joinable.covers(put.key)):
+        if put.sequential:
+            self._require_lock(put.key)
+        else:
             self._require_write(put.key, None)
         if put.previous or put.sequential:  # the position in a queue reveals other keys
             self._require_read(put.key, None)
@@ -139,6 +141,18 @@ class Permissions:
         self._require_write(delete.key, delete.end)
         if delete.previous:
             self._require_read(delete.key, delete.end)
+
+    def _enqueue(self, enqueue: messages.Enqueue) -> None:
+        self._require_lock(enqueue.queue)
+        if enqueue.txn is not None:
+            self.check(enqueue.txn)
+
+    def _queue_key(self, command: messages.Dequeue | messages.Proclaim) -> None:
+        self._require_lock(command.key)  # the store checks that the key is the user's own
+
+    def _require_lock(self, key: bytes) -> None:
+        if not self._joinable.covers(key):
+            self._require_write(key, None)
 
     def _compare(self, compare: messages.Comparison) -> None:
         self._require_read(compare.key, compare.end)
@@ -199,6 +213,9 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Delete: Permissions._delete,
     messages.Txn: Permissions._txn,
     messages.Comparison: Permissions._compare,
+    messages.Enqueue: Permissions._enqueue,
+    messages.Dequeue: Permissions._queue_key,
+    messages.Proclaim: Permissions._queue_key,
     # The store checks the owners of sessions and leases: they may not exist yet at this point.
     messages.OpenSession: Permissions._anybody,
     messages.CloseSession: Permissions._anybody,

@@ -22,7 +22,7 @@ from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
-from quorate.service.store import cursor, quotas, usage
+from quorate.service.store import cursor, etcd_queues, quotas, usage
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -504,6 +504,19 @@ class StateMachine:
         self._budget.charge(transaction.work)
         return result
 
+    def _enqueue(self, command: messages.Enqueue) -> Result:
+        if self._budget.is_spent:
+            return Code.OVERLOADED
+        result = etcd_queues.enqueue(self, command, self._transact)
+        self._budget.charge(self.leases.key_count(command.lease))  # it has searched these keys
+        return result
+
+    def _dequeue(self, command: messages.Dequeue) -> Result:
+        return etcd_queues.dequeue(self, command, TxnExecution(self).run)
+
+    def _proclaim(self, command: messages.Proclaim) -> Result:
+        return etcd_queues.proclaim(self, command, TxnExecution(self).run)
+
     def _grant(self, grant: messages.Grant) -> Result:
         if (code := self.check_room(reserved=True)) is not None:
             return code
@@ -699,6 +712,9 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.Put: StateMachine._put,
     messages.Delete: StateMachine._delete,
     messages.Txn: StateMachine._transact,
+    messages.Enqueue: StateMachine._enqueue,
+    messages.Dequeue: StateMachine._dequeue,
+    messages.Proclaim: StateMachine._proclaim,
     messages.Grant: StateMachine._grant,
     messages.KeepAlive: StateMachine._keep_alive,
     messages.TimeToLive: StateMachine._time_to_live,

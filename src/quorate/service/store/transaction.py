@@ -13,6 +13,7 @@ from typing import NamedTuple, Protocol
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, error_for
+from quorate.service.api.etcd_queue_keys import QueueKey, name_in_plain_key, queue_of
 from quorate.service.api.items import Item
 from quorate.service.api.messages import KEYS_MAX, Comparison, Delete, Put, Range, Relation, Txn
 from quorate.service.api.results import RangeResult, WriteResult
@@ -231,8 +232,18 @@ class TxnExecution:
         for key, old in removed:
             if old[LEASE]:
                 self._leases.detach(key, old[LEASE])
+                self._leave_queue(Item(key, *old))
         previous = self._fitting(removed) if delete.previous else ()
         return self._result(bool(keys), deleted=len(keys), previous=previous)
+
+    def _leave_queue(self, deleted: Item) -> None:
+        """If a deleted key was the plain key of an etcd client, delete its queue key, too."""
+        if (name := name_in_plain_key(deleted.key, deleted.lease)) is None:
+            return
+        key = QueueKey(queue_of(name), deleted.create_revision, deleted.lease).key
+        if self._keyspace.get(key) is not None and (lease := self._keyspace.delete(key)[LEASE]):
+            self._leases.detach(key, lease)
+            self.work += 1
 
     def _read(self, query: Range) -> RangeResult:
         result = self._machine.read_range(query, self._room)

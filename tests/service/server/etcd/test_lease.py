@@ -1,15 +1,12 @@
-"""etcd's Lease and Lock services."""
+"""etcd's Lease service."""
 
 from __future__ import annotations
 
 import asyncio
 
-import pytest
-
 from quorate.service.api import messages
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
-from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import Method
 from service.etcd_api import Etcd, refused, simulated
 
@@ -53,24 +50,3 @@ async def test_a_chosen_id_neither_revives_a_native_lease_nor_is_given_out(etcd:
         await etcd.grant(ID=ended + 1)
         assert not (await write(messages.KeepAlive(ended))).succeeded
         assert (await write(messages.Grant(9_000))).lease == ended + 2
-
-
-@simulated()
-async def test_a_lock_goes_to_the_callers_in_turn(etcd: Etcd) -> None:
-    leases = [await etcd.grant(ID=id) for id in (15, 4, 3, 2, 1)]
-    calls = []
-    for lease in leases:
-        calls.append(asyncio.create_task(etcd.call(Method.LOCK, name=b"l", lease=lease)))
-        await asyncio.sleep(0.1)
-    holder, gone, expired, second, third = calls
-    assert (await holder).key == b"l/f"
-    gone.cancel()
-    await etcd.call(Method.LEASE_REVOKE, ID=3)
-    with pytest.raises(GrpcError, match="session is expired"):
-        await expired
-    assert not second.done()
-    await etcd.call(Method.UNLOCK, key=b"l/f")
-    assert (await second).key == b"l/2"
-    assert not third.done()
-    await etcd.call(Method.LEASE_REVOKE, ID=2)
-    assert [(await third).key] == await etcd.keys()

@@ -18,8 +18,9 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from typing import Any, NamedTuple
 
 from quorate._util import clock as boot_clock
-from quorate.errors import InvalidType
+from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
+from quorate.service.api.etcd_queue_keys import QueueKey
 from quorate.service.client.core import ClientCore
 from quorate.service.client.health.registry import HealthIndicator
 from quorate.service.client.jobs.context import RunContext, StopReason, StopSignal
@@ -150,6 +151,7 @@ class Worker:
         self._hooks = hooks
         self._hold: LockHold | None = None
         self._queued_at: float | None = None
+        self._leader_check: asyncio.Task[None] | None = None
 
     def start(self, run_once: Callable[[], Awaitable[None]]) -> None:
         """Register this worker, and call `run_once` repeatedly until `stop`."""
@@ -188,6 +190,21 @@ class Worker:
             self.health.check_requests(self.spec.lock.store.renewed_at)
             self.health.check_name(self.versions.modules, self.versions.has_mixed_code)
             self.health.check(self.versions.stored_state, self._queued_at)
+            if (
+                self._queued_at is not None
+                and self._leader_check is None
+                and self.health.may_have_foreign_leader(self.versions.stored_state, self._queued_at)
+            ):
+                self._leader_check = asyncio.create_task(self._check_leader())
+
+    async def _check_leader(self) -> None:
+        """Do not count the wait for the lock as a problem while an etcd client leads instead."""
+        lock = self.spec.lock
+        with contextlib.suppress(ServiceError, UsageError):  # the client may have been closed
+            holders = (await lock.store.read_queue(lock.prefix, 1, None, None)).items
+            if self._queued_at is not None and any(QueueKey.parse(it.key) for it in holders):
+                self._queued_at = boot_clock.now()
+        self._leader_check = None
 
     async def stop(self, grace_s: float) -> None:
         """Start no new runs, and give a running function `grace_s` seconds to finish.

@@ -44,9 +44,10 @@ class Holder(msgspec.Struct, frozen=True):
     """A process that holds a lock or waits for it.
 
     Attributes:
-        host: The host name of the process.
-        pid: The process id.
-        since: When the process joined the queue, as a Unix timestamp from its own clock.
+        host: The host name of the process; for an etcd client, its IP address.
+        pid: The process id; 0 for an etcd client.
+        since: When the process joined the queue, as a Unix timestamp from its own clock; for an
+            etcd client, from that of a replica.
         permits: The number of concurrent holders that the process allows; 1 for a lock.
     """
 
@@ -54,6 +55,10 @@ class Holder(msgspec.Struct, frozen=True):
     pid: int
     since: float
     permits: int = 1
+
+    def __str__(self) -> str:
+        is_etcd_client = self.since and not self.pid
+        return f"{self.host} (etcd client)" if is_etcd_client else f"{self.host}:{self.pid}"
 
 
 class QueueEntry(msgspec.Struct, frozen=True):

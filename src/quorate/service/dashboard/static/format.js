@@ -38,4 +38,5 @@ export function clock(time) {
   return date.toLocaleTimeString([], { ...day, hourCycle: "h23" });
 }
 
-export const processName = ({ host, pid }) => `${host}:${pid}`;
+export const processName = ({ host, pid, since }) =>
+  since && !pid ? `${host} (etcd client)` : `${host}:${pid}`;

@@ -18,7 +18,7 @@ from quorate.service.etcd.errors import EtcdError, translate
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.replication.replicator import Replicator
-from quorate.service.server.etcd import kv, lease, lock
+from quorate.service.server.etcd import client_recipes, election, kv, lease, lock
 from quorate.service.server.etcd.auth import Logins
 from quorate.service.server.etcd.cluster_status import VERSION, ClusterService
 from quorate.service.server.etcd.interfaces import CallCredentials, Stream
@@ -34,10 +34,17 @@ LEADER_CHECK_S = 1.0
 LEADERLESS_CHECKS = 3
 """A stream that requires a leader fails after this many consecutive checks have found none."""
 
-_STREAMS: dict[Method, type[WatchStream | lease.KeepAliveStream]] = {
+_STREAMS: dict[Method, type[WatchStream | lease.KeepAliveStream | election.ObserveStream]] = {
     Method.WATCH: WatchStream,
     Method.LEASE_KEEP_ALIVE: lease.KeepAliveStream,
+    Method.OBSERVE: election.ObserveStream,
 }
+_QUEUEING_CALLS: dict[Method, Callable[[ProxySession, Any, str], Awaitable[Any]]] = {
+    Method.TXN: client_recipes.txn,
+    Method.LOCK: lock.lock,
+    Method.CAMPAIGN: election.campaign,
+}
+"""The calls that may join the queue of a lock, where the caller's address is recorded."""
 
 
 class EtcdApi:
@@ -59,17 +66,18 @@ class EtcdApi:
         self._logins = Logins(handler, backend, self._sessions)
         self._cluster = ClusterService(backend)
         self._calls: dict[Method, Callable[[ProxySession, Any], Awaitable[Any]]] = {
-            Method.RANGE: kv.read_range,
+            Method.RANGE: client_recipes.read_range,
             Method.PUT: kv.put,
             Method.DELETE_RANGE: kv.delete_range,
-            Method.TXN: kv.txn,
             Method.COMPACT: kv.compact,
             Method.LEASE_GRANT: lease.grant,
             Method.LEASE_REVOKE: lease.revoke,
             Method.LEASE_TIME_TO_LIVE: lease.time_to_live,
             Method.LEASE_LEASES: lease.list_leases,
-            Method.LOCK: lock.lock,
             Method.UNLOCK: lock.unlock,
+            Method.PROCLAIM: election.proclaim,
+            Method.LEADER: election.leader,
+            Method.RESIGN: election.resign,
             Method.MEMBER_LIST: self._cluster.members,
             Method.STATUS: self._cluster.status,
             Method.ALARM: self._cluster.alarms,
@@ -93,11 +101,13 @@ class EtcdApi:
     async def _respond(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         if method is Method.AUTHENTICATE:
             return await self._logins.authenticate(request)
-        if (serve := self._calls.get(method)) is None:
+        if method not in self._calls and method not in _QUEUEING_CALLS:
             raise GrpcError(StatusCode.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
         with self._sessions.of(await self._logins.principal_of(caller)) as session:
             await self._leave_revision_zero(session)
-            return await serve(session, request)
+            if method in _QUEUEING_CALLS:
+                return await _QUEUEING_CALLS[method](session, request, caller.address)
+            return await self._calls[method](session, request)
 
     async def stream(self, method: Method, stream: Stream, caller: CallCredentials) -> None:
         """Serve a stream until it ends, or raise `GrpcError`."""

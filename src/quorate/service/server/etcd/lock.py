@@ -1,80 +1,67 @@
-"""etcd's Lock service.
-
-It uses the same keys as the mutex of etcd's Go client, so the two exclude each other: each caller
-puts a key under the lock's name, and the oldest key holds the lock. These are not Quorate's locks.
-"""
+"""etcd's Lock service, on the queues of Quorate's locks, and the fencing tokens of its holders."""
 
 from __future__ import annotations
 
-import contextlib
+import msgspec
 
 from quorate.service.api import messages
-from quorate.service.api.errors import Compacted, LeaseExpired
-from quorate.service.api.items import Item
-from quorate.service.api.values import prefix_end
-from quorate.service.client.rpc.watch import WatchSpec
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
+from quorate.service.api.store_ids import fencing_token, lineage_of
+from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
-from quorate.service.etcd.grpc import GrpcError, StatusCode
-from quorate.service.server.etcd import kv, kv_commands
+from quorate.service.server.etcd import kv, lock_queue, range_reader
+from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.etcd.proxy_sessions import ProxySession
-from quorate.service.server.etcd.range_reader import RangeReader
 
-DEFAULT_TTL_MS = 60_000
-"""The TTL of the lease that is granted to a caller that passes none."""
+TOKEN_PREFIX = b"quorate/token/"
+"""Followed by a holder's key, this names a key that is not stored, but computed when it is read."""
 
 
-async def lock(session: ProxySession, request: schema.LockRequest) -> schema.LockResponse:
-    """Handle Lock. Returns once the caller holds the lock."""
-    lease = request.lease or (await session.write(messages.Grant(DEFAULT_TTL_MS))).lease
-    prefix = request.name + b"/"
-    key = b"%s%x" % (prefix, lease)
-    put = kv_commands.put_of(schema.PutRequest(key=key, lease=lease))
-    is_absent = messages.Comparison(key, messages.Target.VERSION, messages.Relation.EQUAL, 0)
-    try:
-        await session.write(messages.Txn([is_absent], [put]))
-    except LeaseExpired:
-        raise GrpcError(StatusCode.UNKNOWN, EtcdError.LEASE_NOT_FOUND.text) from None
-    response = schema.LockResponse(key=key)
-    try:
-        response.header.revision = await _wait_until_oldest(session, prefix, key)
-    except BaseException:
-        # This includes cancellation. If a caller disconnected and its key stayed in the queue, the
-        # key would later hold the lock for nobody, until a lease that may last much longer expired.
-        session.write(messages.Delete(key)).add_done_callback(lambda done: done.exception())
-        raise
+async def lock(
+    session: ProxySession, request: schema.LockRequest, address: str
+) -> schema.LockResponse:
+    """Handle Lock from the client at `address`. Returns once the caller holds the lock."""
+    joined = await lock_queue.join(session, request.name, request.lease, EtcdHolder.at(address))
+    response = schema.LockResponse(key=joined.own.key)
+    with lock_queue.withdrawing_on_error(session, joined.own.key):
+        response.header.revision = await lock_queue.wait_until_first(session, joined)
     return response
 
 
 async def unlock(session: ProxySession, request: schema.UnlockRequest) -> schema.UnlockResponse:
     """Handle Unlock."""
-    deleted = await kv.delete_range(session, schema.DeleteRangeRequest(key=request.key))
-    return schema.UnlockResponse(header=deleted.header)
+    if QueueKey.parse(request.key) is None:  # it may be a plain key
+        deleted = await kv.delete_range(session, schema.DeleteRangeRequest(key=request.key))
+        return schema.UnlockResponse(header=deleted.header)
+    response = schema.UnlockResponse()
+    response.header.revision = (await session.write(messages.Dequeue(request.key))).revision
+    return response
 
 
-async def _wait_until_oldest(session: ProxySession, prefix: bytes, key: bytes) -> int:
-    """Wait until `key` is the oldest in the queue, and return a revision at which that was true."""
-    while True:
-        with contextlib.suppress(Compacted):
-            revision = (await session.info()).revision
-            query = messages.Range(prefix, prefix_end(prefix), revision=revision)
-            ahead = _next_ahead(await RangeReader(session).read(query), key)
-            if ahead is None:
-                return revision
-            await _wait_for_change(session, ahead.key, revision)
-
-
-def _next_ahead(queue: list[Item], key: bytes) -> Item | None:
-    own = next((item for item in queue if item.key == key), None)
-    if own is None:
-        raise GrpcError(StatusCode.UNKNOWN, "mutex: session is expired")
-    ahead = (item for item in queue if item.create_revision < own.create_revision)
-    return max(ahead, key=lambda item: item.create_revision, default=None)
-
-
-async def _wait_for_change(session: ProxySession, key: bytes, since: int) -> None:
-    watch = session.dispatcher.begin_watch(WatchSpec(key, key + b"\0", since, resync=False))
-    try:
-        await watch.next()
-    finally:
-        session.dispatcher.end_watch(watch)
+async def read_token(session: ProxySession, request: schema.RangeRequest) -> schema.RangeResponse:
+    """Handle a Range of TOKEN_PREFIX and a key. It is empty unless that key holds its lock now."""
+    if request.range_end or request.revision > 0:
+        raise EtcdError.INVALID_TOKEN_READ.error()
+    key = request.key.removeprefix(TOKEN_PREFIX)
+    asked = QueueKey.parse(key)
+    page = await lock_queue.read_first(
+        session, asked.queue if asked else queue_of(key.rpartition(b"/")[0])
+    )
+    response = schema.RangeResponse()
+    response.header.revision = page.revision
+    # The store id must come from the read that shows the key as the holder. Suppose that a key from
+    # revision 900 were combined with the id of a store that has since been restored to revision
+    # 500. That token would exceed those of the next 400 holders, and the fence would reject them.
+    for item in page.items:
+        holder = QueueKey.parse(item.key)
+        if holder is not None and key in (holder.key, holder.plain_key):
+            value = {
+                "token": fencing_token(page.store_id, item.create_revision),
+                "lineage": lineage_of(page.store_id),
+                "fence": storage_name(holder.name.decode(errors="backslashreplace")),
+            }
+            found = item._replace(key=request.key, value=msgspec.json.encode(value))
+            await range_reader.extend(response.kvs, [found])
+            response.count = 1
+    return response

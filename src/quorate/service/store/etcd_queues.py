@@ -1,0 +1,101 @@
+"""Executes the commands with which etcd clients join, update and leave the queue of a lock.
+
+A native contender has a lease of its own, and leaves by revoking it. An etcd client uses one lease
+for many keys and locks, so it needs commands that change only its own key in one queue. Each is
+checked here, and then runs as an ordinary transaction.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from msgspec.structs import replace
+
+from quorate.service.api.errors import Code
+from quorate.service.api.etcd_queue_keys import QueueKey
+from quorate.service.api.items import Item
+from quorate.service.api.messages import (
+    Delete,
+    Dequeue,
+    Enqueue,
+    Operation,
+    Proclaim,
+    Put,
+    Range,
+    Result,
+    Txn,
+)
+from quorate.service.api.results import WriteResult
+from quorate.service.api.values import prefix_end
+from quorate.service.store.cursor import LEASE
+from quorate.service.store.transaction import Machine
+
+Transact = Callable[[Put | Delete | Txn], Result]
+
+
+def enqueue(machine: Machine, command: Enqueue, transact: Transact) -> Result:
+    """Execute an Enqueue."""
+    queue = command.queue
+    lease = command.lease
+    if lease not in machine.leases:
+        return Code.LEASE_EXPIRED
+    if (code := machine.check_lease(lease, etcd_client=True)) is not None:
+        return code
+    keyspace = machine.keyspace
+    own = next((key for key in machine.leases.keys(lease) if key.startswith(queue)), None)
+    new = QueueKey(queue, keyspace.next_revision, lease)
+    place = new if own is None else QueueKey.parse(own)
+    assert place is not None  # otherwise the lease would be reserved
+
+    # Go's recipes wait for the keys that are older than their plain key. Suppose that the plain key
+    # is from revision 5, a Python program acquires the lock at 7, and the queue key were only added
+    # at 9. The Go program would find nobody ahead of revision 5, and hold the lock, too.
+    plain = keyspace.get(place.plain_key)
+    plain_revision = 0 if plain is None else Item(b"", *plain).create_revision
+    if command.txn is None:
+        is_consistent = plain_revision != place.revision
+    else:
+        is_consistent = plain_revision == (0 if own is None else place.revision)
+    if not is_consistent:
+        return _rejected(machine)
+
+    operations: list[Operation] = [] if own else [Put(place.key, command.value, lease)]
+    operations += Range(place.key, place.key + b"\0"), Range(queue, prefix_end(queue), limit=1)
+    if command.txn is not None:
+        operations.append(command.txn)
+    result = transact(Txn([], operations))
+    if isinstance(result, Code) or own:
+        return result
+    return replace(result, results=result.results[1:])
+
+
+def proclaim(machine: Machine, command: Proclaim, transact: Transact) -> Result:
+    """Execute a Proclaim."""
+    if (rejection := _check_owner(machine, command.key)) is not None:
+        return rejection
+    return transact(Put(command.key, command.value, keep_lease=True))
+
+
+def dequeue(machine: Machine, command: Dequeue, transact: Transact) -> Result:
+    """Execute a Dequeue."""
+    if (rejection := _check_owner(machine, command.key)) is not None:
+        return rejection
+    place = QueueKey.parse(command.key)
+    assert place is not None  # see `messages.validate`
+    if command.if_waiting and not machine.keyspace.keys(place.queue, command.key, 1):
+        return _rejected(machine)
+    return transact(Delete(command.key))
+
+
+def _check_owner(machine: Machine, key: bytes) -> Result | None:
+    """The result of a command on a key that does not exist or belongs to someone else."""
+    if (item := machine.keyspace.get(key)) is None:
+        return _rejected(machine)
+    # The permission for a lock lets a user queue for it, but not remove others. If Bob could delete
+    # Alice's key, he would get the lock while Alice, whose lease is still valid, goes on using it.
+    lease = item[LEASE]
+    return machine.check_lease(lease, etcd_client=True) if lease else Code.PERMISSION_DENIED
+
+
+def _rejected(machine: Machine) -> WriteResult:
+    return WriteResult(False, machine.keyspace.revision, machine.store_id)
