@@ -145,5 +145,5 @@ def test_writing_a_trace_that_cannot_be_replayed_says_so(
     said = " ".join(capsys.readouterr().err.split())
     assert "cannot be replayed" in said
     assert "must be tagged" in said
-    assert run(["replay", trace]) == 254
+    assert run(["replay", trace, "--import", str(file)]) == 254
     assert "not a trace record" not in capsys.readouterr().err

@@ -96,8 +96,9 @@ MAY_IMPORT: dict[str, set[str]] = {
         *API, *CORE, "service.client.rpc", "service.etcd", "service.replication", "service.server",
         "service.client.fencing",
     },
+    "service.conditions": {*API, "service.sql.status"},
     "service.server.metrics": {
-        *API, "service.server", "service.sql.status",
+        *API, "service.conditions", "service.server", "service.sql.status",
     },
     "service.admin": {*CORE, "service"},
     "workbench": CORE,
@@ -123,7 +124,9 @@ MAY_IMPORT: dict[str, set[str]] = {
         "kernel", "workbench.adversary", "workbench.lint", "workbench.mutants", "workbench.sim",
         "workbench.trace_world", "workbench.traces",
     },
-    "workbench.trace_world": {*CATALOGUE, "workbench.adversary", "workbench.mutants"},
+    "workbench.trace_world": {
+        *CATALOGUE, "workbench.adversary", "workbench.mutants", "workbench.traces",
+    },
     "workbench.labs": {*CORE, "workbench"},
     "workbench.playground": {*CATALOGUE, "workbench"},
     "workbench.studies": {*CORE, "workbench"},

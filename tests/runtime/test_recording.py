@@ -27,10 +27,12 @@ def test_actors_in_the_current_directory_or_in_a_file_that_has_moved_are_found(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "elected").mkdir()
-    (tmp_path / "elected" / "actors.py").write_text("class Voter: ...")
+    (tmp_path / "elected" / "actors.py").write_text(
+        "import msgspec\nclass Voter(msgspec.Struct): ..."
+    )
     (tmp_path / "ring.py").write_text("from elected.actors import Voter")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [*sys.path])
-    assert class_at("elected.actors:Voter").__name__ == "Voter"
+    assert class_at("elected.actors:Voter", ["elected.actors"]).__name__ == "Voter"
     monkeypatch.setattr(sys, "path", [each for each in sys.path if each != str(tmp_path)])
-    assert class_at("/srv/app/ring.py:Voter") is class_at("elected.actors:Voter")
+    assert class_at("/srv/app/ring.py:Voter", ["ring.py"]) is class_at("elected.actors:Voter")

@@ -427,7 +427,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "replay": Command(
             f"{WORKBENCH}.replay:replay_command",
             "Replay a recorded trace.",
-            ["quorate replay run.json", "quorate replay server.ndjson --model server.py"],
+            [
+                "quorate replay run.json",
+                "quorate replay run.json --import lock.py",
+                "quorate replay server.ndjson --model server.py",
+            ],
         ),
         "check-history": Command(
             f"{WORKBENCH}.check_history:history_command",

@@ -6,15 +6,17 @@ A protocol declares its entry, a `Protocol`, at the end of its module.
 from __future__ import annotations
 
 import difflib
+import enum
 import functools
 import importlib
 import importlib.util
 import inspect
 import pkgutil
+import shlex
 import sys
 import traceback
 import typing
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from operator import attrgetter
 from pathlib import Path
 from types import ModuleType
@@ -28,12 +30,22 @@ from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
 
 __all__ = [
-    "Protocol", "all_protocols", "build_world", "class_at", "configured", "find", "load_module",
-    "names", "paragraphs", "settings_of", "sources", "unknown", "world_maker", "worlds_of",
+    "Protocol", "all_protocols", "allowed_file", "build_world", "class_at", "configured", "find",
+    "load_module", "names", "paragraphs", "settings_of", "sources", "unknown", "world_maker",
+    "worlds_of",
 ]  # fmt: skip
 
 WITHIN_MAX = 6
 LISTED_MAX = 60
+
+_RECORDED_PACKAGES = (
+    "quorate.kernel.",
+    "quorate.properties.",
+    "quorate.protocols.",
+    "quorate.workbench.adversary.",
+    "quorate.workbench.mutants.",
+)
+"""The packages of ours in which a recording may name classes."""
 
 
 class Protocol(msgspec.Struct, frozen=True):
@@ -238,24 +250,64 @@ def _import_from(*folders: Path) -> None:
     sys.path += [each for each in dict.fromkeys(map(str, folders)) if each not in sys.path]
 
 
-def class_at(place: str) -> type:
-    """The class at `package.module:Name` or `FILE.py:Name`. If FILE.py is no longer at its path, it
-    is looked for in the current folder. Raises UsageError if there is none."""
-    module_name, _, name = place.rpartition(":")
-    _import_from(Path.cwd())
+def allowed_file(recorded: str, imports: Sequence[str]) -> str:
+    """The file among `imports` that stands for the Python file that a trace names.
+
+    Importing a file runs it. A trace is data that anybody may have sent, together with a file or
+    naming one that is already on this machine, so only the user decides what is imported.
+
+    Raises UsageError if the user has not named a file of that name.
+    """
+    for file in imports:
+        if Path(file).name == Path(recorded).name:
+            return file
+    raise _not_allowed(recorded)
+
+
+def _not_allowed(source: str) -> UsageError:
+    return UsageError(
+        f"the trace needs the code in {source!r}, and importing that would run it; if you trust "
+        f"that code, add --import {shlex.quote(source)}"
+    )
+
+
+def class_at(place: str, imports: Sequence[str] = ()) -> type:
+    """The struct or enum that a recording names as `package.module:Name` or `FILE.py:Name`.
+
+    Only the catalogue is imported, and the files and modules in `imports`. Raises UsageError if
+    the class is neither there nor in a module that has been imported already.
+    """
+    source, _, name = place.rpartition(":")
     try:
-        if module_name.endswith(".py"):
-            path = (
-                Path(module_name) if Path(module_name).is_file() else Path(Path(module_name).name)
-            )
-            found = attrgetter(name)(load_module(path.resolve()))
-        else:
-            found = attrgetter(name)(importlib.import_module(module_name))
-    except (ImportError, AttributeError) as error:
+        found: Any = _module_at(source, imports)
+        for part in name.split("."):
+            found = vars(found)[part]  # unlike getattr, this runs no code
+    except (ImportError, KeyError, TypeError) as error:
         raise UsageError(f"cannot import {place}: {error}") from error
-    if not isinstance(found, type):
-        raise UsageError(f"{place} must be a class, got {type(found).__name__}")
-    return found
+    if isinstance(found, type) and issubclass(found, msgspec.Struct | enum.Enum):
+        # Our other structs, such as the tasks of the simulator, have methods that import files.
+        is_ours = found.__module__.startswith("quorate.") and ":" not in found.__module__
+        if not is_ours or found.__module__.startswith(_RECORDED_PACKAGES):
+            return found
+    raise UsageError(f"a recording must name only actors and their values, got {place}")
+
+
+def _module_at(source: str, imports: Sequence[str]) -> ModuleType:
+    if source.startswith(_RECORDED_PACKAGES) and not source.endswith(".py"):
+        return importlib.import_module(source)
+    for each in imports:
+        if each.endswith(".py"):
+            module = load_module(Path(each).resolve())
+            if Path(each).name == Path(source).name:
+                return module
+        else:
+            _import_from(Path.cwd())
+            importlib.import_module(each)
+    file = str(Path(source).absolute())
+    for name, module in list(sys.modules.items()):
+        if source == name or file == getattr(module, "__dict__", {}).get("__file__"):
+            return module
+    raise _not_allowed(source)
 
 
 def settings_of(maker: WorldMaker) -> dict[str, Any]:

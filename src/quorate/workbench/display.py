@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -11,6 +12,7 @@ import typer
 
 from quorate._util.terminal import warn, width, wrapped
 from quorate.errors import UsageError
+from quorate.kernel import Header
 from quorate.kernel.parameters import unquoted
 
 if TYPE_CHECKING:
@@ -52,6 +54,15 @@ def _trace_file(path: Path | None) -> Path | None:
     return check_name(path)
 
 
+Imports = Annotated[
+    list[str],
+    typer.Option(
+        "--import",
+        metavar="FILE.py",
+        help="Your own file from which a trace was recorded; repeatable. A trace cannot import "
+        "anything by itself.",
+    ),
+]
 TraceFile = Annotated[
     Path | None,
     typer.Option(
@@ -145,6 +156,15 @@ def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
 
     if diagram.explanation is not None:
         print(f"\n{explanation_text(diagram, width(), with_source)}")
+
+
+def trace_arguments(path: Path | str, header: Header) -> str:
+    """The arguments with which `quorate replay` and `quorate play` open a trace."""
+    if not header.protocol.endswith(".py"):
+        return shlex.quote(str(path))
+    file = Path(header.protocol)
+    file = file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file
+    return shlex.join([str(path), "--import", str(file)])
 
 
 def write_trace(trace: Trace, path: Path) -> None:

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import reduce
 from operator import or_
+from pathlib import Path
 from typing import Any
 
 import msgspec
 
-from quorate.kernel import Header, World, decode_hook, messages_of
+from quorate.kernel import Header, Trace, World, decode_hook, messages_of
+from quorate.protocols import allowed_file
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.mutants import build_world
+from quorate.workbench.traces.reader import read_header, read_trace
 
 
 def world_of(header: Header) -> World:
@@ -25,3 +29,16 @@ def world_of(header: Header) -> World:
         }
         world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
     return with_traitors(with_adversaries(world, header.adversaries))
+
+
+def open_trace(path: Path, imports: Sequence[str] = ()) -> tuple[World, Trace]:
+    """The trace in a file, and its world.
+
+    Raises UsageError unless its protocol is in the catalogue, or is one of the files in `imports`.
+    """
+    header = read_header(path)
+    if header.protocol.endswith(".py"):
+        header = msgspec.structs.replace(header, protocol=allowed_file(header.protocol, imports))
+    world = world_of(header)
+    trace = read_trace(path, messages_of(world.processes))
+    return world, msgspec.structs.replace(trace, header=header)

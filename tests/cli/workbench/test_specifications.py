@@ -86,7 +86,7 @@ def test_each_mutant_must_break_its_own_property(quorate: Quorate, jug: str, com
 def test_a_trace_replays(quorate: Quorate, jug: str, command: str, how: str) -> None:
     trace = str(Path(jug).with_name("run.json"))
     assert quorate(command, jug, how, "--trace", trace)[0] == 1
-    code, out, _ = quorate("replay", trace, "--json")
+    code, out, _ = quorate("replay", trace, "--import", jug, "--json")
     assert (code, json.loads(out)["violated"]) == (1, "is wet" if "lazy" in how else "never four")
 
 
@@ -107,7 +107,7 @@ def test_a_replay_judges_by_the_file_as_it_is_now(
     quorate("check", jug, "--set", "size=5", "--trace", str(moved / "run.json"))
     Path(jug).unlink()
     (moved / "jug.py").write_text(JUG.replace(old, new))
-    found, out, _ = quorate("replay", str(moved / "run.json"))
+    found, out, _ = quorate("replay", moved / "run.json", "--import", moved / "jug.py")
     assert found == code
     assert said in " ".join(out.split())
 

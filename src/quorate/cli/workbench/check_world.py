@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -106,9 +105,10 @@ def print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, redu
     print(f"\n{verdict.name} is violated{_detail(verdict, trace, reduced)}:\n")
     display.print_run(trace)
     if path is None:
-        print("\nTo save this run, add --trace T.json; to repeat it: quorate replay T.json")
+        replay = f"quorate replay {display.trace_arguments('T.json', trace.header)}"
+        print(f"\nTo save this run, add --trace T.json; to repeat it:\n  {replay}")
     elif is_replayable(path):
-        print(f"\nRun it again: quorate replay {shlex.quote(str(path))}")
+        print(f"\nRun it again: quorate replay {display.trace_arguments(path, trace.header)}")
 
 
 def _detail(verdict: Verdict, trace: Trace, reduced: bool) -> str:

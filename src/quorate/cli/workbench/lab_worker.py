@@ -11,7 +11,6 @@ import io
 import logging
 import multiprocessing
 import os
-import shlex
 import signal
 import sys
 import time
@@ -214,5 +213,7 @@ def _explain(grade: Grade, trace: Trace, shrunk: Shrunk | None, path: Path | Non
     else:
         display.print_run(trace, LINES_DRAWN, STEPS_SHOWN, "the playground has them all")
     if path is not None:
-        print(f"Open it in the playground: quorate play {shlex.quote(str(path))}")
+        print(
+            f"Open it in the playground: quorate play {display.trace_arguments(path, trace.header)}"
+        )
     display.print_warnings(find_warnings(world_of(trace.header), noted, complete=False))

@@ -11,17 +11,17 @@ from msgspec.structs import replace
 from quorate._util import terminal
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.errors import UsageError
-from quorate.kernel import Header, messages_of
+from quorate.kernel import Header
 from quorate.workbench import display
 from quorate.workbench.explanation import explained_diagram
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replayer import load_recording, replay
-from quorate.workbench.trace_world import world_of
+from quorate.workbench.trace_world import open_trace
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge, starts_of
 from quorate.workbench.traces.notation import Notation
-from quorate.workbench.traces.reader import is_spec_trace, read_header, read_trace
+from quorate.workbench.traces.reader import is_spec_trace, read_header
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
 from quorate.workbench.traces.text_explanation import step_text
@@ -52,6 +52,7 @@ def replay_command(
         typer.Option(min=1, metavar="N", help="Print only step N, with the source of its handler."),
     ] = None,
     written: display.TraceFile = None,
+    imports: display.Imports = [],  # noqa: B006 - Typer copies it
     model: Model = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     unlogged: Unlogged = [],  # noqa: B006
@@ -63,6 +64,8 @@ def replay_command(
     with the recorded one. Recordings of live nodes, from quorate.runtime or `quorate serve
     --record`, are merged first; pass one file for each start of a node. The trace of a
     specification is checked against the current version of that specification.
+
+    A trace is only data. If it was recorded from your own file, name that file with --import.
 
     With --model, a log of any system, in JSON lines, is validated against a specification. The exit
     code is 0 if the specification allows every line, 1 if it does not, and 2 if the result is
@@ -86,15 +89,15 @@ def replay_command(
     if len(traces) == 1 and is_spec_trace(traces[0]):
         from quorate.cli.workbench.replay_spec import replay_spec_file  # which loads numpy
 
-        return replay_spec_file(traces[0], written, json)
+        return replay_spec_file(traces[0], imports, written, json)
     headers = [read_header(path) for path in traces]
     if all(header.executor == "runtime" for header in headers):
-        return _replay_recordings(traces, everything, written, json)
+        return _replay_recordings(traces, imports, everything, written, json)
     if len(traces) > 1:
         raise UsageError(
             "only recordings of live nodes can be merged; replay other traces one at a time"
         )
-    return _replay_trace(traces[0], headers[0], everything, step, written, json)
+    return _replay_trace(traces[0], headers[0], imports, everything, step, written, json)
 
 
 def _is_of_world(path: Path) -> bool:
@@ -104,6 +107,7 @@ def _is_of_world(path: Path) -> bool:
 def _replay_trace(
     trace: Path,
     header: Header,
+    imports: list[str],
     everything: bool,
     step: int | None,
     written: Path | None,
@@ -115,8 +119,8 @@ def _replay_trace(
             f'header=Header(protocol="FILE.py", executor="{header.executor}") to check() or '
             "simulate()"
         )
-    world = world_of(header)
-    recorded = read_trace(trace, messages_of(world.processes))
+    world, recorded = open_trace(trace, imports)
+    header = recorded.header
     outcome = replay(world, recorded)
     if outcome.difference:
         with checking_determinism(Task.of(header)):
@@ -158,10 +162,10 @@ def _replay_trace(
 
 
 def _replay_recordings(
-    paths: list[Path], everything: bool, written: Path | None, json: bool
+    paths: list[Path], imports: list[str], everything: bool, written: Path | None, json: bool
 ) -> int:
     """Replay recordings of live nodes as one run, and draw it as far as possible."""
-    recordings = [load_recording(path) for path in paths]
+    recordings = [load_recording(path, imports) for path in paths]
     nodes = starts_of(recordings)
     merged, departure = merge(recordings)
     where = None

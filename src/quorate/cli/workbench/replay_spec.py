@@ -8,14 +8,15 @@ from quorate._util import terminal
 from quorate.cli.workbench.check_spec import print_steps, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
+from quorate.protocols import allowed_file
 from quorate.workbench.modelcheck.specs.replay import replay_spec
 from quorate.workbench.modelcheck.specs.trace import SpecTrace, read_spec_trace
 
 
-def replay_spec_file(path: Path, written: Path | None, json: bool) -> int:
+def replay_spec_file(path: Path, imports: list[str], written: Path | None, json: bool) -> int:
     """Replay a trace, and report. Returns 1 for a violation, 2 if a step differs, else 0."""
     trace = read_spec_trace(path)
-    target = _target_of(trace, path)
+    target = _target_of(trace, imports)
     steps, difference, violation = replay_spec(target.state(), trace)
     if written is not None:
         target.write_trace(written, violation, steps)
@@ -41,16 +42,11 @@ def replay_spec_file(path: Path, written: Path | None, json: bool) -> int:
     return 1 if violation else 0
 
 
-def _target_of(trace: SpecTrace, path: Path) -> SpecTarget:
-    """The specification of a trace. A file that has moved is looked for beside the trace."""
+def _target_of(trace: SpecTrace, imports: list[str]) -> SpecTarget:
+    """The specification of a trace, from the file that the user has named for it."""
     recorded, _, name = trace.specification.rpartition(":")
-    file = Path(recorded)
-    if not file.is_file():
-        file = path.with_name(file.name)
-    spec = spec_in(f"{file}:{name}") if file.is_file() else None
+    file = allowed_file(recorded, imports)
+    spec = spec_in(f"{file}:{name}")
     if spec is None:
-        raise UsageError(
-            f"cannot find {recorded}, from which {path} was recorded; copy that file to the "
-            "directory of the trace"
-        )
-    return SpecTarget(str(file), spec, trace.settings, trace.mutant)
+        raise UsageError(f"{file} must be a Python file with the specification {name}")
+    return SpecTarget(file, spec, trace.settings, trace.mutant)

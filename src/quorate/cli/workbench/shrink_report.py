@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from pathlib import Path
 from typing import Any
 
@@ -93,4 +92,4 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     for fault in faults:
         print(terminal.wrapped(f"  {fault}", "    "))
     if path is not None and is_replayable(path):
-        print(f"Step through it again: quorate replay {shlex.quote(str(path))}")
+        print(f"Step through it again: quorate replay {display.trace_arguments(path, header)}")

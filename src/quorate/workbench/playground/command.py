@@ -11,14 +11,13 @@ import typer
 
 from quorate._util import local_page, terminal
 from quorate.errors import UsageError
-from quorate.kernel import Header, messages_of
+from quorate.kernel import Header
 from quorate.workbench import display
 from quorate.workbench.playground.api import Playground, Request
 from quorate.workbench.playground.links import EXECUTOR, Run
 from quorate.workbench.playground.server import PlaygroundServer
 from quorate.workbench.playground.trace_import import run_of
-from quorate.workbench.trace_world import world_of
-from quorate.workbench.traces.reader import read_header, read_trace
+from quorate.workbench.trace_world import open_trace
 
 PORT = 7300
 """The same port each time, so that links to runs stay valid."""
@@ -38,6 +37,7 @@ def play_command(
     ] = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     mutant: display.MutantName = None,
+    imports: display.Imports = [],  # noqa: B006
     claim: Annotated[
         str | None,
         typer.Option(
@@ -74,8 +74,8 @@ def play_command(
     if claim:
         run = _run_of_claim(claim)
     elif is_trace:
-        path = Path(str(protocol))
-        run = run_of(read_trace(path, messages_of(world_of(read_header(path)).processes)))
+        _, trace = open_trace(Path(str(protocol)), imports)
+        run = run_of(trace)
     else:
         header = Header(
             protocol=protocol or "paxos",

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import base64
+from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -117,8 +119,10 @@ def replay(world: World, trace: Trace) -> Replay:
     return Replay(execution.monitor.violated, len(lines), difference, tuple(lines))
 
 
-def load_recording(path: Path) -> tuple[Actor, Trace]:
+def load_recording(path: Path, imports: Sequence[str] = ()) -> tuple[Actor, Trace]:
     """A real node as it was when its recording began, and the recording.
+
+    `imports` are the files and modules that may be imported for actors outside the catalogue.
 
     Raises UsageError if the file is not such a recording, or if its actors are not found.
     """
@@ -134,7 +138,7 @@ def load_recording(path: Path) -> tuple[Actor, Trace]:
             "`quorate serve --record`"
         )
     try:
-        image = Image(recording.from_plain(settings["initial"], class_at))
+        image = Image(recording.from_plain(settings["initial"], partial(class_at, imports=imports)))
     except (TypeError, KeyError) as error:
         raise UsageError(
             f"{path} was recorded by another version of Quorate or of this protocol ({error}): "
