@@ -1,13 +1,23 @@
 """Decoding of bytes that may be anything."""
 
-from typing import Any
+import logging
+from collections.abc import Iterable
+from typing import Annotated, Any
 
 import msgspec
 
 from quorate.errors import BadMessage
 
+log = logging.getLogger("quorate")
+
 DECODE_ERRORS = msgspec.DecodeError, UnicodeDecodeError, RecursionError
 """All that msgspec raises for invalid input: also for text that is not UTF-8, and deep nesting."""
+
+TIMESTAMP_MAX = 2e11
+"""A Unix time in the year 8307. Any earlier one can be shown in every time zone."""
+
+Timestamp = Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
+"""A Unix time in a record. A record with any other number there is invalid."""
 
 
 def decode_json(raw: bytes, kind: Any) -> Any:
@@ -17,3 +27,14 @@ def decode_json(raw: bytes, kind: Any) -> Any:
     except DECODE_ERRORS as error:
         name = getattr(kind, "__name__", "record")
         raise BadMessage(f"{raw[:50]!r} is not a valid {name}: {error}") from error
+
+
+def decode_valid(records: Iterable[tuple[bytes, bytes]], kind: Any) -> list[Any]:
+    """Decode the values of keys. One that is invalid is logged, and does not hide the others."""
+    decoded = []
+    for key, value in records:
+        try:
+            decoded.append(decode_json(value, kind))
+        except BadMessage as error:
+            log.warning("ignoring the malformed record at %r: %r", key, str(error))
+    return decoded

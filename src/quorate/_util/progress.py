@@ -7,6 +7,8 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
+from quorate._util.escaping import escaped, unescaped
+
 OnProgress = Callable[[str, int, int], None]
 """Called with the name of the current step, how much of it is done, and how much there is."""
 
@@ -43,12 +45,18 @@ def progress_on_stderr() -> Iterator[OnProgress]:
         yield progress_lines(lambda line: print(line, file=sys.stderr))
         return
     from rich.console import Console  # slow to import
+    from rich.markup import escape
     from rich.progress import Progress
 
-    with Progress(console=Console(stderr=True), transient=True, redirect_stdout=False) as bar:
+    console = Console(file=unescaped(sys.stderr))
+    # If rich redirected stderr, it would interpret the escape sequences in warnings.
+    with Progress(
+        console=console, transient=True, redirect_stdout=False, redirect_stderr=False
+    ) as bar:
         task = bar.add_task("starting", total=None)
 
         def show(step: str, done: int, total: int) -> None:
+            step = escape(escaped(step))
             if step != bar.tasks[0].description:  # each step has its own estimate of the time
                 bar.reset(task, description=step, total=total, completed=done)
             bar.update(task, total=total, completed=done)

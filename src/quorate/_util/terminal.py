@@ -1,6 +1,6 @@
 """Output of commands: tables, JSON, and progress on stderr.
 
-Colour is used only on terminals, and not if NO_COLOR is set.
+Colour is used only on terminals, and not if NO_COLOR is set. All other text is escaped.
 """
 
 from __future__ import annotations
@@ -17,6 +17,8 @@ from typing import Annotated, Any, TextIO, TypeVar
 
 import msgspec
 import typer
+
+from quorate._util.escaping import LAYOUT, escaped, escaped_json, unescaped
 
 PROGRESS_AFTER_S = 2.0
 WIDTH_MIN = 20
@@ -38,7 +40,7 @@ def width() -> int:
 def wrapped(text: str, indent: str = "") -> str:
     """A paragraph in lines that fit. Words, and so options and paths, are never broken."""
     return textwrap.fill(
-        text,
+        escaped(text, LAYOUT),
         width(),
         subsequent_indent=indent,
         break_long_words=False,
@@ -53,7 +55,7 @@ def say(text: str) -> None:
 
 def entry(name: str, text: str, column: int) -> None:
     """Print a name, with its description next to it, or below it if there is no room."""
-    _print_labelled(f"  {name:<{column}}  ", text)
+    _print_labelled(f"  {escaped(name):<{column}}  ", escaped(text, LAYOUT))
 
 
 def _print_labelled(label: str, text: str) -> None:
@@ -63,10 +65,10 @@ def _print_labelled(label: str, text: str) -> None:
         if label.strip():
             print(label.rstrip())
         for line in _wrap(text, width() - len(BELOW_INDENT)):
-            print(BELOW_INDENT + _coloured(line))
+            _print_coloured(BELOW_INDENT + _coloured(line))
         return
     lines = _wrap(text, max(room, 1))
-    print(label + ("\n" + " " * len(label)).join(map(_coloured, lines)))
+    _print_coloured(label + ("\n" + " " * len(label)).join(map(_coloured, lines)))
 
 
 def table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
@@ -75,7 +77,8 @@ def table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
     Cells are wrapped between words to fit the terminal. A word or number is never broken: if the
     longest words do not fit side by side, each row is printed as a block of "heading: cell" lines.
     """
-    cells = [list(map(str, row)) for row in rows]
+    headings = [escaped(heading, "\n") for heading in headings]
+    cells = [[escaped(str(cell), "\n") for cell in row] for row in rows]
     columns = list(zip(*cells, strict=True)) or [()] * len(headings)
     for gap in COLUMN_GAPS:
         widths = _column_widths(headings, columns, width() - gap * (len(headings) - 1))
@@ -101,6 +104,7 @@ def _column_widths(
         for heading, column in zip(headings, columns, strict=True)
     ]
     widths = [max(len(head), size) for head, size in zip(headings, longest_cells, strict=True)]
+    widths = [min(size, max(room, 0) + 1) for size in widths]  # a cell may have a megabyte
     unwrapped = [max(pair) for pair in zip(longest_cells, longest_words, strict=True)]
     # Wrap the headings first, then the cells, and the first column last: it names the row.
     for minimums in (unwrapped, [unwrapped[0], *longest_words[1:]], longest_words):
@@ -123,7 +127,7 @@ def _print_row(row: Sequence[str], widths: Sequence[int], gap: int, *, is_headin
             _coloured(part) + " " * (size - len(part))
             for part, size in zip(line, widths, strict=True)
         ]
-        print((" " * gap).join(padded).rstrip())
+        _print_coloured((" " * gap).join(padded).rstrip())
 
 
 def _print_stacked(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
@@ -142,6 +146,11 @@ def _wrap_cell(cell: str, size: int) -> list[str]:
 
 def _wrap(text: str, size: int) -> list[str]:
     return textwrap.wrap(text, size, break_long_words=False, break_on_hyphens=False)
+
+
+def _print_coloured(line: str) -> None:
+    """Print a line whose text has been escaped already."""
+    print(line, file=unescaped(sys.stdout))
 
 
 def _coloured(cell: str) -> str:
@@ -163,14 +172,14 @@ def print_json(data: Any) -> None:
         text.encode(getattr(sys.stdout, "encoding", None) or "utf-8")
     except UnicodeEncodeError:
         text = json.dumps(msgspec.to_builtins(data, str_keys=True), indent=2)
-    print(text)
+    print(escaped_json(text))
 
 
 class Ticker:
     """Shows the progress of a long run, in one line on stderr, and only after a while."""
 
     def __init__(self, out: TextIO) -> None:
-        self._out = out
+        self._out = unescaped(out)
         self._started = time.monotonic()
         self._shown = False
 
@@ -178,7 +187,7 @@ class Ticker:
         """Replace the text of the line."""
         if self._shown or time.monotonic() - self._started > PROGRESS_AFTER_S:
             self._shown = True
-            self._out.write(f"\r\x1b[K{text[: width() - 1]}")
+            self._out.write(f"\r\x1b[K{escaped(text)[: width() - 1]}")
             self._out.flush()
 
     def close(self) -> None:

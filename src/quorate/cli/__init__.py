@@ -26,6 +26,7 @@ from typing import Any
 import typer
 
 from quorate._util import terminal
+from quorate._util.escaping import LAYOUT, escaped
 from quorate._version import __version__
 from quorate.cli import streams
 from quorate.cli.commands import EXTRAS, GROUPS, HELP_FLAGS, all_commands, load, split_command
@@ -54,7 +55,10 @@ def run(arguments: Sequence[str]) -> int:
     words = list(arguments)
     debug = words[:1] == ["--debug"]
     try:
-        code = _dispatch(words[1:] if debug else words)
+        words = words[1:] if debug else words
+        # What the jobs of a worker print belongs to the user's program, colours included.
+        with contextlib.nullcontext() if words[:1] == ["worker"] else streams.escaping():
+            code = _dispatch(words)
         sys.stdout.flush()
     except UsageError as error:
         return _fail(f"{error}{_user_location(error.__cause__ or error)}", BAD_ARGUMENTS)
@@ -175,7 +179,7 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
     if debug:
         import traceback
 
-        traceback.print_exception(error)
+        print(escaped("".join(traceback.format_exception(error)), LAYOUT), end="", file=sys.stderr)
     location = _user_location(error)
     is_ours = isinstance(error, QuorateError)
     what = str(error) if is_ours else repr(error)

@@ -9,6 +9,9 @@ import os
 import sys
 import unicodedata
 from collections.abc import Iterator
+from typing import Any
+
+from quorate._util.escaping import LAYOUT, EscapingStream, escaped_bytes
 
 ASCII_FALLBACKS = dict(
     zip(
@@ -34,8 +37,20 @@ def prepare() -> None:
     use_ascii_fallbacks()
 
 
+@contextlib.contextmanager
+def escaping() -> Iterator[None]:
+    """Escape all text on stdout and stderr during the block, so that no command can forget to."""
+    stdout: Any = EscapingStream(sys.stdout)
+    stderr: Any = EscapingStream(sys.stderr)
+    with contextlib.redirect_stdout(stdout), contextlib.redirect_stderr(stderr):
+        yield
+
+
 def write_bytes(data: bytes) -> None:
-    """Write bytes to stdout, unchanged, and flush it."""
+    """Write bytes to stdout, and flush it. A pipe or a file gets them unchanged, and a terminal
+    gets them escaped."""
+    if sys.stdout.isatty():
+        data = escaped_bytes(data, LAYOUT).encode()
     with _as_broken_pipe():
         sys.stdout.buffer.write(data)
         sys.stdout.flush()

@@ -35,8 +35,9 @@ def doctor_command(
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
 
     Detects unreachable replicas, a missing leader and its cause, broken links between replicas,
-    diverged data, mismatched versions, full disks, clock skew, certificates that expire soon, and
-    a low limit on open files. Each replica also verifies its files and repairs corrupt ones.
+    diverged data, mismatched versions, full disks, a full store, clock skew, certificates and CAs
+    that expire soon, and a low limit on open files. Each replica also verifies its files and
+    repairs corrupt ones.
 
     In a PBFT cluster, reports each replica whose responses or checkpoints differ from the others'.
 
@@ -44,7 +45,8 @@ def doctor_command(
     notifications that do not arrive, clock skew, and a store or a log that grows too large.
     Warnings are marked with !, and do not change the exit code.
 
-    Reports each job that keeps failing, hangs, has no worker, or is defined by two programs.
+    Reports each job that keeps failing, hangs, has no worker, or is defined by two programs,
+    and transactions in doubt and outbox messages that are late or dead.
 
     Given a database URL, checks only whether that database supports two-phase commit, and lists
     the settings to change. To check a store in that database, pass the URL in QUORATE instead.

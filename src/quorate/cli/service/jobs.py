@@ -10,6 +10,7 @@ import typer
 from msgspec.structs import asdict
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
@@ -170,7 +171,7 @@ def _job_row(job: JobStatus) -> tuple[str, ...]:
         is_failure = job.last_run.outcome is RunOutcome.FAILED
         last = f"{job.last_run.outcome}{streak if is_failure else ''}\n{_ago(job.last_run.ended)}"
     next_time = _time(job.next_time, job.tz).replace(" ", "\n")
-    return job.name, _schedule(job), _state(job), next_time, last
+    return escaped(job.name), _schedule(job), _state(job), next_time, last
 
 
 def _run_row(run: RunRecord, tz: str) -> tuple[str, ...]:
@@ -203,7 +204,7 @@ def _time(time: datetime | None, tz: str) -> str:
         return ""
     try:
         return f"{time.astimezone(UTC if tz == 'UTC' else ZoneInfo(tz)):%Y-%m-%d %H:%M:%S}"
-    except ZoneInfoNotFoundError:  # the workers know a zone that this machine lacks
+    except (ZoneInfoNotFoundError, ValueError, OSError):  # unknown on this machine, or no zone
         return f"{time:%Y-%m-%d %H:%M:%S} UTC"
 
 

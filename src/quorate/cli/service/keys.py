@@ -16,6 +16,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped_json
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -82,7 +83,8 @@ def get_command(
 ) -> int:
     """Print the value of a key. Exits with 1 if the key does not exist.
 
-    With --prefix, print keys and values as `quorate range` does.
+    With --prefix, print keys and values as `quorate range` does. Control characters are escaped
+    if stdout is a terminal; a pipe or a file gets the bytes unchanged.
     """
     if raw and (prefix or count):
         raise UsageError("--raw cannot be combined with --prefix or --count")
@@ -309,7 +311,8 @@ def _json_line(update: Update, is_last: bool) -> bytes:
         fields = item_to_json(Item(update.key, b"", 0, update.revision, 0)) | {"value": None}
     else:
         fields = item_to_json(update.item)
-    return msgspec.json.encode(fields | {"revision": update.revision, "last": is_last})
+    line = msgspec.json.encode(fields | {"revision": update.revision, "last": is_last})
+    return escaped_json(line.decode()).encode()
 
 
 def item_to_json(item: Item) -> dict[str, object]:

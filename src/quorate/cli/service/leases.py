@@ -8,6 +8,7 @@ import typer
 from msgspec.structs import asdict
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
@@ -85,6 +86,5 @@ def _row(lease: LeaseInfo) -> list[str]:
     key = _first_key(lease)
     if len(key) > KEY_CHARACTERS_SHOWN:
         key = key[:KEY_CHARACTERS_SHOWN] + "…"
-    escaped = repr(key)[1:-1]  # any user can choose a key, and put escape sequences into it
     times = f"{lease.ttl:g}s", f"{lease.remaining:.0f}s"
-    return [str(lease.id), lease.user or "–", *times, str(lease.keys), escaped or "–"]
+    return [str(lease.id), lease.user or "–", *times, str(lease.keys), escaped(key) or "–"]

@@ -14,6 +14,7 @@ from typing import Annotated, Self
 import typer
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped
 from quorate.cli.service import watchdog
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
@@ -117,7 +118,7 @@ def _row(entry: QueueEntry) -> tuple[str, ...]:
     holder = entry.holder
     since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
     state = "holding" if entry.holds else "waiting"
-    return entry.lock, state, str(holder), since, str(entry.token)
+    return escaped(entry.lock), state, escaped(str(holder)), since, str(entry.token)
 
 
 class _LockedCommand:

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 import enum
-import json as jsonlib
 import os
 from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import Annotated, Any, NamedTuple, TypeVar
 
-import msgspec
 import typer
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
@@ -91,7 +90,7 @@ def list_command(
     groups = _in_transaction(database, outbox, read, is_write=False)
     listed = [each for group in groups for each in group[:limit]]
     if json:
-        _print_json([_data(each) for each in listed])
+        terminal.print_json([_data(each) for each in listed])
     elif listed:
         terminal.table(("state", "id", "details"), map(_row, listed))
     else:
@@ -195,7 +194,7 @@ def _change(
 
     changes = _in_transaction(database, outbox, change_all, is_write=True)
     if json:
-        _print_json([each._asdict() for each in changes])
+        terminal.print_json([each._asdict() for each in changes])
     elif not changes:
         terminal.say(f"This database has no dead messages for the outbox {outbox!r}.")
     for id, is_done, result in changes:
@@ -266,9 +265,4 @@ def _data(listed: _Listed) -> dict[str, Any]:
 def _shown(text: str) -> str:
     """Escape stored text. Keys and errors often quote what an application's users have typed."""
     text = text if len(text) <= TEXT_MAX else text[:TEXT_MAX] + "…"
-    return text if text.isprintable() else repr(text)
-
-
-def _print_json(data: Any) -> None:
-    """Print ASCII, because JSON itself need not escape all characters that control a terminal."""
-    print(jsonlib.dumps(msgspec.to_builtins(data), indent=2).replace("\x7f", "\\u007f"))
+    return escaped(text)

@@ -100,7 +100,10 @@ def serve_command(
     ] = None,
     log_format: Annotated[
         LogFormat | None,
-        typer.Option(help="The log format.", show_default="as in the file, or text"),
+        typer.Option(
+            help="The log format. Audit events are always JSON.",
+            show_default="as in the file, or text",
+        ),
     ] = None,
     record: Annotated[
         Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")

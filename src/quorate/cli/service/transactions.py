@@ -11,6 +11,7 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
+from quorate._util.escaping import escaped
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import fail
@@ -150,7 +151,7 @@ def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: b
 
 def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
     oldest = "" if report.oldest is None else _age(time.time() - report.oldest)
-    return report.name, str(report.count), oldest, "\n".join(report.ids)
+    return escaped(report.name), str(report.count), oldest, "\n".join(report.ids)
 
 
 def _print_branches(branches: Sequence[PreparedBranch]) -> None:

@@ -128,7 +128,10 @@ def set_user_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
-    """Create a user, or replace all its roles. Its tokens stay valid."""
+    """Create a user, or replace all its roles. Its tokens stay valid.
+
+    At least one administrator must keep a token that does not expire.
+    """
     with connect(endpoints, timeout) as client:
         client.users.set(name, roles=role or ())
 
@@ -215,7 +218,10 @@ def revoke_token_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Revoke a token, and close its connections and watches. Exits with 1 if not found."""
+    """Revoke a token, and close its connections and watches. Exits with 1 if not found.
+
+    At least one administrator must keep a token that does not expire.
+    """
     with connect(endpoints, timeout) as client:
         if client.users.revoke_token(id):
             return 0

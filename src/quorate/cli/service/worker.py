@@ -12,6 +12,7 @@ from typing import Annotated, Literal
 
 import typer
 
+from quorate._util.escaping import stderr_handler
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
@@ -60,7 +61,7 @@ def worker_command(
             f"no jobs found in {target}; register one with its singleton(), cron() or every() "
             "decorator, or specify the module that does"
         )
-    logging.basicConfig(level=log_level.upper(), format=LOG_FORMAT)
+    logging.basicConfig(level=log_level.upper(), handlers=[stderr_handler(LOG_FORMAT)])
     try:
         if isinstance(client, Client):
             with client:

@@ -89,6 +89,8 @@ class JobAdmin(admin.ModelAdmin):
         return TemplateResponse(request, f"admin/quorate/{template}.html", context, status=status)
 
     def _url_of(self, name: str) -> str:
+        if not name:  # no URL matches an empty name
+            return ""
         site = self.admin_site.name
         return str(reverse("admin:quorate_job_change", args=[quote(name)], current_app=site))
 

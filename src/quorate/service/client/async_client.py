@@ -14,7 +14,7 @@ from weakref import WeakSet
 
 import msgspec
 
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import decode_valid
 from quorate._util.tasks import require_asyncio
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
@@ -1049,7 +1049,7 @@ class AsyncClient:
         """
         items = await self.range(prefix=group_prefix(group), timeout=timeout)
         items.sort(key=lambda item: item.create_revision)
-        return [decode_json(item.value, Any) for item in items]
+        return decode_valid(((item.key, item.value) for item in items), Any)
 
     # Singletons and scheduled jobs.
 

@@ -11,6 +11,7 @@ from itertools import groupby
 from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
+from quorate._util.escaping import LAYOUT, escaped_bytes
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient, store_of
@@ -115,7 +116,7 @@ def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
         folder = item.key[: slash + 1]
         return {"key": _key(folder)}, prefix_end(folder)
     value = {
-        "text": _printable(item.value[:VALUE_BYTES_SHOWN], keep="\n\t"),
+        "text": escaped_bytes(item.value[:VALUE_BYTES_SHOWN], LAYOUT),
         "truncated": len(item.value) > VALUE_BYTES_SHOWN,
         "size": len(item.value),
         "revision": item.mod_revision,
@@ -125,12 +126,4 @@ def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
 
 
 def _key(key: bytes) -> dict[str, str]:
-    return {"text": _printable(key), "quoted": quote(key)}
-
-
-def _printable(raw: bytes, keep: str = "") -> str:
-    """Bytes as text, with escapes for all that is invisible or could reorder its neighbours."""
-    return "".join(
-        character if character.isprintable() or character in keep else ascii(character)[1:-1]
-        for character in raw.decode(errors="backslashreplace")
-    )
+    return {"text": escaped_bytes(key), "quoted": quote(key)}

@@ -247,13 +247,16 @@ def _run_server(folder: Path, lock: int) -> None:
     import logging
     import shlex
 
+    from quorate._util.escaping import stderr_handler
     from quorate.errors import DataLost, QuorateError
     from quorate.runtime.event_loop import run
     from quorate.service.config import CLUSTER_FILE
 
     if not acquire_folder(lock) or Path(CLUSTER_FILE).exists():
         return
-    logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
+    logging.basicConfig(
+        handlers=[stderr_handler("%(asctime)s %(levelname)s %(name)s: %(message)s")]
+    )
     try:
         start_health_thread()
         run(serve(folder, lock))

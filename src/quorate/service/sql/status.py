@@ -14,7 +14,7 @@ from typing import Annotated
 
 import msgspec
 
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
@@ -45,7 +45,7 @@ class InDoubtStatus(msgspec.Struct, frozen=True, tag="in-doubt"):
 
     name: str
     count: Count = 0
-    oldest: float | None = None
+    oldest: Timestamp | None = None
     ids: tuple[str, ...] = ()
 
 
@@ -61,7 +61,7 @@ class OutboxStatus(msgspec.Struct, frozen=True, tag="outbox"):
 
     name: str
     backlog: Count = 0
-    oldest: float | None = None
+    oldest: Timestamp | None = None
     dead: Count = 0
 
 

@@ -7,8 +7,9 @@ import logging
 import secrets
 from collections import defaultdict
 from collections.abc import Callable, Mapping
+from datetime import datetime
 
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import TIMESTAMP_MAX, decode_valid
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.items import Change
@@ -46,21 +47,23 @@ class JobControl:
         values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
-        folders = defaultdict[bytes, list[bytes]](list)
+        folders = defaultdict[bytes, list[tuple[bytes, bytes]]](list)
         for key, value in values.items():
-            folders[key[: key.rindex(b"/") + 1]].append(value)
+            folders[key[: key.rindex(b"/") + 1]].append((key, value))
         histories = []
         for key, value in values.items():
             if key.endswith(b"/state"):
                 try:
+                    keys = JobRepository(self._store, name_in(key))
+                    if key != keys.state:  # no worker reads this key, whatever name it resembles
+                        continue
                     state = decode_state(value)
-                    state.name = name_in(key)
-                    keys = JobRepository(self._store, state.name)
-                    latest = keys.records_in(values, limit)
-                    workers = [decode_json(each, Registration) for each in folders[keys.workers]]
-                except BadMessage as error:  # one user must not hide the jobs of all others
-                    log.warning("ignoring the malformed job at %r: %s", key, error)
+                except (BadMessage, UsageError) as error:  # it must not hide the jobs of others
+                    log.warning("ignoring the malformed job at %r: %r", key, str(error))
                     continue
+                state.name = name_in(key)  # permissions apply to the key, and not to the value
+                latest = keys.records_in(values, limit)
+                workers = decode_valid(folders[keys.workers], Registration)
                 histories.append((_status(state, workers, holders, latest), latest))
         return sorted(histories, key=lambda history: history[0].name)
 
@@ -132,6 +135,7 @@ def _status(
     run = state.run_of(entry.token) if entry else None  # a dead worker's attempt does not count
     attempt = run.attempt if run else None
     next_time = _next_time(state, is_running=attempt is not None)
+    running_since = _as_time(attempt.started) if attempt else None
     return JobStatus(
         name=state.name,
         kind=definition.kind,
@@ -140,9 +144,9 @@ def _status(
         paused=state.is_paused,
         workers=len(workers),
         holder=entry.holder if entry else None,
-        running_since=as_datetime(attempt.started) if attempt else None,
-        overdue=attempt is not None and attempt.is_overdue,
-        next_time=as_datetime(next_time) if next_time else None,
+        running_since=running_since,
+        overdue=running_since is not None and attempt is not None and attempt.is_overdue,
+        next_time=_as_time(next_time) if next_time else None,
         last_run=latest[0] if latest else None,
         failures=state.failures,
         modules=tuple(sorted({each.module for each in workers} - {""})),
@@ -155,4 +159,17 @@ def _next_time(state: JobState, *, is_running: bool) -> float | None:
     if state.retry_at or state.definition.kind is JobKind.SINGLETON:
         return state.retry_at or None
     waiting = state.runs[1:] if is_running else state.runs
-    return waiting[0].scheduled if waiting else state.next_scheduled()
+    if waiting:
+        return waiting[0].scheduled
+    # Beyond this range, adding an interval may not change the time, and the search would not end.
+    if _as_time(state.cursor) is None:
+        return None
+    try:
+        return state.next_scheduled()
+    except (ValueError, ArithmeticError, LookupError, StopIteration):  # no usable schedule
+        return None
+
+
+def _as_time(timestamp: float) -> datetime | None:
+    """A stored time, or None if it is out of range. Any user may have written the state."""
+    return as_datetime(timestamp) if 0 <= timestamp <= TIMESTAMP_MAX else None

@@ -15,7 +15,7 @@ from typing import TypeVar
 
 import msgspec
 
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import decode_json, decode_valid
 from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.state import JobState
@@ -54,8 +54,9 @@ class JobRepository:
     def records_in(self, values: Mapping[bytes, bytes], limit: int) -> list[RunRecord]:
         """The latest records in a snapshot of the job's keys, newest first."""
         numbers = range(decode_state(values[self.state]).recorded)[::-1][:limit]
-        found = [values.get(self.record(number)) for number in numbers]
-        return [decode_json(value, RunRecord) for value in found if value]
+        found = [(key, values[key]) for key in map(self.record, numbers) if key in values]
+        records: list[RunRecord] = decode_valid(found, RunRecord)
+        return records
 
     async def create(self, state: JobState) -> None:
         """Store the initial state of the job, unless a state exists."""

@@ -8,6 +8,7 @@ from enum import StrEnum
 
 import msgspec
 
+from quorate._util.decoding import TIMESTAMP_MAX
 from quorate.service.client.recipes.lock_queue import Holder
 
 
@@ -65,6 +66,13 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     triggered: bool = False
     count: int = 1
     last_scheduled: datetime | None = None
+
+    def __post_init__(self) -> None:
+        # This also runs when a stored record is decoded, and makes it invalid. A time without a
+        # zone, or in the year 1, would otherwise raise in whichever listing computes with it.
+        for time in (self.scheduled, self.started, self.ended, self.last_scheduled):
+            if time and not (time.tzinfo and 0 <= time.timestamp() <= TIMESTAMP_MAX):
+                raise ValueError(f"time must have a time zone and a plausible year, got {time}")
 
 
 class JobStatus(msgspec.Struct, frozen=True, kw_only=True):

@@ -9,6 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
+from quorate._util.escaping import stderr_handler
 from quorate.contrib.django import client, coordinator
 from quorate.errors import QuorateError
 from quorate.service.client.jobs.shutdown import GRACE_S
@@ -34,9 +35,7 @@ class Command(BaseCommand):
     def handle(self, *, grace: float, verbosity: int, **options: Any) -> None:
         logger = logging.getLogger("quorate")
         if verbosity > 0 and not logger.hasHandlers():  # otherwise LOGGING decides
-            handler = logging.StreamHandler()
-            handler.setFormatter(logging.Formatter("%(asctime)s %(levelname)s %(message)s"))
-            logger.addHandler(handler)
+            logger.addHandler(stderr_handler("%(asctime)s %(levelname)s %(message)s"))
             logger.setLevel(logging.INFO)
         try:
             if hasattr(settings, "QUORATE_COORDINATOR"):

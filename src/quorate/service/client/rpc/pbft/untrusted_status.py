@@ -13,6 +13,7 @@ from itertools import islice
 
 from msgspec.structs import replace
 
+from quorate._util.escaping import escaped
 from quorate.service.api.messages import (
     Latency,
     MemberRole,
@@ -34,7 +35,7 @@ SECONDS_MAX = 1e10
 
 def printable(text: str) -> str:
     """Return the start of a text, without characters that would control a terminal."""
-    return "".join(each if each.isprintable() else "?" for each in text[:TEXT_LENGTH_MAX])
+    return escaped(text[:TEXT_LENGTH_MAX])[:TEXT_LENGTH_MAX]
 
 
 def sanitized(report: Report, members: Members) -> Report:
