@@ -1,4 +1,5 @@
 # Alert rules for Prometheus. They expect a job for each cluster, with "quorate" in its name.
+# The rules on quorate_condition have no thresholds: the replicas apply those of `quorate doctor`.
 groups:
   - name: quorate
     rules:
@@ -70,16 +71,16 @@ groups:
           description: "Writes are slow, and leaders may be lost. Give the replica a disk of its own."
 
       - alert: QuorateDiskNearlyFull
-        expr: quorate_disk_free_bytes < 2 * quorate_store_size_bytes + 256 * 1024 * 1024
+        expr: quorate_condition{condition="low_disk_space"} == 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left"
+          summary: "{{ $labels.instance }} has little disk space left"
           description: "Writes are refused once the next snapshot would not fit. Free some space."
 
       - alert: QuorateDiskDamaged
-        expr: quorate_disk_damaged_files > 0
+        expr: max without (condition) (quorate_condition{condition=~"damaged_file|repaired_file"}) == 1
         for: 1m
         labels:
           severity: warning
@@ -88,12 +89,21 @@ groups:
           description: "It rewrites them from memory, but its disk may be failing."
 
       - alert: QuorateStoreNearlyFull
-        expr: max by (job) (quorate_store_size_bytes / quorate_store_quota_bytes) > 0.8
+        expr: max by (job) (quorate_condition{condition="store_nearly_full"}) == 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "The store of {{ $labels.job }} uses {{ $value | humanizePercentage }} of its quota"
+          summary: "The store of {{ $labels.job }} has nearly reached its quota"
+          description: "Delete keys, or raise the quota with `quorate limits --quota`."
+
+      - alert: QuorateStoreFull
+        expr: max by (job) (quorate_condition{condition="store_full"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The store of {{ $labels.job }} is full, and rejects new values"
           description: "Delete keys, or raise the quota with `quorate limits --quota`."
 
       - alert: QuorateStoresDiverged
@@ -106,12 +116,12 @@ groups:
           description: "Find the wrong one with `quorate doctor`, and run `quorate member replace`."
 
       - alert: QuorateTooManyConnections
-        expr: quorate_network_client_connections / quorate_network_client_connections_max > 0.8
+        expr: quorate_condition{condition="connection_limit"} == 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections"
+          summary: "{{ $labels.instance }} is near its limit of connections, or has a low one"
           description: "At the limit, idle ones are closed. Share clients, or raise the limit."
 
       - alert: QuorateRefusedLogins
@@ -124,38 +134,37 @@ groups:
           description: "A program has an old token, or somebody is guessing. The log has the address."
 
       - alert: QuorateCertificateExpiring
-        expr: quorate_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        expr: quorate_condition{condition="certificate_expiry"} == 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: "Run `quorate cert renew`, and copy the new files to the replicas."
+          summary: "The certificate of {{ $labels.instance }}, or one of its CAs, expires soon"
+          description: "Run `quorate cert renew`, or `quorate rotate ca` if the CA expires."
 
-      # These ask only the leader, because a replica that is cut off has old records.
       - alert: QuorateTransactionInDoubt
-        expr: max by (job) (quorate_transactions_in_doubt_oldest_seconds and quorate_server_is_leader == 1) > 60
+        expr: max by (job) (quorate_condition{condition="transaction_in_doubt"}) == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "A transaction of {{ $labels.job }} has been in doubt for {{ $value | humanizeDuration }}"
+          summary: "A transaction of {{ $labels.job }} stays in doubt"
           description: "Its rows stay locked. Run `quorate tx list`."
 
       - alert: QuorateOutboxLate
-        expr: max by (job) (quorate_outbox_backlog_oldest_seconds and quorate_server_is_leader == 1) > 300
+        expr: max by (job) (quorate_condition{condition="outbox_late"}) == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "A message of {{ $labels.job }} has been waiting for {{ $value | humanizeDuration }}"
+          summary: "A message of {{ $labels.job }} is late"
           description: "Its receiver fails or hangs, or no relay runs. `quorate ui` names the outbox."
 
       - alert: QuorateOutboxDeadMessages
-        expr: max by (job) (quorate_outbox_dead_messages and quorate_server_is_leader == 1) > 0
+        expr: max by (job) (quorate_condition{condition="outbox_dead_messages"}) == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "The relays of {{ $labels.job }} have given up on {{ $value }} messages"
+          summary: "The relays of {{ $labels.job }} no longer retry some messages"
           description: "They hold back their keys. Requeue or discard them."

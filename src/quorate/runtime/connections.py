@@ -90,6 +90,7 @@ class Callbacks(NamedTuple):
     on_closed: Callable[[NodeId], None]
     on_dial_failed: Callable[[], None]
     reject: Callable[[str], None]
+    on_failed_handshake: Callable[[str, str], None]
     secure: Securer
 
 
@@ -297,6 +298,8 @@ class PeerConnection(asyncio.Protocol):
                 if self._meter is not None and self._meter.must_yield():
                     return self._meter.defer(partial(self._run, steps))
         except BadMessage as error:
+            if not self._link.open:
+                self._callbacks.on_failed_handshake(self.host, str(error))
             self._reject(str(error))
 
     def _receive(self, data: bytes) -> Iterator[None]:

@@ -48,6 +48,8 @@ class Transport:
         peers: The names of the peers.
         counts: Messages and frames in both directions, lost messages, and rejections by reason.
         sent: The number of messages sent, by type.
+        on_unknown_client: Called for each message of a client that `clients` does not know.
+        on_failed_handshake: Called with the other end's IP address and the reason.
         clients: What the host knows about clients. Unknown ones may send only small frames, share
             one low rate limit, and are disconnected first when there are too many clients.
         scheduler: Shares the event loop among incoming connections, except those of peers.
@@ -79,6 +81,8 @@ class Transport:
         self.counts: Counter[str] = Counter()
         self.sent: Counter[str] = Counter()
         self.clients = ClientPolicy()
+        self.on_unknown_client: Callable[[NodeId], None] = lambda _: None
+        self.on_failed_handshake: Callable[[str, str], None] = lambda host, reason: None
         self._unknown_served_until = 0.0
         self._secrets = [cluster.secret]
         self._addresses = dict(peers)
@@ -102,6 +106,7 @@ class Transport:
             on_closed=self._on_closed,
             on_dial_failed=lambda: self.counts.update(["dials failed"]),
             reject=self.reject,
+            on_failed_handshake=lambda host, reason: self.on_failed_handshake(host, reason),
             secure=secure,
         )
         self._pool = ConnectionPool(me, listen, self.limits, callbacks)
@@ -141,6 +146,18 @@ class Transport:
     def abort(self) -> None:
         """Stop at once: nothing more is sent or received."""
         self._pool.abort()
+
+    def host_of(self, node: NodeId) -> str:
+        """Find the IP address of a node.
+
+        Args:
+            node: A peer or a client.
+
+        Returns:
+            The address, or "" if the node is not connected.
+        """
+        connection = self._pool.established.get(node)
+        return "" if connection is None else connection.host
 
     def reconnect(self) -> None:
         """Close all connections, so that each node has to authenticate again."""
@@ -293,6 +310,8 @@ class Transport:
 
     def _on_client_message(self, client: NodeId, body: memoryview, meter: Meter) -> None:
         is_known = not self._is_unknown(client)
+        if not is_known:
+            self.on_unknown_client(client)
         if not (is_known or self._is_within_rate_limit()):
             return self.reject(Rejection.RATE_LIMITED)
         envelopes = self._codec.decode(body)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable
+from datetime import datetime
 from pathlib import Path
 
 from cryptography import x509
@@ -45,6 +46,20 @@ class Trust:
             raise ValueError(
                 f"the certificate of the {'CA' if self.chain else 'replica'} is missing"
             )
+
+    def expiry(self) -> datetime:
+        """Return when the first certificate of the chain expires, or a CA on which they depend.
+
+        Other CAs in the file do not count: a company's bundle often has some that have expired.
+        """
+        needed = list(self.chain)
+        for certificate in needed:  # the list grows up to the root
+            issuers = [ca for ca in self.trusted if has_signed(ca, certificate)]
+            # A CA that was renewed with the same key may be listed twice.
+            latest = max(issuers, key=lambda ca: ca.not_valid_after_utc, default=None)
+            if latest is not None and latest not in needed:
+                needed.append(latest)
+        return min(each.not_valid_after_utc for each in needed)
 
     def issuer_of(self, certificate: x509.Certificate) -> str:
         """Return the key ID of the trusted CA that has signed a certificate directly, or ""."""

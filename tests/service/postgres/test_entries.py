@@ -8,7 +8,7 @@ from msgspec import inspect
 
 from quorate.service.client.postgres.entries import FORMAT, DatabaseEntry
 
-SIZES = {1: (31, 87)}
+SIZES = {1: (35, 97)}
 """For each format, how many structs and enums an entry has, and how many fields and members."""
 
 

@@ -143,6 +143,7 @@ async def a_follower_disconnects_and_sends_no_backup(
 
 @check
 async def roots_token_stays_revoked(replica: SecuredReplica, alice: Principal) -> None:
+    await replica.write(ROOT, m.AddToken(Principal.of(token="another").token_hash, "root"))
     await replica.write(ROOT, m.RevokeToken(token_id(ROOT.token_hash)))
     successor = SecuredReplica(Path(replica.backend.config.directory))
     client = successor.send(ROOT, INFO)  # it has not heard of the token, and adopts it

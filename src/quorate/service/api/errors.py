@@ -30,6 +30,7 @@ import enum
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
+from quorate._util.escaping import escaped
 from quorate.errors import InvalidValue, QuorateError, UsageError
 
 if TYPE_CHECKING:
@@ -72,6 +73,7 @@ class Code(enum.IntEnum):
         STORE_RETIRED: The store was retired when its data moved to another one.
         WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
         QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached its quota.
+        LAST_ADMINISTRATOR: The command would leave no administrator who can log in.
     """
 
     NOT_LEADER = 1
@@ -106,6 +108,7 @@ class Code(enum.IntEnum):
     STORE_RETIRED = 30
     WRITES_LOST = 31
     QUOTA_EXCEEDED = 40
+    LAST_ADMINISTRATOR = 41
 
 
 class ServiceError(QuorateError):
@@ -377,6 +380,10 @@ _MESSAGES = {
         "that backup was restored"
     ),
     Code.PERMISSION_DENIED: "the lease belongs to another user",
+    Code.LAST_ADMINISTRATOR: (
+        "at least one administrator must keep a token that does not expire; first create another "
+        "one with `quorate token create`"
+    ),
     Code.UNKNOWN_USER: "user not found; create it with `quorate user set`",
     Code.UNKNOWN_ROLE: "role not found; create it with `quorate role set`",
     Code.AUTHENTICATION_OFF: (
@@ -396,10 +403,15 @@ _MESSAGES = {
 
 def error_for(code: Code, message: str = "") -> ServiceError:
     """Return the exception for a code. Transient causes without a class become `Unavailable`."""
-    message = message or _MESSAGES.get(code, "")
+    message = escaped(message) or _MESSAGES.get(code, "")  # a server may have sent the message
     if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS, Code.UNKNOWN_USER, Code.UNKNOWN_ROLE):
         return InvalidArgument(message, code=code)
-    if code in (Code.KEY_NOT_FOUND, Code.LEASE_EXISTS, Code.RESERVED_LEASE):
+    if code in (
+        Code.KEY_NOT_FOUND,
+        Code.LEASE_EXISTS,
+        Code.RESERVED_LEASE,
+        Code.LAST_ADMINISTRATOR,
+    ):
         return InvalidArgument(message, code=code)
     if code is Code.AUTHENTICATION_OFF:
         return Unsupported(message, code=code)

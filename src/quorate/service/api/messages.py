@@ -294,6 +294,11 @@ class Revoke(StrictStruct, frozen=True, tag=9):
     guest: bool = False
 
 
+class ForceRevoke(Revoke, frozen=True, tag=38):
+    """A Revoke whose sender is not the lease's holder, even if both are the same user. It has the
+    same effect, and is written to the audit log."""
+
+
 class TimeToLive(StrictStruct, frozen=True, tag=12):
     """Get the remaining time of a lease. Succeeds unless the lease no longer exists.
 
@@ -427,8 +432,8 @@ UserCommand = (
 
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | TimeToLive | Compact | LeaveRevisionZero | SetLimits
-    | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
+    | Grant | KeepAlive | Revoke | ForceRevoke | TimeToLive | Compact | LeaveRevisionZero
+    | SetLimits | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -820,6 +825,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         token_hash: From a PBFT client, in a second Hello, instead of `token`.
         proof: The signature of the PBFT replica or client.
         voucher: From a replica that proxies for an etcd client: that client's identity.
+        voucher_address: With `voucher`: that client's IP address, for the audit log.
         revoked: From a replica: the client's certificate is revoked. Nothing else follows.
         generation: From a replica: when its cluster was last restored from a backup; 0 if never.
     """
@@ -840,6 +846,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     voucher: ForwardedIdentity | None = None
     revoked: bool = False
     generation: int = 0
+    voucher_address: str = ""
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
@@ -1106,7 +1113,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         linked: The members to which the replica is connected.
         digest: A checksum of the keys, values and users at the slot `applied`.
         scrub: The results of the checks for corrupted files.
-        certificate_expires: When the certificate expires, as a Unix timestamp; 0 without TLS.
+        certificate_expires: When the certificate or one of its CAs expires, as a Unix timestamp;
+            0 without TLS.
         writes: The number of commands accepted from clients since startup.
         reads: The number of reads accepted since startup.
         write_latency: The times from proposing writes until they were applied.
@@ -1117,6 +1125,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
             replicas have announced, by replica and sequence number.
         epoch: With PBFT, the epoch of the replica's signed config.
         credentials: The secrets and certificates that it has loaded. Only administrators see them.
+        used_bytes: The memory that counts towards the store's quota.
+        quota_bytes: That quota; 0 from a replica that does not report it.
     """
 
     node: str
@@ -1153,6 +1163,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     checkpoints: dict[str, dict[int, str]] = {}
     epoch: int = 0
     credentials: CredentialStatus | None = None
+    used_bytes: int = 0
+    quota_bytes: int = 0
 
     @property
     def leads(self) -> bool:

@@ -145,7 +145,8 @@ class AsyncUsers:
             roles: The names of its roles. The built-in role `admin` may do anything.
 
         Raises:
-            InvalidArgument: If the name is malformed, or a role does not exist.
+            InvalidArgument: If the name is malformed, or a role does not exist. With
+                `Code.LAST_ADMINISTRATOR`, if no administrator would keep a permanent token.
         """
         user = User(as_str(name, "name"), _each(roles, "roles", as_str))
         await self._store.write(messages.SetUser(user))
@@ -222,7 +223,7 @@ class AsyncUsers:
         Raises:
             InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
         """
-        command = messages.Revoke(as_int64(id, "id"), guest=not force)
+        command = messages.ForceRevoke(as_int64(id, "id"), guest=not force)
         return (await self._store.write(command)).succeeded
 
     # Tokens.

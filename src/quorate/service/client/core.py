@@ -330,9 +330,12 @@ class ClientCore:
         self.health.note_response()
         return result.succeeded
 
-    async def revoke(self, lease_id: int, timeout: float) -> None:
-        """Revoke a lease and delete its keys. This works even after the client was closed."""
-        command = messages.Revoke(lease_id)
+    async def revoke(self, lease_id: int, timeout: float, *, forced: bool = False) -> None:
+        """Revoke a lease and delete its keys. This works even after the client was closed.
+
+        `forced` says that the lease is somebody else's, which the audit log records.
+        """
+        command = messages.ForceRevoke(lease_id) if forced else messages.Revoke(lease_id)
         if not self.closed:
             await self.write(command, timeout)
             return

@@ -105,7 +105,8 @@ class Users:
             roles: The names of its roles. The built-in role `admin` may do anything.
 
         Raises:
-            InvalidArgument: If the name is malformed, or a role does not exist.
+            InvalidArgument: If the name is malformed, or a role does not exist. With
+                `Code.LAST_ADMINISTRATOR`, if no administrator would keep a permanent token.
         """
         self._loop.call(self._async.set(name, roles=roles))
 

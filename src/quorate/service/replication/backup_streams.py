@@ -32,20 +32,25 @@ class BackupStreams:
         self._machine = machine
         self._streams: dict[Requester, Generator[SnapshotPart, None, None]] = {}
 
-    def send_next(self, requester: Requester) -> None:
+    def send_next(self, requester: Requester) -> bool:
         """Send a client the next part of its snapshot, or the first part of a new one.
+
+        Returns:
+            Whether a new snapshot has begun.
 
         Raises:
             Overloaded: If the client requests a part without reading the earlier ones.
         """
         if requester.congested:
             raise Overloaded("cannot send more of the snapshot until earlier parts are read")
-        if requester not in self._streams:
+        is_new = requester not in self._streams
+        if is_new:
             self._streams[requester] = snapshot_parts(self._machine)
         part = next(self._streams[requester])
         if not part.body:
             self.forget(requester)
         requester.send(part)
+        return is_new
 
     def forget(self, requester: Requester) -> None:
         """Drop a client's snapshot, for which the store has been keeping replaced items."""

@@ -13,6 +13,7 @@ from __future__ import annotations
 import abc
 import time
 from collections.abc import Callable
+from weakref import WeakKeyDictionary
 
 import msgspec
 
@@ -21,6 +22,7 @@ from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
 from quorate.service.config import Config
+from quorate.service.replication.audit_log import AuditLog, Origin
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.operator_events import OperatorEvents
@@ -100,8 +102,8 @@ class RequestServer(abc.ABC):
         """Cancel a watch."""
 
     @abc.abstractmethod
-    def read_snapshot(self, requester: Requester) -> None:
-        """Send the next part of a backup."""
+    def read_snapshot(self, requester: Requester) -> bool:
+        """Send the next part of a backup. Returns whether it was the first."""
 
     @abc.abstractmethod
     def forget(self, requester: Requester) -> None:
@@ -122,6 +124,9 @@ class Replicator(abc.ABC):
 
     Attributes:
         events: The recent events that are shown to operators.
+        audit: The audit log.
+        origins: The token and address of each client. A client that has disconnected stays for as
+            long as one of its writes is pending, so that it cannot evade the audit log.
         statistics: Counters and latencies for status reports and metrics.
         on_users_changed: Called when users, roles or tokens have changed, before any later change
             to the store is sent to a client.
@@ -136,6 +141,8 @@ class Replicator(abc.ABC):
         self.machine = StateMachine()
         self.memory = ClientMemory(self.machine)
         self.events = OperatorEvents()
+        self.audit = AuditLog(config.cluster, config.node)
+        self.origins: WeakKeyDictionary[Requester, Origin] = WeakKeyDictionary()
         self.statistics = Statistics()
         self._noted_leader: NodeId = ""
         self.on_users_changed: Callable[[], None] = lambda: None

@@ -17,10 +17,11 @@ from typing import Any, NamedTuple, Protocol
 import msgspec
 
 from quorate.service.api import messages
-from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.auth_tokens import hash_token, token_id
 from quorate.service.api.errors import Code, ServiceError, Unauthenticated, error_for
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.users import ROOT_USER, Identity
+from quorate.service.replication.audit_log import LoginPort, Origin
 from quorate.service.replication.replicator import Replicator, RequestServer
 from quorate.service.replication.requester import Requester
 from quorate.service.store.permissions import Permissions
@@ -54,6 +55,10 @@ class Principal(msgspec.Struct, frozen=True):
     def account(self) -> str:
         """The name under which all connections with these credentials share the event loop."""
         return self.token_hash or self.common_name
+
+    def origin(self, user: str = "") -> Origin:
+        """How the audit log names this client, which has been authenticated as `user`."""
+        return Origin(user, self.token_hash and token_id(self.token_hash), self.address)
 
     def to_forwarded(self, secret: str) -> messages.ForwardedIdentity:
         """The identity that a follower presents to the leader when it proxies for this client.
@@ -94,6 +99,15 @@ class Access(NamedTuple):
     caller: Caller
 
 
+def log_failed_login(
+    replicator: Replicator, port: LoginPort, principal: Principal, reason: str
+) -> None:
+    """Report a failed login in the replica's events, in its metrics and in the audit log."""
+    text = f"rejected a login from {principal.address or 'a client'}: {reason}"
+    replicator.events.warn(messages.EventKind.LOGIN, text)
+    replicator.audit.login_refused(port, principal.origin(), reason)
+
+
 class ClientAuthenticator:
     """Maps principals to users, and disconnects the clients whose permissions change.
 
@@ -106,7 +120,6 @@ class ClientAuthenticator:
 
     def __init__(self, replicator: Replicator, drop_requests: Callable[[Requester], None]) -> None:
         require_cryptography()  # fail at startup, and not when the first token arrives
-        self._events = replicator.events
         self._machine = replicator.machine
         self._replicator = replicator
         self._drop_requests = drop_requests
@@ -194,8 +207,7 @@ class ClientAuthenticator:
     def log_denial(self, principal: Principal, error: ServiceError) -> None:
         """Log a failed login. A known user who merely lacks a permission is not logged."""
         if isinstance(error, Unauthenticated):
-            text = f"rejected a login from {principal.address or 'a client'}: {error}"
-            self._events.warn(messages.EventKind.LOGIN, text)
+            log_failed_login(self._replicator, LoginPort.CLIENT, principal, str(error))
 
     # Open connections.
 

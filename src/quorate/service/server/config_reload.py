@@ -13,6 +13,7 @@ from quorate._util.files import read_file
 from quorate.errors import UsageError
 from quorate.runtime.transport import Transport
 from quorate.service.config import Config, load_config
+from quorate.service.replication.audit_log import AuditEvent
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.connection_limits import Connections
 
@@ -79,6 +80,14 @@ class ConfigReloader:
         self._replicator.config = replace(
             old, secret=new.secret, accepted_secrets=new.accepted_secrets, auth=auth
         )
+        if auth != old.auth or new.secrets() != old.secrets():
+            changes = {
+                "secret": new.secret != old.secret,
+                "accepted_secrets": new.accepted_secrets != old.accepted_secrets,
+                "root_token_hash": auth != old.auth,
+            }
+            changed = [setting for setting, has_changed in changes.items() if has_changed]
+            self._replicator.audit.record(AuditEvent.SECRETS_LOADED, changed=changed)
         if auth != old.auth:
             log.info("loaded a new root_token_hash")
         if new.secrets() != old.secrets():

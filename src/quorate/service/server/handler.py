@@ -18,13 +18,20 @@ from quorate.service.api import messages
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
     InvalidArgument,
+    OutcomeUnknown,
     ServiceError,
     Unauthenticated,
     Unsupported,
 )
+from quorate.service.replication.audit_log import AuditEvent, Origin
 from quorate.service.replication.replicator import Replicator, RequestServer
 from quorate.service.replication.requester import Requester, not_leader
-from quorate.service.server.auth import ClientAuthenticator, DisconnectableRequester, Principal
+from quorate.service.server.auth import (
+    Access,
+    ClientAuthenticator,
+    DisconnectableRequester,
+    Principal,
+)
 
 
 class Handler:
@@ -82,9 +89,18 @@ class Handler:
         anonymous = Principal(address=address)
         return next((each for each in found if each != anonymous), anonymous)
 
+    def identify(self, principal: Principal, client: Requester) -> None:
+        """Note a client's token and address, for the audit log."""
+        self._replicator.origins[client] = principal.origin()
+
+    def relaying(self, address: str) -> None:
+        """Note in the audit log that a client's connection is relayed to the leader."""
+        self._replicator.audit.connection_relayed(address)
+
     def connected(self, principal: Principal, client: DisconnectableRequester) -> None:
         """Register a client, so that even an idle one is disconnected when its credentials expire
         or are revoked. Invalid credentials are reported in the response to its first request."""
+        self.identify(principal, client)
         if self._auth is not None:
             with contextlib.suppress(Unauthenticated):
                 self._auth.track(client, principal, self._auth.authenticate(principal))
@@ -144,9 +160,16 @@ class Handler:
                     # serving backups to its holder for as long as the partition lasts.
                     if access is not None and not self.leads:
                         raise not_leader()
-                    server.read_snapshot(requester)
+                    if server.read_snapshot(requester):
+                        self._replicator.audit.record(
+                            AuditEvent.BACKUP_STARTED,
+                            _origin(principal, access),
+                            revision=self._replicator.machine.revision,
+                        )
                 case messages.Reconfigure():
-                    self._tasks.spawn(self._reconfigure(server, request, requester))
+                    self._tasks.spawn(
+                        self._reconfigure(server, request, requester, _origin(principal, access))
+                    )
         except ACCESS_ERRORS as error:
             self._deny(principal, request, requester, error)
         except ServiceError as error:
@@ -207,19 +230,39 @@ class Handler:
         client.send(replace(denial, code=error.code, message=str(error), leader=leader))
 
     async def _reconfigure(
-        self, server: RequestServer, request: messages.Reconfigure, requester: Requester
+        self,
+        server: RequestServer,
+        request: messages.Reconfigure,
+        requester: Requester,
+        origin: Origin,
     ) -> None:
+        audit = partial(
+            self._replicator.audit.record,
+            AuditEvent.MEMBERS_CHANGED,
+            origin,
+            action=request.action,
+            name=request.node,
+            peer=request.peer or None,
+        )
         try:
             await server.reconfigure(request)
+        except OutcomeUnknown as error:
+            audit(outcome="unknown")
+            self._reject(request, requester, error)
         except ServiceError as error:
             self._reject(request, requester, error)
         except UsageError as error:  # such as an address that cannot be parsed
             self._reject(request, requester, InvalidArgument(str(error)))
         else:
+            audit(outcome="done")
             requester.send(messages.Done())
 
     def _reject(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
         requester.send(messages.ErrorResponse.of(request, error, self.leader_address()))
+
+
+def _origin(principal: Principal, access: Access | None) -> Origin:
+    return principal.origin("" if access is None else access.caller.user)
 
 
 def _unsupported(request: messages.Request) -> Unsupported:

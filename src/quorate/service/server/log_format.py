@@ -7,7 +7,9 @@ from datetime import UTC, datetime
 
 import msgspec
 
+from quorate._util.escaping import EscapingFormatter, escaped_json
 from quorate.service.config import Log
+from quorate.service.replication import audit_log
 
 
 def configure_logging(settings: Log, node: str) -> None:
@@ -16,9 +18,13 @@ def configure_logging(settings: Log, node: str) -> None:
     handler.setFormatter(JsonFormatter(node) if settings.format == "json" else TextFormatter(node))
     logging.basicConfig(handlers=[handler])
     logging.getLogger("quorate").setLevel(settings.level.upper())
+    # Audit events are JSON already, and no log level turns them off.
+    audit_log.log.handlers = [logging.StreamHandler()]
+    audit_log.log.setLevel(logging.INFO)
+    audit_log.log.propagate = False
 
 
-class TextFormatter(logging.Formatter):
+class TextFormatter(EscapingFormatter):
     """Lines for people: time, level, replica and message."""
 
     def __init__(self, node: str) -> None:
@@ -42,13 +48,13 @@ class JsonFormatter(logging.Formatter):
             "level": record.levelname.lower(),
             "node": self._node,
             "logger": record.name,
-            "message": record.getMessage(),
+            "message": record.getMessage().encode(errors="backslashreplace").decode(),
         }
         if event := getattr(record, "event", None):
             fields["event"] = event
         if record.exc_info:
             fields["exception"] = self.formatException(record.exc_info)
-        return msgspec.json.encode(fields).decode()
+        return escaped_json(msgspec.json.encode(fields).decode())
 
 
 def _time_of(record: logging.LogRecord) -> str:

@@ -20,10 +20,11 @@ from prometheus_client.core import (
 from prometheus_client.registry import Collector
 
 from quorate._util.histogram import BOUNDS_S, Histogram
+from quorate.service import conditions
 from quorate.service.api.messages import STATUS_PREFIX, EventKind, MemberRole, Report
 from quorate.service.api.values import prefix_end
 from quorate.service.server.replica import Server
-from quorate.service.sql.status import InDoubtStatus, OutboxStatus, decode_statuses
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, decode_statuses
 
 PREFIX = "quorate_"
 
@@ -54,7 +55,9 @@ class ReplicaCollector(Collector):
         yield from self._store(report)
         yield from self._disk(report)
         yield from self._network(report)
-        yield from self._transactions()
+        statuses = self._statuses()
+        yield from self._transactions(statuses)
+        yield _conditions(report, statuses)
         yield from self._etcd()
 
     def _membership(self, report: Report) -> Iterator[Metric]:
@@ -217,10 +220,12 @@ class ReplicaCollector(Collector):
                 calls.add_metric([method.name.lower(), status.name.lower()], count)
         yield calls
 
-    def _transactions(self) -> Iterator[Metric]:
-        """Totals over the clients' status records. Labels per record would reveal keys."""
+    def _statuses(self) -> list[Status]:
         items = self._backend.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
-        statuses = decode_statuses((key, value) for key, (value, *_) in items)
+        return decode_statuses((key, value) for key, (value, *_) in items)
+
+    def _transactions(self, statuses: Sequence[Status]) -> Iterator[Metric]:
+        """Totals over the clients' status records. Labels per record would reveal keys."""
         databases = [status for status in statuses if isinstance(status, InDoubtStatus)]
         outboxes = [status for status in statuses if isinstance(status, OutboxStatus)]
         yield _gauge(
@@ -248,6 +253,16 @@ class ReplicaCollector(Collector):
             "Messages that their relay no longer retries.",
             sum(outbox.dead for outbox in outboxes),
         )
+
+
+def _conditions(report: Report, statuses: Sequence[Status]) -> Metric:
+    family = GaugeMetricFamily(
+        PREFIX + "condition", "Whether a condition needs attention.", labels=["condition"]
+    )
+    # Only the leader judges the records, because a replica that is cut off has old ones.
+    for name, holds in conditions.evaluate(report, statuses if report.leads else ()).items():
+        family.add_metric([name], holds)
+    return family
 
 
 def _greatest_age_s(statuses: Sequence[InDoubtStatus | OutboxStatus]) -> float:

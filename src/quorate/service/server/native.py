@@ -247,6 +247,7 @@ class NativeConnection(asyncio.Protocol):
         elif hello.relay:
             if not self._is_relayed and (leader := self._handler.leader_address()):
                 self._is_relayed = True
+                self._handler.relaying(self.host)
                 self._connections.start_relay(self, partial(self.relay, client_address(leader)))
             else:
                 self.close()  # the client will retry
@@ -259,7 +260,7 @@ class NativeConnection(asyncio.Protocol):
         if not self._handler.has_users:  # hashing a token would need an optional dependency
             self._principal = Principal(address=self.host)
         elif self._keys is None and hello.voucher is not None:
-            self._principal = self._forwarded(hello.voucher)
+            self._principal = self._forwarded(hello.voucher, hello.voucher_address)
             self._connections.mark_forwarded(self)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)
@@ -272,14 +273,18 @@ class NativeConnection(asyncio.Protocol):
         self._handler.connected(self._principal, self)
         return self._principal
 
-    def _forwarded(self, identity: messages.ForwardedIdentity) -> Principal:
+    def _forwarded(self, identity: messages.ForwardedIdentity, address: str) -> Principal:
         """The client on whose behalf a replica connects; anonymous unless it is a replica."""
         # The proof in the identity shows only that the sender knows the cluster's secret, which is
         # in each replica's configuration file. If such a file leaked, for example through a
         # repository of configurations, its reader could connect here and claim to act for root.
         # So with TLS the sender also needs a replica's certificate, as on the peer port.
         if self._tls is None or (self._transport and self._tls.is_replica(self._transport)):
-            return self._handler.forwarded(identity, self.host)
+            principal = self._handler.forwarded(identity, self.host)
+            # Believe the address only with a valid proof, or a failed login could name any host.
+            if address and principal.account:
+                return msgspec.structs.replace(principal, address=address)
+            return principal
         return Principal(address=self.host)
 
     def _reject(self, error: ServiceError) -> None:

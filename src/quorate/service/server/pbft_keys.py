@@ -13,6 +13,7 @@ from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.credentials import Keyring
 from quorate.service.config import Config, Members, load_members, save_config
+from quorate.service.replication.audit_log import AuditEvent, AuditLog
 from quorate.service.replication.operator_events import OperatorEvents
 
 log = logging.getLogger(__name__)
@@ -31,6 +32,7 @@ class ReplicaKeys:
         config: The configuration of this replica.
         node: This replica's node, on whose connections signed configs arrive.
         events: Records key changes.
+        audit: Records them, too.
         on_replaced: Called with an error once this replica's own key has been replaced.
     """
 
@@ -39,12 +41,14 @@ class ReplicaKeys:
         config: Config,
         node: Node,
         events: OperatorEvents,
+        audit: AuditLog,
         on_replaced: Callable[[UsageError], None],
     ) -> None:
         self._config = config
         self._node = node
         self._public_keys = config.keys()
         self._events = events
+        self._audit = audit
         self._on_replaced = on_replaced
         self._file = Path(config.directory) / SIGNED_CONFIG_FILE
         self._keyring = Keyring(config.public(), node.transport, self._on_new_config)
@@ -75,6 +79,10 @@ class ReplicaKeys:
         self._events.record(messages.EventKind.MEMBERS, f"using the keys of epoch {latest.epoch}")
         former = self._public_keys
         self._public_keys = latest.keys()
+        replaced = sorted(
+            node for node, key in self._public_keys.items() if key != former.get(node)
+        )
+        self._audit.record(AuditEvent.KEYS_REPLACED, epoch=latest.epoch, replicas=replaced)
         for node, key in self._public_keys.items():
             if key != former.get(node) and node != self._config.node:
                 self._node.submit(self._config.node, Rekeyed(node))

@@ -8,6 +8,7 @@ import logging
 import os
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -26,10 +27,12 @@ from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config
 from quorate.service.etcd import require_extra
+from quorate.service.replication.audit_log import AuditEvent, LoginPort
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server import data_directory
+from quorate.service.server.auth import Principal, log_failed_login
 from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
@@ -131,7 +134,9 @@ class Server:
         if config.protocol == "pbft":
             from quorate.service.server import pbft_keys
 
-            self.keys = pbft_keys.ReplicaKeys(config, self.node, self.backend.events, on_stop)
+            self.keys = pbft_keys.ReplicaKeys(
+                config, self.node, self.backend.events, self.backend.audit, on_stop
+            )
         self.handler = Handler(self.backend, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - clients),
@@ -139,7 +144,30 @@ class Server:
             self.backend.events,
             self.node.transport.scheduler,
         )
+        self.node.transport.on_failed_handshake = partial(self._log_failed_login, LoginPort.PEER)
+        self._audited_certificates: tuple[messages.CredentialStatus, float] | None = None
+        if self.tls is not None:
+            self.tls.on_rejected = self._log_failed_login
+            self.tls.on_reloaded = self._audit_certificates
         self.etcd = None if config.etcd is None else self._etcd_listener()
+
+    def _log_failed_login(self, port: LoginPort, address: str, reason: str) -> None:
+        log_failed_login(self.backend, port, Principal(address=address), reason)
+
+    def _audit_certificates(self) -> None:
+        """Write the active certificates at the start, because they may have been replaced while
+        the replica was down, and whenever they change."""
+        assert self.tls is not None
+        status = self.tls.status()
+        if (status, self.tls.expires) != self._audited_certificates:
+            self._audited_certificates = status, self.tls.expires
+            self.backend.audit.record(
+                AuditEvent.CERTIFICATES_LOADED,
+                certificate=status.certificate,
+                expires=self.tls.expires,
+                authorities=status.authorities,
+                revoked=status.revoked,
+            )
 
     def _etcd_listener(self) -> EtcdListener:
         require_extra()
@@ -177,6 +205,7 @@ class Server:
             await self.node.stop()
             raise
         if self.tls is not None:
+            self._audit_certificates()
             self._reloading.append(asyncio.create_task(self.tls.keep_reloading()))
         if self._file is not None:
             reloader = ConfigReloader(
@@ -215,6 +244,7 @@ class Server:
         await self.handler.stop()
         await self.backend.stop()
         await self.node.stop()
+        self.backend.audit.flush()
 
     def report(self, for_admin: bool = False) -> messages.Report:
         """The replica's status report. Failed logins are included only for administrators."""
@@ -252,6 +282,8 @@ class Server:
             scrub=self.backend.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
             credentials=self._credentials() if for_admin else None,
+            used_bytes=machine.used_bytes,
+            quota_bytes=machine.quota_bytes,
             writes=statistics.writes,
             reads=statistics.reads,
             write_latency=_latency(statistics.write_latency),

@@ -20,6 +20,7 @@ from quorate._util.files import check_links, read_file
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.config import Tls
+from quorate.service.replication.audit_log import LoginPort
 from quorate.service.trust import CERTIFICATE_ERRORS, Trust, key_id, to_der
 
 log = logging.getLogger(__name__)
@@ -35,6 +36,10 @@ class _Peer(NamedTuple):
     issuers: frozenset[str]
 
 
+class _NotAReplica(ssl.SSLError):
+    """A peer has presented the certificate of a user."""
+
+
 class _Contexts:
     """The SSL contexts for one version of the files. Raises ValueError or OSError if unusable."""
 
@@ -48,7 +53,7 @@ class _Contexts:
         self.for_peers = self._context(files, ssl.CERT_REQUIRED, server_side=True)
         self.to_peers = self._context(files, ssl.CERT_REQUIRED, server_side=False)
         self._test_handshake(host)
-        self.expires = min(each.not_valid_after_utc for each in self.trust.chain)
+        self.expires = self.trust.expiry()
 
     def _context(self, files: Tls, mode: ssl.VerifyMode, *, server_side: bool) -> ssl.SSLContext:
         context = tls.new_context(server_side=server_side)
@@ -86,11 +91,18 @@ class ReplicaTls:
         clients_use_peer_port: Whether clients, which have no certificates, also connect to the peer
             port, as under PBFT. All nodes then authenticate with their own keys instead.
 
+    Attributes:
+        on_reloaded: Called when other certificates or revocations have become active.
+        on_rejected: Called with the port, the address and the reason when a caller's certificate is
+            rejected.
+
     Raises:
         UsageError: If the files are unusable.
     """
 
     def __init__(self, files: Tls, host: str, *, clients_use_peer_port: bool = False) -> None:
+        self.on_reloaded: Callable[[], None] = lambda: None
+        self.on_rejected: Callable[[LoginPort, str, str], None] = lambda *_: None
         self._files = files
         self._clients_use_peer_port = clients_use_peer_port
         self._host = host
@@ -140,6 +152,7 @@ class ReplicaTls:
             protocol,
             self._contexts.for_clients,
             None,
+            LoginPort.CLIENT,
             on_error=on_error,
             on_secured=lambda _: on_secured(),
             plaintext_reply=messages.encode(messages.Hello(tls_cas=offered)),
@@ -154,6 +167,7 @@ class ReplicaTls:
             protocol,
             self._contexts.for_http,
             None,
+            LoginPort.ETCD,
             on_error=lambda error: warn(f"TLS error on a client connection: {tls.describe(error)}"),
             plaintext_reply=b"HTTP/1.0 400 Bad Request\r\n\r\nThis port needs https.\n",
         )
@@ -169,6 +183,7 @@ class ReplicaTls:
             protocol,
             contexts.to_peers if dialled else for_callers,
             dialled,
+            LoginPort.PEER,
             on_error=lambda error: reject(
                 f"a link to {dialled or 'a peer'}: {tls.describe(error)}"
             ),
@@ -180,6 +195,8 @@ class ReplicaTls:
         protocol: asyncio.Protocol,
         context: ssl.SSLContext,
         hostname: str | None,
+        port: LoginPort,
+        on_error: Callable[[ssl.SSLError], object],
         on_secured: Callable[[ssl.SSLObject], object] = lambda _: None,
         **options: Any,
     ) -> tls.TlsLayer:
@@ -196,7 +213,18 @@ class ReplicaTls:
                 self._peers[layer] = peer
             on_secured(link)
 
-        layer = tls.TlsLayer(protocol, context, hostname, on_secured=check, **options)
+        def fail(error: ssl.SSLError) -> None:
+            is_rejection = isinstance(
+                error, ssl.SSLCertVerificationError | tls.RevokedError | _NotAReplica
+            )
+            if is_rejection and hostname is None:
+                caller = layer.get_extra_info("peername")
+                self.on_rejected(port, caller[0] if caller else "", tls.describe(error))
+            on_error(error)
+
+        layer = tls.TlsLayer(
+            protocol, context, hostname, on_error=fail, on_secured=check, **options
+        )
         return layer
 
     def _accepts(self, peer: _Peer) -> bool:
@@ -211,6 +239,7 @@ class ReplicaTls:
             self._content = []  # a CA may be among them, so the contexts are outdated
             self._reload()
             self._close_rejected()  # even if the files are unusable
+            self.on_reloaded()
 
     def is_replica(self, transport: asyncio.BaseTransport) -> bool:
         """Whether the other end of a client connection has presented a replica's certificate."""
@@ -241,6 +270,7 @@ class ReplicaTls:
             self._logged = ""
             log.info("loaded a new certificate, valid until %s", self._contexts.expires.date())
             self._close_rejected()
+            self.on_reloaded()
 
     def _close_rejected(self) -> None:
         for layer, peer in list(self._peers.items()):
@@ -285,4 +315,4 @@ def _require_server_certificate(link: ssl.SSLObject) -> None:
         usages = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
         if ExtendedKeyUsageOID.SERVER_AUTH in usages:
             return
-    raise ssl.SSLError("the peer's certificate is not a replica certificate (no serverAuth usage)")
+    raise _NotAReplica("the peer's certificate is not a replica certificate (no serverAuth usage)")

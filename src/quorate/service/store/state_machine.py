@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from itertools import chain, zip_longest
 from typing import Any, get_args
 
@@ -23,6 +24,13 @@ from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor, etcd_queues, quotas, usage
+from quorate.service.store.audited_changes import (
+    LOCK_PREFIX,
+    AuditedChange,
+    LeaseRevoked,
+    LockKeyRemoved,
+    OnChange,
+)
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -161,6 +169,8 @@ class StateMachine:
         self._user_quota: int | None = None  # of `user`
         self._removed_users: list[str] = []  # by the batch that is being applied
         self._caller: Caller | None = None  # of the batch that is being applied
+        self._released_key = b""  # by the Dequeue that is being applied
+        self._on_change: OnChange | None = None  # of the batch that is being applied
         self._budget = WorkLimit()  # of the entry that is being applied
 
     @property
@@ -219,8 +229,13 @@ class StateMachine:
         own_bytes = sessions.memory_bytes if is_anonymous else sessions.memory_by_owner[self.user]
         return own_bytes <= SESSION_RESERVE_BYTES or self.check_room(reserved=False) is None
 
-    def apply(self, entry: Entry) -> list[list[Result] | RequestFailed]:
-        """Apply a log entry. Returns, for each batch, its results or the error that rejected it."""
+    def apply(
+        self, entry: Entry, on_change: Callable[[int, str, AuditedChange], None] | None = None
+    ) -> list[list[Result] | RequestFailed]:
+        """Apply a log entry. Returns, for each batch, its results or the error that rejected it.
+
+        `on_change` is an `OnChange` that first gets the index of the batch.
+        """
         self.store_id = self.store_id or entry.origin
         # An entry's time counts only if its leader had applied all earlier entries. Suppose that n1
         # has applied slot 7, and proposes time 20 s for slot 9 before it is deposed. n2, whose
@@ -251,7 +266,8 @@ class StateMachine:
         outcomes: list[list[Result] | RequestFailed] = []
         for batch, caller in zip_longest(entry.batches, entry.callers):
             try:
-                outcomes.append(self.write(batch, budget=budget, caller=caller))
+                report = None if on_change is None else partial(on_change, len(outcomes))
+                outcomes.append(self.write(batch, budget=budget, caller=caller, on_change=report))
             except RequestFailed as error:
                 outcomes.append(error)
         return outcomes
@@ -311,6 +327,7 @@ class StateMachine:
         owner: str = "",
         budget: WorkLimit | None = None,
         caller: Caller | None = None,
+        on_change: OnChange | None = None,
     ) -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
 
@@ -319,12 +336,14 @@ class StateMachine:
             owner: The client to which the session must belong.
             budget: The work limit, shared by all batches that are applied in one go.
             caller: The authenticated user who sent the batch, if any. Overrides `owner`.
+            on_change: Is told of the changes that belong in the audit log.
 
         Raises:
             RequestFailed: If the session is unknown, belongs to someone else, or cannot be opened;
                 or if the user has lost a permission or token since the batch was authorized.
         """
         self._caller = caller
+        self._on_change = on_change
         self.user = "" if caller is None else caller.user
         if caller is not None:
             # The leader checks permissions before it proposes a write. If a revocation of Alice's
@@ -467,6 +486,17 @@ class StateMachine:
             return Code.STORE_RETIRED
         return _EXECUTORS[type(command)](self, command)
 
+    def _report(self, change: AuditedChange) -> None:
+        if self._on_change is not None:
+            self._on_change(self.user, change)
+
+    def note_detached(self, key: bytes, lease: int) -> None:
+        """Report that a command takes a key from its lease, if that breaks a lock."""
+        # A holder releases a lock by revoking its lease or, as an etcd client, with Dequeue.
+        owner = self.leases[lease].owner
+        if key.startswith(LOCK_PREFIX) and (key, owner) != (self._released_key, self.user):
+            self._report(LockKeyRemoved(key, owner))
+
     def _result(self, succeeded: bool = True, *, lease: int = 0) -> Result:
         return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease)
 
@@ -512,7 +542,10 @@ class StateMachine:
         return result
 
     def _dequeue(self, command: messages.Dequeue) -> Result:
-        return etcd_queues.dequeue(self, command, TxnExecution(self).run)
+        self._released_key = command.key
+        result = etcd_queues.dequeue(self, command, TxnExecution(self).run)
+        self._released_key = b""
+        return result
 
     def _proclaim(self, command: messages.Proclaim) -> Result:
         return etcd_queues.proclaim(self, command, TxnExecution(self).run)
@@ -582,11 +615,16 @@ class StateMachine:
             return code
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED
+        owner = self.leases[command.lease].owner
+        if type(command) is messages.ForceRevoke or owner != self.user:
+            lock_keys = [it for it in self.leases.keys(command.lease) if it.startswith(LOCK_PREFIX)]
+            self._report(LeaseRevoked(command.lease, owner, lock_keys))
         self._end_lease(command.lease, self._budget)
         return self._result()
 
     def _raise_tokens(self, command: messages.RaiseTokens) -> Result:
         self._set_store_id(store_ids.id_above(self.store_id, command.above))
+        self._report(command)
         return self._result()
 
     def _compact(self, command: messages.Compact) -> Result:
@@ -614,6 +652,7 @@ class StateMachine:
         if command.history_bytes is not None:
             history.bytes_max = command.history_bytes
         history.trim()
+        self._report(command)
         return self._result()
 
     def _change_users(self, command: messages.UserCommand) -> Result:
@@ -621,9 +660,16 @@ class StateMachine:
         # today, which would start to work on the day that the operator enables authentication.
         if self._caller is None:
             return Code.AUTHENTICATION_OFF
+        # This is checked here and not at the leader, because two administrators may remove each
+        # other at the same time. Logs from before the quotas had no such rule, and a change that
+        # was acknowledged then must be replayed as it was.
+        if self.is_metered and self.users.would_lock_out(command):
+            return Code.LAST_ADMINISTRATOR
         outcome = self.users.apply(command)
         if isinstance(outcome, Code):
             return outcome
+        if outcome:
+            self._report(command)
         match command:
             case messages.SetQuota(role, quota_bytes) if quota_bytes is not None:
                 self.role_quotas[role] = quota_bytes
@@ -719,6 +765,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.KeepAlive: StateMachine._keep_alive,
     messages.TimeToLive: StateMachine._time_to_live,
     messages.Revoke: StateMachine._revoke,
+    messages.ForceRevoke: StateMachine._revoke,
     messages.Compact: StateMachine._compact,
     messages.LeaveRevisionZero: StateMachine._leave_revision_zero,
     messages.SetLimits: StateMachine._set_limits,

@@ -62,6 +62,9 @@ class Machine(Protocol):
     def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
         """Why the user may not use a live lease, or None if that is allowed."""
 
+    def note_detached(self, key: bytes, lease: int) -> None:
+        """Note that a key is taken from its lease."""
+
     def check_room(self, *, reserved: bool) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
 
@@ -219,6 +222,8 @@ class TxnExecution:
             lease = kept[LEASE] if put.keep_lease else lease
         old = self._keyspace.put(key, value, lease)
         if old is not None and old[LEASE]:
+            if old[LEASE] != lease:
+                self._machine.note_detached(key, old[LEASE])
             self._leases.detach(key, old[LEASE])
         if lease:
             self._leases.attach(key, lease)
@@ -231,6 +236,7 @@ class TxnExecution:
         removed = [(key, self._keyspace.delete(key)) for key in keys]
         for key, old in removed:
             if old[LEASE]:
+                self._machine.note_detached(key, old[LEASE])
                 self._leases.detach(key, old[LEASE])
                 self._leave_queue(Item(key, *old))
         previous = self._fitting(removed) if delete.previous else ()

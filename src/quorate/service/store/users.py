@@ -98,6 +98,32 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         """Whether a user exists and has the admin role."""
         return name in self.users and ADMIN_ROLE in self.users[name].roles
 
+    def would_lock_out(self, command: messages.UserCommand) -> bool:
+        """Whether a command would remove the last administrator, or the last token of one."""
+        admins = {user.name for user in self._users_with(ADMIN_ROLE)}
+        remaining = set(admins)
+        revoked = None
+        match command:
+            case messages.SetUser(user) if ADMIN_ROLE not in user.roles:
+                remaining.discard(user.name)
+            case messages.RemoveUser(name):
+                remaining.discard(name)
+            case messages.RemoveRole(name) if name == ADMIN_ROLE:  # takes it from all users
+                remaining.clear()
+            case messages.RevokeToken(id):
+                revoked = id
+            case _:
+                return False
+        if admins and not remaining:
+            return True
+        before = [token for token in self.tokens.values() if token.user in admins]
+        after = [token for token in before if token.user in remaining and token.id != revoked]
+        # A token that expires cannot stand in for one that does not. If root could create a token
+        # for an hour and then revoke its permanent one, it would be locked out an hour later.
+        if any(token.expires is None for token in before):
+            return all(token.expires is not None for token in after)
+        return bool(before) and not after
+
     def identity(self, name: str) -> Identity:
         """The permissions of a user. An unknown user has none."""
         user = self.users.get(name, User(name))

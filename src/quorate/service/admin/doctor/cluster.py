@@ -6,22 +6,18 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from statistics import median_low
 
-from quorate._util.sizes import format_size
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, ReplicaRole, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
+from quorate.service.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
 
 CLOCK_SKEW_MAX_S = 1.0
 """The largest clock skew that is not reported. Schedules and logs compare times across hosts."""
-DISK_FREE_MIN = 256 << 20
-CLIENTS_MIN = 900
 SALVAGE_ADVICE = (
     "if the disks are permanently lost, save the remaining data: see --survivor in "
     "`quorate backup --help`"
 )
-CERTIFICATE_DAYS_MIN = 30
-CERTIFICATE_ADVICE = "run `quorate cert renew`, and copy each new file to its host"
 TLS_ADVICE = f"check the connection string; if a certificate has expired, {CERTIFICATE_ADVICE}"
 MISSING_ADVICE = (
     "start the replica with `quorate serve`; if it is running, read its log and check for a "
@@ -81,23 +77,19 @@ def diagnose(
     yield from _divergence(reports, reports_in(earlier))
     yield from _differences(reports)
     yield from _clocks([each for each in statuses if each.report])
-    for report in reports:
-        yield from diagnose_replica(report)
+    yield from diagnose_each_replica(reports)
 
 
-def diagnose_replica(report: Report) -> Iterator[Finding]:
+def _diagnose_replica(report: Report) -> Iterator[Finding]:
     """Yield the problems that one replica's report shows on its own."""
-    yield from _damage(report)
-    yield from _resources(report)
-    yield from _certificate(report)
+    for condition in REPLICA_CONDITIONS:
+        for problem in condition.problems(report):
+            yield Finding(FindingCode(condition.name), problem, condition.advice)
 
 
-def _certificate(report: Report) -> Iterator[Finding]:
-    days = (report.certificate_expires - report.clock) / 86_400
-    if report.certificate_expires and days < CERTIFICATE_DAYS_MIN:
-        when = "has expired" if days < 0 else f"expires in less than {int(days) + 1} days"
-        problem = f"the certificate of {report.node} {when}"
-        yield Finding(FindingCode.CERTIFICATE_EXPIRY, problem, CERTIFICATE_ADVICE)
+def diagnose_each_replica(reports: Sequence[Report]) -> Iterator[Finding]:
+    """Yield the problems of all reports. One that they share, such as a full store, comes once."""
+    yield from dict.fromkeys(found for report in reports for found in _diagnose_replica(report))
 
 
 def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
@@ -249,22 +241,6 @@ def _divergence(reports: Sequence[Report], earlier: Sequence[Report]) -> Iterato
                     )
 
 
-def _damage(report: Report) -> Iterator[Finding]:
-    for file in report.scrub.damaged:
-        yield Finding(
-            FindingCode.DAMAGED_FILE,
-            f"the file {file} of {report.node} is damaged, so the replica could not restart",
-            "keep the replica running, so that it rewrites the file from memory. If this persists, "
-            "free space on its disk and read its log",
-        )
-    for file in report.scrub.repaired:
-        yield Finding(
-            FindingCode.REPAIRED_FILE,
-            f"the file {file} of {report.node} was damaged, and has been rewritten from memory",
-            "no data was lost, but check the disk. This is reported for an hour",
-        )
-
-
 def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
     """Report replicas of different clusters, states or versions."""
     clusters = _nodes_by_value([(report.cluster, report.node) for report in reports])
@@ -303,21 +279,6 @@ def _clocks(statuses: Sequence[ReplicaStatus]) -> Iterator[Finding]:
             f"the clock of {fast.report.node} is {apart_s:.1f} s ahead of that of "
             f"{slow.report.node}",
             f"run an NTP client (chrony, systemd-timesyncd) on each host: {why}",
-        )
-
-
-def _resources(report: Report) -> Iterator[Finding]:
-    if report.disk_free < DISK_FREE_MIN:
-        yield Finding(
-            FindingCode.LOW_DISK_SPACE,
-            f"the disk of {report.node} has only {format_size(report.disk_free)} free",
-            "free some space; otherwise large writes will be rejected",
-        )
-    if report.clients_max < CLIENTS_MIN or report.clients > 0.9 * report.clients_max:
-        yield Finding(
-            FindingCode.CONNECTION_LIMIT,
-            f"{report.node} can serve only {report.clients_max} clients, and has {report.clients}",
-            "raise its open-file limit: ulimit -n 65536, or LimitNOFILE=65536 in its unit file",
         )
 
 

@@ -39,6 +39,8 @@ class FindingCode(enum.StrEnum):
     DAMAGED_FILE = enum.auto()
     REPAIRED_FILE = enum.auto()
     LOW_DISK_SPACE = enum.auto()
+    STORE_FULL = enum.auto()
+    STORE_NEARLY_FULL = enum.auto()
     CONNECTION_LIMIT = enum.auto()
     CERTIFICATE_EXPIRY = enum.auto()
     # Problems of a PBFT cluster.
@@ -56,7 +58,6 @@ class FindingCode(enum.StrEnum):
     NO_NOTIFICATIONS = enum.auto()
     NO_TIMELINE = enum.auto()
     RECENT_FAILOVER = enum.auto()
-    STORE_NEARLY_FULL = enum.auto()
     COMPACTION_BEHIND = enum.auto()
     # Problems of jobs and databases.
     JOBS_UNAVAILABLE = enum.auto()
@@ -64,6 +65,9 @@ class FindingCode(enum.StrEnum):
     JOB_WITHOUT_WORKER = enum.auto()
     JOB_FAILING = enum.auto()
     JOB_NAME_CLASH = enum.auto()
+    TRANSACTION_IN_DOUBT = enum.auto()
+    OUTBOX_LATE = enum.auto()
+    OUTBOX_DEAD_MESSAGES = enum.auto()
     UNSUITABLE_DATABASE = enum.auto()
 
 

@@ -1,4 +1,4 @@
-"""Finds the jobs that keep failing, hang, have no worker, or are defined by two programs."""
+"""Finds the problems of background work: of jobs, outboxes and transactions in doubt."""
 
 from __future__ import annotations
 
@@ -6,23 +6,35 @@ from collections.abc import Iterable, Iterator
 
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import RequestFailed
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
 from quorate.service.client.jobs.status import JobStatus, RunOutcome, job_argument
+from quorate.service.conditions import STATUS_CONDITIONS
 from quorate.service.location import Where
+from quorate.service.sql.status import Status, read_statuses
 
 FAILURES_MIN = 2
 """The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
 async def examine_jobs(where: Where, namespace: str | None = None) -> list[Finding]:
-    """Return the problems of the jobs in a store, or in one of its namespaces."""
+    """Return the problems of the background work in a store, or in one of its namespaces."""
     try:
         async with AsyncClient(where, namespace=namespace) as client:
-            return list(diagnose_jobs(await client.jobs.list(), client.namespace))
+            jobs = await client.jobs.list()
+            statuses = await read_statuses(store_of(client))
+            return [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
     except RequestFailed as error:
         problem = f"the jobs could not be checked: {error}"
         return [Finding(FindingCode.JOBS_UNAVAILABLE, problem, "run `quorate jobs`")]
+
+
+def diagnose_statuses(statuses: Iterable[Status]) -> Iterator[Finding]:
+    """Yield the problems that outbox relays and the recovery of transactions have reported."""
+    for status in statuses:
+        for condition in STATUS_CONDITIONS:
+            for problem in condition.problems(status):
+                yield Finding(FindingCode(condition.name), problem, condition.advice)
 
 
 def diagnose_jobs(jobs: Iterable[JobStatus], namespace: str = "") -> Iterator[Finding]:

@@ -16,7 +16,7 @@ from typing import TypeVar
 from quorate.service.admin.doctor.cluster import (
     MISSING_ADVICE,
     TLS_ADVICE,
-    diagnose_replica,
+    diagnose_each_replica,
     diagnose_versions,
 )
 from quorate.service.admin.doctor.findings import Finding, FindingCode
@@ -62,7 +62,7 @@ def diagnose_byzantine(
         if report.warning:
             advice = "read that replica's log; no other replica has confirmed this warning"
             yield Finding(FindingCode.REPLICA_WARNING, report.warning, advice)
-        yield from diagnose_replica(report)
+    yield from diagnose_each_replica(reports)
 
 
 def _recover(node: str) -> str:

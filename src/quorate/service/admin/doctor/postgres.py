@@ -27,11 +27,11 @@ from quorate.service.client.postgres.notifications import POLL_MAX_S
 from quorate.service.client.postgres.snapshots import SNAPSHOT_BYTES, SNAPSHOT_SLOTS
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Head, StoreMissing
+from quorate.service.conditions import QUOTA_SHARE_MAX
 from quorate.service.postgres_url import PostgresUrl
 
 RECENT_S = 3600
 """How long a failover is reported."""
-QUOTA_SHARE_MAX = 0.8
 SNAPSHOTS_MISSED_MAX = 3
 TABLE_BYTES_MAX = 256 << 20
 """Tables below this size are not reported, however much of them is dead rows."""

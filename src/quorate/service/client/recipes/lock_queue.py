@@ -25,7 +25,7 @@ from urllib.parse import unquote
 import msgspec
 
 from quorate._util import clock
-from quorate._util.decoding import decode_json
+from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.results import RangeResult
@@ -53,7 +53,7 @@ class Holder(msgspec.Struct, frozen=True):
 
     host: str
     pid: int
-    since: float
+    since: Timestamp
     permits: int = 1
 
     def __str__(self) -> str:
@@ -311,7 +311,9 @@ def holder_in(value: bytes) -> Holder:
         holder: Holder = decode_json(value, Holder)
     except BadMessage:
         return Holder("unknown", 0, 0.0)
-    return holder
+    # With `permits` below 1, the first in the queue would be listed as waiting while it blocks all
+    # others. With more than a request can hold, the lock could not be broken.
+    return msgspec.structs.replace(holder, permits=min(max(holder.permits, 1), 2**31 - 1))
 
 
 async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEntry]:
@@ -319,13 +321,14 @@ async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEnt
     snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
-    ahead = Counter[str]()
+    ahead = Counter[bytes]()  # by queue, because two spellings of a key can give the same name
     for item in sorted(items, key=lambda item: item.create_revision):
         name = unquote(item.key.decode(errors="replace").removeprefix(NAMESPACE).rpartition("/")[0])
         holder = holder_in(item.value)
         token = fencing_token(snapshot.store_id, item.create_revision)
-        entries.append(QueueEntry(name, token, holder, holds=ahead[name] < holder.permits))
-        ahead[name] += 1
+        queue = item.key.rpartition(b"/")[0]
+        entries.append(QueueEntry(name, token, holder, holds=ahead[queue] < holder.permits))
+        ahead[queue] += 1
     return sorted(entries, key=lambda entry: entry.lock)
 
 
@@ -347,5 +350,5 @@ async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> 
     # Revoke by lease id, and not "whoever is first". The request may be delayed or retried, and if
     # the holder released the lock in the meantime, it would otherwise evict the next holder.
     for holder in holders:
-        await store.revoke(holder.lease, store.timeout if timeout is None else timeout)
+        await store.revoke(holder.lease, store.timeout if timeout is None else timeout, forced=True)
     return bool(holders)

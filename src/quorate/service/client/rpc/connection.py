@@ -81,12 +81,14 @@ class ReplicaConnection(asyncio.Protocol):
         credentials: Credentials = NO_CREDENTIALS,
         address: Address = ("", 0),
         identity: messages.ForwardedIdentity | None = None,
+        identity_address: str = "",
     ) -> None:
         self.tls_error: TlsError | None = None
         self.members: Members | None = None
         self._credentials = credentials
         self._address = address
         self._identity = identity
+        self._identity_address = identity_address
         self._receiver = receiver
         self._frames = messages.FrameReader(RESPONSE_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
@@ -112,7 +114,11 @@ class ReplicaConnection(asyncio.Protocol):
         # Never send the token to a PBFT replica: a faulty one could use it to act as this user
         # towards the others. `authenticate` proves possession of the token instead.
         token = "" if credentials.operator else credentials.token
-        self.write(messages.Hello(token=token, voucher=self._identity))
+        self.write(
+            messages.Hello(
+                token=token, voucher=self._identity, voucher_address=self._identity_address
+            )
+        )
 
     def authenticate(self) -> None:
         """Verify a PBFT replica's Hello, and log in. Raises TlsError."""

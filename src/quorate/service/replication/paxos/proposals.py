@@ -207,6 +207,11 @@ class Proposals:
         """Whether this process proposed the entry since it started."""
         return entry.origin == self._origin
 
+    def requester_of(self, entry: Entry, batch: int) -> Requester | None:
+        """The client that is waiting for a batch of an entry, if there is one at this replica."""
+        is_awaited = self.is_own(entry) and entry.number == self._number and self._proposed
+        return self._proposed[batch].requester if is_awaited else None
+
     def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
         """Send the outcomes of an applied entry to the clients that are waiting for it."""
         # Recognize our entry by its origin and number, never by its slot. Another leader may have

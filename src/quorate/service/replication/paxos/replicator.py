@@ -7,6 +7,7 @@ import logging
 import secrets
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +20,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull, error_for
 from quorate.service.api.messages import MemberRole, ReplicaRole
 from quorate.service.config import Config
+from quorate.service.replication.audit_log import Origin
 from quorate.service.replication.backup_streams import BackupStreams
 from quorate.service.replication.client_memory import Charges, memory_of
 from quorate.service.replication.disk_space import DiskQuota
@@ -37,7 +39,8 @@ from quorate.service.replication.replicator import ProtocolStatus, Replicator, R
 from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.watchers import Watchers
-from quorate.service.store.log_entry import decode_entry
+from quorate.service.store.audited_changes import AuditedChange
+from quorate.service.store.log_entry import Entry, decode_entry
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -288,8 +291,8 @@ class PaxosReplicator(Replicator, RequestServer):
         self._reads.cancel_watch(requester, id)
         self._read_charges.refund(requester, (messages.Watch, id))
 
-    def read_snapshot(self, requester: Requester) -> None:
-        self._streams.send_next(requester)
+    def read_snapshot(self, requester: Requester) -> bool:
+        return self._streams.send_next(requester)
 
     def forget(self, requester: Requester) -> None:
         self._streams.forget(requester)
@@ -419,7 +422,7 @@ class PaxosReplicator(Replicator, RequestServer):
             users_version = machine.users.version
             if not machine.store_id and self._proposals.is_own(entry):  # and not on each replay
                 log.info("created a new, empty store for the cluster %s", self.config.cluster)
-            outcomes = machine.apply(entry)
+            outcomes = machine.apply(entry, partial(self._audit_change, entry))
             if self.invariants is not None:
                 self.invariants.after_entry()
             self._lease_clock.synchronize()
@@ -433,6 +436,15 @@ class PaxosReplicator(Replicator, RequestServer):
         self._compactor.applied(len(value))
         self._corruption.applied(slot, machine.digest)
         self._release_reads()
+
+    def _audit_change(self, entry: Entry, batch: int, user: str, change: AuditedChange) -> None:
+        # The replica that proposed an entry writes its changes, because only that one knows the
+        # client's address. If it crashed while the entry was being decided, its successor does.
+        # Followers write nothing, and so neither does a replica that replays its log.
+        if self._proposals.is_own(entry) or self.leads:
+            requester = self._proposals.requester_of(entry, batch)
+            origin = Origin() if requester is None else self.origins.get(requester, Origin())
+            self.audit.record_change(change, origin._replace(user=user), self.machine.slot)
 
     def _release_reads(self) -> None:
         # Leases that became due while there was no leader are still in the store. Wait for the tick

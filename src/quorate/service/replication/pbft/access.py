@@ -57,10 +57,14 @@ class AccessControl:
             return False
         return self.token_hash(client) == self._root_hash
 
-    def adopt_root(self, client: NodeId) -> None:
-        """Add root's token to the store on its first use. Call it only for ordered operations."""
-        if self.is_new_root(client):
-            self._machine.users.apply(messages.AdoptRootToken(self.token_hash(client)))
+    def adopt_root(self, client: NodeId) -> messages.AdoptRootToken | None:
+        """Add root's token to the store on its first use, and return that change. Call this only
+        for ordered operations."""
+        if not self.is_new_root(client):
+            return None
+        command = messages.AdoptRootToken(self.token_hash(client))
+        self._machine.users.apply(command)
+        return command
 
     def is_unauthenticated(self, client: NodeId) -> bool:
         """Whether a client lacks the valid token that it needs, as far as this replica knows."""

@@ -10,6 +10,7 @@ responses from several replicas, and the last response to each client is part of
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 import msgspec
 
@@ -32,6 +33,7 @@ from quorate.service.api.pbft.credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.replication.watchers import knows_revision
+from quorate.service.store.audited_changes import AuditedChange
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
@@ -57,6 +59,9 @@ class Executor:
     """Applies operations to a store, with the same responses on every correct replica.
 
     `offer_backup` lets a client fetch the current store, and returns the store's digest.
+
+    Attributes:
+        on_audited: Called with a client, its user, and each change or backup that it has made.
     """
 
     def __init__(
@@ -71,6 +76,9 @@ class Executor:
         self._agreed_access = access  # that of the latest batch
         self._offer_backup = offer_backup
         self._statistics = statistics
+        self.on_audited: Callable[[NodeId, str, AuditedChange | messages.ReadSnapshot], None] = (
+            lambda *_: None
+        )
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
         """Execute operations at the time that was agreed for them, and return their results."""
@@ -95,7 +103,8 @@ class Executor:
         if requests is None:
             error = InvalidArgument("operation must be a canonically encoded list of requests")
             return encode_body([ErrorResponse.of_frame(error)])
-        self._agreed_access.adopt_root(operation.client)
+        if adopted := self._agreed_access.adopt_root(operation.client):
+            self.on_audited(operation.client, "", adopted)
         responses = []
         room = RESPONSE_BYTES_MAX
         budget = WorkLimit()
@@ -169,7 +178,8 @@ class Executor:
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
             if isinstance(request, messages.ReadSnapshot):
-                authorize(client, request, now_s)
+                _, caller = authorize(client, request, now_s)
+                self.on_audited(client, "" if caller is None else caller.user, request)
                 budget.charge(ENTRY_WORK)  # hashing may take as long as all else together
                 return self._offer_backup(client)
             request.validate()
@@ -215,7 +225,9 @@ class Executor:
                 Code.DEADLINE_EXCEEDED,
                 "write is too old to be checked for duplicates; check the client's clock",
             )
-        results = self.machine.write(write, client, budget, caller)
+        results = self.machine.write(
+            write, client, budget, caller, partial(self.on_audited, client)
+        )
         self._statistics.writes += len(results)
         return messages.Written(write.session, write.first, results)
 

@@ -18,11 +18,13 @@ from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.shipped import shipped_replica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.messages import ReplicaRole
 from quorate.service.api.pbft.credentials import agreed_clock, node_credentials, replica_group
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.api.pbft.watch_messages import Received, Subscribe
 from quorate.service.config import Config
+from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
@@ -31,6 +33,7 @@ from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
 from quorate.service.replication.replicator import NodeSecurity, ProtocolStatus, Replicator
+from quorate.service.store.audited_changes import AuditedChange
 
 log = logging.getLogger(__name__)
 
@@ -54,6 +57,8 @@ class PbftReplicator(Replicator):
         self.executor = Executor(
             self.machine, self.access, self.checkpoints.offer_backup, self.statistics
         )
+        self.executor.on_audited = self._audit
+        self._executing: Ordered | None = None
         self.ticker = Ticker(
             agreed_clock(config), self.machine, lambda: self._replica.leads, self._tick
         )
@@ -82,6 +87,7 @@ class PbftReplicator(Replicator):
         self.checkpoints.load()
 
     def start(self) -> None:
+        self.node.transport.on_unknown_client = self._log_failed_login
         self.node.transport.clients = Admission(self.access)
 
     async def stop(self) -> None:
@@ -137,7 +143,9 @@ class PbftReplicator(Replicator):
             self.note_leader(self.status().leader)
             if self._creates_store(output):
                 log.info("created a new, empty store for the cluster %s", self.config.cluster)
+            self._executing = output
             results = self.executor.execute_batch(output)
+            self._executing = None
             if self.invariants is not None:
                 self.invariants.after_entry()
             if self.machine.users.version != self._users_version:
@@ -152,6 +160,33 @@ class PbftReplicator(Replicator):
             self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))
         elif type(output) is StateNeeded:
             self.checkpoints.restore(output)
+
+    def _audit(
+        self, client: NodeId, user: str, change: AuditedChange | messages.ReadSnapshot
+    ) -> None:
+        # Every replica writes every change, because a faulty one may leave some out. Batches from
+        # before this process started are being replayed, and would be written with a wrong time.
+        batch = self._executing
+        if batch is None or batch.stamp is None or batch.stamp.time_ms < self._started_ms:
+            return
+        origin = self._origin(client)._replace(user=user)
+        if isinstance(change, messages.ReadSnapshot):
+            self.audit.record(
+                AuditEvent.BACKUP_STARTED, origin, slot=batch.seq, revision=self.machine.revision
+            )
+        else:
+            self.audit.record_change(change, origin, batch.seq)
+
+    def _log_failed_login(self, client: NodeId) -> None:
+        origin = self._origin(client)
+        reason = f"unknown or expired token (id {origin.token})" if origin.token else "no token"
+        text = f"rejected a login from {origin.address}: {reason}"
+        self.events.warn(messages.EventKind.LOGIN, text)
+        self.audit.login_refused(LoginPort.PEER, origin, reason)
+
+    def _origin(self, client: NodeId) -> Origin:
+        token_hash = self.access.token_hash(client)
+        return Origin("", token_hash and token_id(token_hash), self.node.transport.host_of(client))
 
     def _creates_store(self, batch: Ordered) -> bool:
         """Whether a batch is the store's first, and was proposed since this process started."""

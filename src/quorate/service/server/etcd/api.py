@@ -12,6 +12,8 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
+
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
 from quorate.service.etcd.errors import EtcdError, translate
@@ -100,10 +102,15 @@ class EtcdApi:
 
     async def _respond(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         if method is Method.AUTHENTICATE:
-            return await self._logins.authenticate(request)
+            return await self._logins.authenticate(request, caller)
         if method not in self._calls and method not in _QUEUEING_CALLS:
             raise GrpcError(StatusCode.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
-        with self._sessions.of(await self._logins.principal_of(caller)) as session:
+        principal = await self._logins.principal_of(caller)
+        # All addresses of a principal share one session, except for revocations, which can get
+        # into the audit log.
+        if method is Method.LEASE_REVOKE:
+            principal = replace(principal, address=caller.address)
+        with self._sessions.of(principal) as session:
             await self._leave_revision_zero(session)
             if method in _QUEUEING_CALLS:
                 return await _QUEUEING_CALLS[method](session, request, caller.address)

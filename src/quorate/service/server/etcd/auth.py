@@ -12,8 +12,9 @@ from quorate.service.api.users import Identity
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.replication.audit_log import LoginPort
 from quorate.service.replication.replicator import Replicator
-from quorate.service.server.auth import ANONYMOUS, Principal
+from quorate.service.server.auth import ANONYMOUS, Principal, log_failed_login
 from quorate.service.server.etcd.interfaces import CallCredentials
 from quorate.service.server.etcd.proxy_sessions import ProxySessions
 from quorate.service.server.handler import Handler
@@ -38,14 +39,16 @@ class Logins:
         if self._backend.config.auth is None:
             return ANONYMOUS
         if not (caller.token or caller.common_name):
-            raise EtcdError.NO_USER.error()
+            raise self._reject(ANONYMOUS, caller, EtcdError.NO_USER, "no credentials")
         if caller.token:
-            return await self._admit(Principal.of(token=caller.token), EtcdError.INVALID_TOKEN)
+            return await self._admit(
+                Principal.of(token=caller.token), caller, EtcdError.INVALID_TOKEN
+            )
         principal = Principal.of(common_name=caller.common_name)
-        return await self._admit(principal, EtcdError.PERMISSION_DENIED)
+        return await self._admit(principal, caller, EtcdError.PERMISSION_DENIED)
 
     async def authenticate(
-        self, request: schema.AuthenticateRequest
+        self, request: schema.AuthenticateRequest, caller: CallCredentials
     ) -> schema.AuthenticateResponse:
         """Handle Authenticate.
 
@@ -54,27 +57,47 @@ class Logins:
         """
         if self._backend.config.auth is None:
             raise EtcdError.AUTHENTICATION_OFF.error()
-        principal = await self._admit(Principal.of(token=request.password), EtcdError.LOGIN_FAILED)
+        principal = await self._admit(
+            Principal.of(token=request.password), caller, EtcdError.LOGIN_FAILED
+        )
         with self._sessions.of(principal) as session:
             try:
                 identity = msgspec.convert(await session.read(messages.WhoAmI()), Identity)
             except Unauthenticated:
                 raise EtcdError.LOGIN_FAILED.error() from None
         if identity.user != request.name:
-            raise self._reject(EtcdError.LOGIN_FAILED)
+            raise self._reject(
+                principal, caller, EtcdError.LOGIN_FAILED, "the token belongs to another user"
+            )
         response = schema.AuthenticateResponse(token=request.password)
         response.header.revision = self._backend.machine.revision
         return response
 
-    async def _admit(self, principal: Principal, rejection: EtcdError) -> Principal:
+    async def _admit(
+        self, principal: Principal, caller: CallCredentials, rejection: EtcdError
+    ) -> Principal:
         if not self._handler.knows(principal):
-            await asyncio.sleep(CATCH_UP_S)
+            try:
+                await asyncio.sleep(CATCH_UP_S)
+            except asyncio.CancelledError:
+                # The delay already tells the caller that its guess was wrong. If it could then
+                # cancel the call without a trace, no guess would ever be logged.
+                self._reject(principal, caller, rejection)
+                raise
             if not self._handler.knows(principal):
-                is_current = self._backend.unready_reason() is None
-                raise self._reject(rejection) if is_current else EtcdError.NO_LEADER.error()
+                if self._backend.unready_reason() is not None:
+                    raise EtcdError.NO_LEADER.error()
+                raise self._reject(principal, caller, rejection)
         return principal
 
-    def _reject(self, rejection: EtcdError) -> GrpcError:
-        text = "rejected a login from an etcd client: invalid credentials"
-        self._backend.events.warn(messages.EventKind.LOGIN, text)
+    def _reject(
+        self, principal: Principal, caller: CallCredentials, rejection: EtcdError, reason: str = ""
+    ) -> GrpcError:
+        """Log a failed login, and return the error for its caller."""
+        if not reason and principal.token_hash:
+            reason = f"unknown or expired token (id {principal.origin().token})"
+        elif not reason:
+            reason = f"the client certificate names an unknown user: {principal.common_name!r}"
+        principal = msgspec.structs.replace(principal, address=caller.address)
+        log_failed_login(self._backend, LoginPort.ETCD, principal, reason)
         return rejection.error()

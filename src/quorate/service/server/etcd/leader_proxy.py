@@ -35,6 +35,7 @@ class LocalLink:
         self._handler = handler
         self._principal = principal
         self._receiver = receiver
+        handler.identify(principal, self)
         self._loop = asyncio.get_running_loop()
         self._responses: list[Any] = []
         self.lost = asyncio.Event()
@@ -96,7 +97,9 @@ class LeaderProxy(Connector):
         if self._tls is not None and not self._backend.peers():
             return None
         link = ReplicaConnection(
-            receiver, identity=self._principal.to_forwarded(self._backend.config.secret)
+            receiver,
+            identity=self._principal.to_forwarded(self._backend.config.secret),
+            identity_address=self._principal.address,
         )
         is_usable = False
         try:

@@ -1,0 +1,34 @@
+"""The changes that a store reports for the audit log. Reporting never affects its state."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from quorate.service.api import messages
+
+LOCK_PREFIX = messages.LEASED_PREFIXES[0]
+
+
+class LeaseRevoked(NamedTuple):
+    """A lease was revoked, and not by its holder. `lock_keys` are the keys of locks that it had."""
+
+    lease: int
+    owner: str
+    lock_keys: list[bytes]
+
+
+class LockKeyRemoved(NamedTuple):
+    """The key of a lock's holder or waiter was deleted, or taken from its lease."""
+
+    key: bytes
+    owner: str
+
+
+AuditedChange = (
+    messages.UserCommand | messages.SetLimits | messages.RaiseTokens | LeaseRevoked | LockKeyRemoved
+)
+
+OnChange = Callable[[str, AuditedChange], None]
+"""Called with the user and the change, once for each change that has taken effect. A command that
+is rejected, or retried after it was executed, is not reported."""

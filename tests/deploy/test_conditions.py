@@ -1,0 +1,131 @@
+"""Each condition reaches the doctor, the metrics and an alert."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import subprocess
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import ec
+from msgspec.structs import replace
+
+from meta.source import ROOT
+from quorate import AsyncClient, StoreFull
+from quorate.service.admin.doctor.cluster import diagnose_each_replica
+from quorate.service.admin.doctor.jobs import diagnose_statuses
+from quorate.service.api.messages import ScrubStatus
+from quorate.service.conditions import REPLICA_CONDITIONS, STATUS_CONDITIONS
+from quorate.service.config import Tls
+from quorate.service.server.metrics import ReplicaCollector
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus
+from quorate.service.trust import Trust, to_pem
+from service.monitored import monitored_replica
+
+HEALTHY = {"role": "leader", "disk_free": 1 << 40, "clients_max": 60_000}
+CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {
+    "": ({}, [InDoubtStatus("bank"), OutboxStatus("mail")]),
+    "damaged_file": ({"scrub": ScrubStatus(damaged=["1.wal"])}, []),
+    "repaired_file": ({"scrub": ScrubStatus(repaired=["1.wal"])}, []),
+    "store_full": ({"used_bytes": 101, "quota_bytes": 100}, []),
+    "store_nearly_full": ({"used_bytes": 100, "quota_bytes": 100}, []),
+    "low_disk_space": ({"used_bytes": 1 << 30, "disk_free": 2 << 30}, []),
+    "connection_limit": ({"clients": 50_000}, []),
+    "certificate_expiry": ({"clock": 1e9, "certificate_expires": 1e9 + 29 * 86_400}, []),
+    "transaction_in_doubt": ({}, [InDoubtStatus("bank", 1, 1e9)]),
+    "outbox_late": ({}, [OutboxStatus("mail", 1, 1e9)]),
+    "outbox_dead_messages": ({}, [OutboxStatus("mail", dead=1)]),
+}
+
+
+def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Path) -> None:
+    assert CAUSES.keys() == {"", *(it.name for it in (*REPLICA_CONDITIONS, *STATUS_CONDITIONS))}
+    tests = []
+
+    async def scrape() -> None:
+        async with monitored_replica(tmp_path / "c") as replica:
+            healthy = replace(replica.server.report(), **HEALTHY)
+            for name, (fields, statuses) in CAUSES.items():
+                report = replace(healthy, **fields)
+                findings = [*diagnose_each_replica([report, report]), *diagnose_statuses(statuses)]
+                assert [finding.code for finding in findings] == [name] * bool(name)
+                with (
+                    mock.patch.object(replica.server, "report", return_value=report),
+                    mock.patch.object(ReplicaCollector, "_statuses", return_value=statuses),
+                ):
+                    metrics = await replica.metrics()
+                series = [
+                    {"series": key, "values": f"{value:g}x10"}
+                    for key, value in metrics.items()
+                    if key.startswith("quorate_condition")
+                ]
+                firing = {
+                    "expr": 'count(ALERTS{alertstate="firing"}) or vector(0)',
+                    "eval_time": "10m",
+                    "exp_samples": [{"labels": "{}", "value": int(bool(name))}],
+                }
+                tests.append(
+                    {
+                        "name": name,
+                        "interval": "1m",
+                        "input_series": series,
+                        "promql_expr_test": [firing],
+                    }
+                )
+
+    asyncio.run(scrape())
+    file = tmp_path / "test.yml"
+    rules = [str(ROOT / "deploy/monitoring/alerts.yml")]
+    file.write_text(json.dumps({"rule_files": rules, "tests": tests}))
+    done = subprocess.run(["promtool", "test", "rules", file], capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_a_store_that_rejects_writes_is_reported(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with (
+            monitored_replica(tmp_path) as replica,
+            AsyncClient(replica.connection_string, timeout=60) as client,
+        ):
+            await client.set_limits(quota_bytes=1 << 20)
+            for number in range(3):
+                await client.put(f"{number}", bytes(400_000))
+            with pytest.raises(StoreFull):
+                await client.put("colour", "green")
+            assert (await replica.metrics())['quorate_condition{condition="store_full"}'] == 1
+
+    asyncio.run(body())
+
+
+@pytest.mark.parametrize("soonest", ["leaf", "intermediate", "root", "unrelated", "former root"])
+def test_the_expiry_is_that_of_the_whole_chain(tmp_path: Path, soonest: str) -> None:
+    now = datetime.now(UTC).replace(microsecond=0)
+    keys = {
+        name: ec.generate_private_key(ec.SECP256R1())
+        for name in ("leaf", "intermediate", "root", "unrelated")
+    }
+
+    def issue(name: str, issuer: str) -> x509.Certificate:
+        subject = name.removeprefix("former ")
+        names = [x509.Name.from_rfc4514_string(f"CN={each}") for each in (issuer, subject)]
+        until = now + timedelta(2 if soonest in (name, subject) else 365)
+        builder = x509.CertificateBuilder(*names, keys[subject].public_key(), 1, now, until)
+        builder = builder.add_extension(x509.BasicConstraints(name != "leaf", None), True)
+        return builder.sign(keys[issuer], hashes.SHA256())
+
+    (tmp_path / "cert").write_bytes(to_pem([issue("leaf", "intermediate")]))
+    bundle = [
+        ("unrelated", "unrelated"),
+        ("former root", "root"),
+        ("root", "root"),
+        ("intermediate", "root"),
+    ]
+    (tmp_path / "ca").write_bytes(to_pem(issue(*each) for each in bundle))
+    expiry = Trust(Tls(cert=str(tmp_path / "cert"), ca=str(tmp_path / "ca"))).expiry()
+    assert (expiry - now).days == (365 if soonest in ("unrelated", "former root") else 2)

@@ -1,0 +1,62 @@
+"""A store always keeps an administrator who can log in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from quorate.service.api import messages as m
+from quorate.service.api.auth_tokens import hash_token, token_id
+from quorate.service.api.errors import Code
+from quorate.service.api.users import User
+from quorate.service.store.log_entry import Entry, EntryKind
+from quorate.service.store.state_machine import StateMachine
+from service.fakes import first_write
+
+ROOT = hash_token("root's token")
+OTHER = hash_token("another token")
+ROUTES = [
+    m.SetUser(User("root")),
+    m.RemoveUser("root"),
+    m.RemoveRole("admin"),
+    m.RevokeToken(token_id(ROOT)),
+]
+ADMIN = m.SetUser(User("ada", ("admin",)))
+
+
+def last_result(*commands: m.Command, kind: EntryKind = EntryKind.METERED_WRITES) -> Any:
+    machine = StateMachine()
+    machine.users.apply(m.AdoptRootToken(ROOT))
+    callers = [machine.users.caller("root")]
+    [results] = machine.apply(Entry(1, 1, 0, [first_write(*commands)], kind, callers=callers))
+    assert isinstance(results, list)
+    if results[-1] is Code.LAST_ADMINISTRATOR:
+        assert any(machine.users.is_admin(token.user) for token in machine.users.tokens.values())
+    return results[-1]
+
+
+@pytest.mark.parametrize("route", ROUTES)
+@pytest.mark.parametrize(
+    "before",
+    [
+        pytest.param([], id="alone"),
+        pytest.param([ADMIN], id="the other has no token"),
+        pytest.param([ADMIN, m.AddToken(OTHER, "ada", 4e9)], id="the other's token expires"),
+        pytest.param([m.SetUser(User("bob")), m.AddToken(OTHER, "bob")], id="no administrator"),
+    ],
+)
+def test_the_last_one_stays(before: list[m.Command], route: m.Command) -> None:
+    assert last_result(*before, route) is Code.LAST_ADMINISTRATOR
+
+
+@pytest.mark.parametrize("route", [*ROUTES[:2], ROUTES[3]])
+def test_one_of_two_may_go_but_not_both(route: m.Command) -> None:
+    second = [ADMIN, m.AddToken(OTHER, "ada")]
+    assert last_result(*second, route).succeeded
+    assert last_result(*second, route, m.RemoveUser("ada")) is Code.LAST_ADMINISTRATOR
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_an_old_log_is_replayed_as_it_was(route: m.Command) -> None:
+    assert not isinstance(last_result(route, kind=EntryKind.WRITES), Code)

@@ -1,0 +1,166 @@
+"""The audit log, on real processes and in virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import http.client
+import json
+import logging
+import socket
+import ssl
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate import Client, LocalCluster, Unauthenticated
+from quorate.cli import run
+from quorate.service.api.auth_tokens import hash_token
+from quorate.service.replication import audit_log
+from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
+from quorate.testing import World, run_seed
+from waiting import HANG_S, wait_until
+
+HOST = "127.0.0.1"
+
+
+def events(cluster: LocalCluster, node: str, **wanted: Any) -> list[dict[str, Any]]:
+    lines = (cluster.directory / f"{node}.log").read_text().split("\n")[:-1]
+    found = [json.loads(line) for line in lines if line.startswith("{")]
+    return [event for event in found if wanted.items() <= event.items()]
+
+
+def with_token(cluster: LocalCluster, token: str) -> Client:
+    return Client(
+        f"quorate://{token}@{cluster.connection_string.partition('@')[2]}", timeout=HANG_S
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: Any) -> None:
+    nodes = 4 if protocol == "pbft" else 1
+    with LocalCluster(tmp_path / "c", nodes, 0, protocol=protocol, secure=True) as cluster:
+        with cluster.client(timeout=HANG_S) as root:
+            root.users.set_role("web", lock=["shop"])
+            root.users.set_quota("web", 1 << 20)
+            root.users.set("web", roles=["web"])
+            token = root.users.create_token("web")
+            with root.lock("released"):
+                root.users.remove("nobody")
+            with contextlib.suppress(Exception), root.lock("own\x1b\n", ttl=60):
+                root.break_lock("own\x1b\n")
+            with with_token(cluster, token.secret) as web:
+                with contextlib.suppress(Exception), web.lock("shop", ttl=60):
+                    root.delete(root.range(prefix="quorate/locks/shop/")[0].key)
+                with contextlib.suppress(Exception), web.lease(60) as lease:
+                    root.users.revoke_lease(lease.id)
+            root.set_limits(quota_bytes=1 << 30)
+            assert (
+                run(["backup", str(tmp_path / "b"), "--endpoints", cluster.connection_string]) == 0
+            )
+            root.users.revoke_token(token.id)
+            root.users.remove("web")
+            root.users.remove_role("web")
+        with with_token(cluster, token.secret) as stale, pytest.raises(Unauthenticated):
+            stale.put("colour", "green")
+        wait_until(
+            lambda: events(cluster, "n1", audit="login.refused", token=token.id, address=HOST)
+        )
+        wait_until(lambda: events(cluster, "n1", audit="role.removed"))
+        written = events(cluster, "n1", user="root", address=HOST)
+        assert [event["audit"] for event in written] == [
+            *("role.set", "quota.set", "user.set", "token.created"),
+            *("lock.broken", "lock.broken", "lease.revoked", "limits.set", "backup.started"),
+            *("token.revoked", "user.removed", "role.removed"),
+        ]
+        assert [(it["locks"], it["owner"]) for it in written[4:6]] == [
+            (["own\x1b\n"], "root"),
+            (["shop"], "web"),
+        ]
+        assert events(cluster, "n1", audit="certificates.loaded")
+        log = (cluster.directory / "n1.log").read_text()
+        for secret in ("qrt_", hash_token(token.secret), cluster.configs[0].secret, "\x1b"):
+            assert secret not in log
+
+        cluster.crash("n1")
+        cluster.start()
+        with cluster.client(timeout=HANG_S) as root:
+            root.users.set("later")
+        wait_until(lambda: events(cluster, "n1", name="later"))
+        assert len(events(cluster, "n1", audit="user.removed")) == 1
+
+
+@pytest.mark.slow
+def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
+    source = "127.0.0.9"
+    with LocalCluster(tmp_path / "c", 2, 0, secure=True, etcd=True) as cluster:
+        leader = cluster.leader()
+        follower = "n1" if leader == "n2" else "n2"
+        config = cluster.configs[follower == "n2"]
+        context = ssl.create_default_context(cafile=cluster.directory / "ca.pem")
+
+        def call(path: str, body: dict[str, str], token: str) -> int:
+            at = cluster.etcd_endpoints[follower == "n2"].removeprefix("https://")
+            web = http.client.HTTPSConnection(at, context=context, source_address=(source, 0))
+            with contextlib.closing(web):
+                web.request("POST", path, json.dumps(body), {"Authorization": token})
+                return web.getresponse().status
+
+        with cluster.client(timeout=HANG_S) as root:
+            root.users.set("ada", roles=["admin"])
+            token = root.users.create_token("ada")
+            with contextlib.suppress(Exception), root.lease(60) as lease:
+                wait_until(
+                    lambda: call("/v3/lease/revoke", {"ID": str(lease.id)}, token.secret) == 200
+                )
+            assert events(
+                cluster, leader, audit="lease.revoked", user="ada", token=token.id, address=source
+            )
+            root.users.revoke_token(token.id)
+        wait_until(lambda: call("/v3/kv/range", {"key": "YQ=="}, token.secret) == 401)
+        assert events(
+            cluster, follower, audit="login.refused", port="etcd", token=token.id, address=source
+        )
+        assert not events(cluster, follower, audit="user.set")
+
+        # A replica's certificate without the cluster's secret.
+        context.load_cert_chain(cluster.directory / f"{leader}.pem")
+        port = int(config.replicas[follower].peer.rpartition(":")[2])
+        plain = socket.create_connection((HOST, port), HANG_S, (source, 0))
+        with context.wrap_socket(plain, server_hostname=HOST) as link:
+            link.sendall(b"\0\0\0\1x" * 100)
+            wait_until(lambda: events(cluster, follower, port="peer", address=source))
+
+        assert run(["member", "lead", follower, "--endpoints", cluster.connection_string]) == 0
+        assert events(cluster, leader, audit="members.changed", user="root", name=follower)
+
+
+def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    async def scenario(world: World) -> None:
+        log = AuditLog("orders", "n1")
+        for number in range(3000):
+            origin = Origin(token=f"{number}", address=f"10.0.0.{number % 200}")
+            log.login_refused(LoginPort.CLIENT, origin, "unknown token")
+        await asyncio.sleep(2 * audit_log.WINDOW_S)
+
+    caplog.set_level(logging.INFO, "quorate.audit")
+    audit_log.log.addHandler(handler := Collector())
+    try:
+        assert run_seed(scenario, 0).error is None
+    finally:
+        audit_log.log.removeHandler(handler)
+    assert len(handler.events) <= 3 * audit_log.SOURCES_MAX + 1
+    assert sum(event["count"] for event in handler.events) == 3000
+
+
+class Collector(logging.Handler):
+    def __init__(self) -> None:
+        super().__init__()
+        self.events: list[dict[str, Any]] = []
+
+    def emit(self, record: logging.LogRecord) -> None:
+        self.events.append(json.loads(record.getMessage()))
