@@ -36,12 +36,15 @@ ALLOWED = {
     "cli/service/backup.py": 3,
     "cli/service/certs.py": 2,
     "cli/service/init.py": 1,
+    "cli/service/rotation.py": 1,
     "cli/service/serve.py": 1,
+    "service/admin/directory_rebuild.py": 1,
     "service/admin/local_cluster_configs.py": 3,
     "service/admin/cluster_init.py": 4,
     "service/admin/local_cluster.py": 1,
     "service/admin/pbft_rekey.py": 1,
     "service/admin/restore.py": 2,
+    "service/admin/rotation.py": 1,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
     # The handshake, in which the credentials decide how a replica is verified.

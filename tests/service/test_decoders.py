@@ -24,7 +24,7 @@ from h2.connection import H2Connection
 from hypothesis import example, given, settings
 
 from meta.source import ROOT
-from quorate import InvalidArgument
+from quorate import IncompatibleVersion, InvalidArgument
 from quorate._util.decoding import DECODE_ERRORS, decode_json
 from quorate.errors import BadMessage, StorageError, UsageError
 from quorate.protocols import multi_paxos
@@ -46,6 +46,7 @@ from quorate.service.api.users import Role, User
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.client.jobs.versions import Registration
+from quorate.service.client.postgres import entries
 from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
@@ -95,6 +96,11 @@ NOT_FUZZED = {
     "service/client/rpc/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
     "service/store/users.py": "it decodes what it has just encoded",
     "service/sql/drivers.py": "it passes the program's own URL on to a database driver",
+    "service/client/postgres/link.py": "it decodes what it has just encoded",
+    "service/client/postgres/sql_table.py": "decodes only what our own SQL function has built",
+    "service/client/postgres/snapshots.py": "the parts are those of the snapshots fuzzed below",
+    "service/admin/rotation.py": "reads only its own plan, beside the CA's key",
+    "service/trust.py": "reads only the certificates among the operator's own files",
 }
 
 
@@ -148,6 +154,24 @@ def request_up_to_the_store(data: bytes, directory: Path) -> None:
         await replica.handler.stop()
 
     asyncio.run(main())
+
+
+@fuzzed(
+    "service/server/frame_heads.py",
+    lambda _: [*map(pack, REQUESTS[:2])],
+    BadMessage,
+    *DECODE_ERRORS,
+)
+def request_before_the_login(data: bytes, _: Path) -> None:
+    frame_heads.placeholder(data[: frame_heads.HEAD_BYTES])
+
+
+DATABASE_ENTRY = entries.DatabaseEntry(entries.Action.WRITES, entries.RELEASE, batches=[WRITE])
+
+
+@fuzzed("service/client/postgres/entries.py", lambda _: [pack(DATABASE_ENTRY)], IncompatibleVersion)
+def entry_in_a_database(data: bytes, _: Path) -> None:
+    entries.decode_entry(data)
 
 
 TXN = schema.TxnRequest(
