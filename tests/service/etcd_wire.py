@@ -14,9 +14,9 @@ from urllib.parse import unquote
 import h11
 from h2 import events
 from h2.config import H2Configuration
-from h2.connection import H2Connection
 
 from quorate.service.etcd import schema
+from quorate.service.etcd.goaway import DrainingH2Connection
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.connection_limits import Connections
@@ -40,6 +40,7 @@ class ScriptedApi:
         self.received = 0
         self.sent = 0
         self.healthy = True
+        self.delay_s = 0.0  # of each call
         self.reads = asyncio.Event()
         self.reads.set()
 
@@ -49,6 +50,8 @@ class ScriptedApi:
 
     async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         self.callers.append(caller)
+        if self.delay_s:
+            await asyncio.sleep(self.delay_s)
         if method is Method.PUT:
             return schema.PutResponse(prev_kv=schema.KeyValue(key=request.key, value=request.value))
         if method is Method.RANGE:
@@ -151,11 +154,13 @@ class GrpcClient:
     def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.reader = reader
         self.writer = writer
-        self.h2 = H2Connection(H2Configuration(header_encoding="ascii"))
+        self.h2 = DrainingH2Connection(H2Configuration(header_encoding="ascii"))
         self.h2.initiate_connection()
         self.replies: dict[int, Reply] = defaultdict(Reply)
         self.starved: set[int] = set()
         self.goaway: int | None = None
+        self.last_stream_id: int | None = None
+        self.resets: dict[int, int] = {}
         self.pongs = 0
 
     @classmethod
@@ -207,7 +212,7 @@ class GrpcClient:
         data = await self.reader.read(1 << 16)
         for event in self.h2.receive_data(data):
             self._on_event(event)
-        return bool(data) and self.goaway is None
+        return bool(data) and not self.goaway
 
     def _on_event(self, event: events.Event) -> None:
         match event:
@@ -226,6 +231,9 @@ class GrpcClient:
                 self.pongs += 1
             case events.ConnectionTerminated():
                 self.goaway = event.error_code
+                self.last_stream_id = event.last_stream_id
+            case events.StreamReset():
+                self.resets[event.stream_id] = event.error_code
 
 
 def post(path: str, body: bytes, headers: str = "") -> bytes:

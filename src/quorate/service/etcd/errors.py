@@ -75,7 +75,14 @@ class EtcdError(enum.Enum):
     )
     TOO_MANY_KEYS = (
         StatusCode.RESOURCE_EXHAUSTED,
-        "quorate: the request affects too many keys or leases; split it into smaller requests",
+        "quorate: the request affects too many keys or leases, and nothing was changed: a replica "
+        "serves nobody else while it applies a request, so one may change or compare at most "
+        "10,000 keys; split it into smaller requests",
+    )
+    TOO_MANY_STREAMS = (
+        StatusCode.RESOURCE_EXHAUSTED,
+        "quorate: too many streams and waiting calls on one connection; put several watches on "
+        "each stream, or open another connection",
     )
     QUOTA_EXCEEDED = (
         StatusCode.RESOURCE_EXHAUSTED,

@@ -238,6 +238,8 @@ class Server:
             self._listener.close()
         for task in self._reloading:
             task.cancel()
+        if self.etcd is not None:
+            await self.etcd.drain()
         self.connections.close()
         if self.etcd is not None:
             await self.etcd.stop()

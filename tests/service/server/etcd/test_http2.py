@@ -17,9 +17,15 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd import http2
-from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX, REQUEST_S
+from quorate.service.server.etcd.call_dispatch import (
+    CANCELLATIONS_PER_ITERATION,
+    REQUEST_BYTES_MAX,
+    REQUEST_S,
+)
 from quorate.service.server.etcd.interfaces import CallCredentials
-from service.etcd_wire import EVENT_BYTES, Front, GrpcClient, on_simulated_host
+from quorate.service.server.etcd.listener import DRAIN_S, EtcdListener
+from service.etcd_api import Etcd, simulated
+from service.etcd_wire import ADDRESS, EVENT_BYTES, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
 LOCK = schema.LockRequest(name=b"never granted")
@@ -110,6 +116,162 @@ def test_stopping_fails_open_calls_and_sends_goaway() -> None:
         await client.read_for(1)
         assert client.replies[stream_id].status is StatusCode.UNAVAILABLE
         assert client.goaway == ErrorCodes.NO_ERROR
+
+    on_simulated_host(test)
+
+
+@pytest.mark.parametrize("code", [ErrorCodes.NO_ERROR, ErrorCodes.INTERNAL_ERROR])
+def test_open_calls_outlast_a_goaway_of_the_client_unless_it_has_an_error(code: ErrorCodes) -> None:
+    async def test(front: Front) -> None:
+        front.api.delay_s = 1
+        client = await GrpcClient.connect()
+        await client.send(sent := client.open(Method.PUT), PUT, end=True)
+        unsent = client.open(Method.PUT)
+        stream_id = client.open(Method.WATCH)
+        client.flush()
+        client.writer.write(raw_frame(7, 0, bytes(4) + code.to_bytes(4)))
+        if code != ErrorCodes.NO_ERROR:
+            await client.read_for(5)
+            assert (client.replies[sent].status, len(front.connections)) == (None, 0)
+            return
+        await client.send(unsent, schema.PutRequest(value=bytes(500_000)), end=True)
+        await client.send(stream_id, watch(20))
+        await client.read_for(5)
+        assert [client.replies[it].status for it in (sent, unsent)] == [StatusCode.OK] * 2
+        assert len(client.replies[stream_id].messages) == 20
+
+    on_simulated_host(test)
+
+
+def test_draining_finishes_short_calls_ends_long_ones_and_executes_no_later_ones() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        await client.send(waiting := client.open(Method.LOCK), LOCK, end=True)
+        await client.read_for(1)
+        front.api.delay_s = 1
+        await client.send(running := client.open(Method.PUT), PUT, end=True)
+        draining = asyncio.create_task(front.listener.drain())
+        await asyncio.sleep(0.1)
+        await client.send(racing := client.open(Method.PUT), PUT, end=True)
+        watching = client.open(Method.WATCH)
+        await client.read_for(0.3)
+        assert (client.goaway, client.last_stream_id) == (ErrorCodes.NO_ERROR, watching)
+        assert {client.replies[it].status for it in (waiting, watching)} == {StatusCode.UNAVAILABLE}
+        await client.send(late := client.open(Method.PUT), PUT, end=True)
+        for stream_id in running, racing:
+            assert (await client.result(stream_id)).status is StatusCode.OK
+        assert (client.resets[late], len(front.api.callers)) == (ErrorCodes.REFUSED_STREAM, 3)
+        assert not draining.done()
+        client.writer.close()
+        await asyncio.wait_for(draining, 0.2)
+
+    on_simulated_host(test)
+
+
+@simulated()
+async def test_a_replica_that_is_stopped_finishes_a_put(etcd: Etcd) -> None:
+    server = etcd.servers[etcd.node]
+    server.etcd = EtcdListener(etcd.api, server.handler.knows, server.connections, None)
+    address = etcd.node, ADDRESS[1]
+    await server.etcd.start(address)
+    client = await GrpcClient.connect(address)
+    stream_id = client.open(Method.PUT)
+    await client.read_for(1)
+    stopping = asyncio.create_task(server.stop())
+    await client.read_for(DRAIN_S / 4)
+    await client.send(stream_id, PUT, end=True)
+    assert (await client.result(stream_id)).status is StatusCode.OK
+    await stopping
+
+
+def test_draining_does_not_wait_long_for_a_paused_client() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        await client.call(Method.PUT, PUT)
+        began = time.monotonic()
+        await front.listener.drain()
+        assert time.monotonic() - began == pytest.approx(DRAIN_S, abs=0.1)
+
+    on_simulated_host(test)
+
+
+@pytest.mark.parametrize("method", [Method.WATCH, Method.LOCK])
+def test_long_lived_calls_leave_streams_for_renewals_and_other_calls(
+    method: Method, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert http2.LONG_LIVED_MAX < http2.LONG_LIVED_WITH_RENEWALS_MAX < http2.STREAMS_MAX - 1000
+    monkeypatch.setattr(http2, "STREAMS_MAX", 8)
+    monkeypatch.setattr(http2, "LONG_LIVED_MAX", 4)
+    monkeypatch.setattr(http2, "LONG_LIVED_WITH_RENEWALS_MAX", 6)
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+
+        async def start(method: Method, count: int) -> list[StatusCode | None]:
+            statuses = []
+            for _ in range(count):
+                stream_id = client.open(method)
+                await client.send(stream_id, method.request(), end=not method.is_stream)
+                await client.read_for(0.1)
+                statuses.append(client.replies[stream_id].status)
+            return statuses
+
+        rejected = [StatusCode.RESOURCE_EXHAUSTED]
+        assert await start(method, 10) == [None] * 4 + rejected * 6
+        assert await start(Method.LEASE_KEEP_ALIVE, 4) == [None] * 2 + rejected * 2
+        for short in Method.UNLOCK, Method.PUT, Method.LEASE_REVOKE:
+            assert await start(short, 1) == [StatusCode.OK]
+        for stream_id in 1, 3, 5:
+            client.h2.reset_stream(stream_id)
+        assert await start(method, 2) == [None, *rejected]
+
+    on_simulated_host(test)
+
+
+def test_a_burst_of_streams_and_of_their_resets_is_no_flood(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(http2.FrameLimiter, "FRAMES_MAX", 20)
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        streams = [client.open(Method.LOCK) for _ in range(100)]
+        for stream_id in streams:
+            await client.send(stream_id, LOCK, end=True)
+        await client.read_for(1)
+        assert front.api.running == 100
+        for stream_id in streams:
+            client.h2.reset_stream(stream_id)
+        assert (await client.call(Method.PUT, PUT)).status is StatusCode.OK
+
+    on_simulated_host(test)
+
+
+def test_the_calls_of_a_lost_connection_end_over_several_iterations() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        for _ in range(100):
+            await client.send(client.open(Method.LOCK), LOCK, end=True)
+        await client.read_for(1)
+        (connection,) = front.listener._port.clients
+        connection.hang_up()
+        await asyncio.sleep(0)
+        assert front.api.running == 100 - CANCELLATIONS_PER_ITERATION
+        await asyncio.sleep(1)
+        assert front.api.running == 0
+
+    on_simulated_host(test)
+
+
+def test_a_client_that_has_not_logged_in_gets_few_calls(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(http2, "UNAUTHENTICATED_CALLS_MAX", 3)
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        streams = [client.open(Method.HEALTH_CHECK, [("token", "wrong")]) for _ in range(4)]
+        await client.read_for(1)
+        statuses = [client.replies[stream_id].status for stream_id in streams]
+        assert statuses == [None, None, None, StatusCode.RESOURCE_EXHAUSTED]
 
     on_simulated_host(test)
 

@@ -171,3 +171,20 @@ def test_a_large_response_is_converted_in_turns_to_the_same_json() -> None:
         assert converting.result() == json_messages.fields_of(response)
 
     asyncio.run(main())
+
+
+def test_draining_finishes_the_current_response_and_closes_each_connection() -> None:
+    async def test(front: Front) -> None:
+        links = [await asyncio.open_connection(*ADDRESS) for _ in range(3)]
+        (idle, _), (busy, _), (waiting, _) = links
+        front.api.delay_s = 1
+        requests = get("/version"), PUT, post("/v3/lock/lock", b"{}")
+        for (_, writer), request in zip(links, requests, strict=True):
+            writer.write(request)
+        await read_response(idle)
+        await asyncio.sleep(0.5)
+        await asyncio.wait_for(front.listener.drain(), 1)
+        assert [(await read_response(reader))[0] for reader in (busy, waiting)] == [200, 503]
+        assert [await reader.read() for reader, _ in links] == [b""] * 3
+
+    on_simulated_host(test)

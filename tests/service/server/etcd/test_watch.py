@@ -7,6 +7,8 @@ from unittest import mock
 
 import pytest
 
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, error_for
 from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
@@ -141,6 +143,63 @@ async def test_a_stream_outlasts_a_long_time_without_a_leader(etcd: Etcd) -> Non
         etcd.world.heal()
         await etcd.put(b"a")
         assert [event.kv.key for event in await stream.events(1)] == [b"a"]
+
+
+@simulated()
+async def test_a_new_watch_waits_for_a_leader_and_the_others_stay_open(etcd: Etcd) -> None:
+    async with etcd.stream() as stream:
+        await stream.create(key=b"a")
+        etcd.world.host(etcd.node).isolate()
+        creating = asyncio.create_task(stream.create(key=b"b"))
+        await asyncio.sleep(10)
+        etcd.world.heal()
+        created = await creating
+        assert (created.watch_id, created.canceled) == (1, False)
+        for key in b"a", b"b":
+            await etcd.put(key)
+            assert [event.kv.key for event in await stream.events(1)] == [key]
+
+
+@pytest.mark.parametrize("failing", [messages.Query, messages.Watch])
+def test_a_new_watch_that_the_leader_rejects_ends_alone(failing: type) -> None:
+    async def body(etcd: Etcd) -> None:
+        backend = etcd.servers[etcd.leader].backend
+        queue_read = backend._queue_read
+
+        def reject(requester: object, read: object) -> None:
+            if type(read) is failing:
+                raise error_for(Code.QUOTA_EXCEEDED)
+            queue_read(requester, read)
+
+        async with etcd.stream() as stream:
+            await stream.create(key=b"a")
+            await stream.create(key=b"unwanted")
+            assert await stream.is_silent()
+            with mock.patch.object(backend, "_queue_read", reject):
+                response = await stream.create(key=b"b")
+                response = response if response.canceled else await stream.next()
+                assert EtcdError.QUOTA_EXCEEDED.text in response.cancel_reason
+                cancel = schema.WatchCancelRequest(watch_id=1)
+                assert (await stream.ask(cancel_request=cancel)).canceled
+            await etcd.put(b"a")
+            assert [event.kv.key for event in await stream.events(1)] == [b"a"]
+
+    run(body)
+
+
+@simulated()
+async def test_a_compacted_watch_ends_alone_even_if_no_read_succeeds(etcd: Etcd) -> None:
+    for _ in range(3):
+        await etcd.put(b"a")
+    async with etcd.native() as client:
+        await client.compact(3)
+    async with etcd.stream() as stream:
+        await stream.create(key=b"b")
+        await stream.create(key=b"a", start_revision=3)
+        with mock.patch.object(watch.ProxySession, "info", side_effect=error_for(Code.UNAVAILABLE)):
+            assert (await stream.next()).compact_revision == 4
+        await etcd.put(b"b")
+        assert [event.kv.key for event in await stream.events(1)] == [b"b"]
 
 
 @simulated()

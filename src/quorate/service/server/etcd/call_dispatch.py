@@ -28,9 +28,15 @@ MESSAGE_BYTES = 64
 """An estimate of the memory of a queued request, without its content."""
 CHEAP_BYTES_MAX = 1 << 10
 """A larger request waits for a turn of its connection, and is charged for, when it is decoded."""
+CANCELLATIONS_PER_ITERATION = 32
 OPEN_METHODS = Method.AUTHENTICATE, Method.HEALTH_CHECK
 """The methods that need no credentials."""
 STOPPED = GrpcError(StatusCode.UNAVAILABLE, "etcdserver: server stopped")
+
+
+def is_long_lived(method: Method) -> bool:
+    """Return whether a call may stay open indefinitely. All others end within seconds."""
+    return method.is_stream or method.name in ("LOCK", "CAMPAIGN")
 
 
 class Carrier(Protocol):
@@ -68,6 +74,27 @@ class CallDispatcher:
         self.api = api
         self.tasks = TaskSet()
         self.finished: Counter[tuple[Method, StatusCode]] = Counter()
+        self._cancellations = 0  # in this iteration of the event loop
+        self._to_cancel: deque[asyncio.Task[None]] = deque()
+
+    def cancel(self, task: asyncio.Task[None]) -> None:
+        """Cancel the task of a call, now or in a later iteration of the event loop.
+
+        A client that crashes may leave thousands of streams. Ending all their tasks at once would
+        keep the replica from sending heartbeats.
+        """
+        if not self._cancellations:
+            asyncio.get_running_loop().call_soon(self._cancel_more)
+        self._cancellations += 1
+        if self._cancellations <= CANCELLATIONS_PER_ITERATION:
+            task.cancel()
+        else:
+            self._to_cancel.append(task)
+
+    def _cancel_more(self) -> None:
+        self._cancellations = 0
+        for _ in range(min(len(self._to_cancel), CANCELLATIONS_PER_ITERATION)):
+            self.cancel(self._to_cancel.popleft())
 
 
 class GrpcCall:
@@ -140,7 +167,7 @@ class GrpcCall:
     def cancel(self) -> None:
         """End the call without a response, because the client is no longer waiting for one."""
         self._close(StatusCode.CANCELLED)
-        self._task.cancel()
+        self._dispatcher.cancel(self._task)
 
     # For the API.
 

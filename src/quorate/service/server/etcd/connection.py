@@ -38,6 +38,9 @@ class HttpSession(Protocol):
     def on_writable(self) -> None:
         """Note that the connection is no longer congested."""
 
+    def begin_drain(self) -> None:
+        """Let the short calls finish, end the others, and ask the client to disconnect."""
+
     def stop(self) -> None:
         """Tell the client that the connection is about to be closed."""
 
@@ -53,6 +56,7 @@ class Port:
         knows: Returns whether credentials are valid, or none are needed.
         open_session: Returns the session for a connection, given its first bytes, or None if more
             bytes are needed to detect the HTTP version.
+        clients: The open connections.
     """
 
     def __init__(
@@ -64,6 +68,7 @@ class Port:
         self.connections = connections
         self.knows = knows
         self.open_session = open_session
+        self.clients: dict[EtcdClientConnection, None] = {}
 
 
 class EtcdClientConnection(asyncio.Protocol):
@@ -100,6 +105,7 @@ class EtcdClientConnection(asyncio.Protocol):
         if self.host:
             set_keepalive(transport)  # otherwise the watches of a vanished host would leak
         self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
+        self._port.clients[self] = None
         self._connections.add(self)
 
     def connection_lost(self, error: Exception | None) -> None:
@@ -107,6 +113,7 @@ class EtcdClientConnection(asyncio.Protocol):
         self._handshake_timeout.cancel()
         self._received.clear()
         self._unsent.clear()
+        self._port.clients.pop(self, None)
         self._connections.remove(self)
         if self._session is not None:
             self._session.on_lost()
@@ -231,6 +238,13 @@ class EtcdClientConnection(asyncio.Protocol):
         own = len(self._received) + len(self._unsent) + self._transport.get_write_buffer_size()
         own += self.meter.backlog_bytes
         return own + (0 if self._session is None else self._session.buffered_bytes)
+
+    def begin_drain(self) -> None:
+        """Ask the client to disconnect once its calls have finished."""
+        if self._session is None:
+            self.hang_up()
+        elif self._is_open:
+            self._session.begin_drain()
 
     def close(self) -> None:
         """Fail all calls and close the connection, because the replica is shutting down."""

@@ -11,12 +11,13 @@ from urllib.parse import quote
 from google.protobuf.message import DecodeError, Message
 from h2 import events
 from h2.config import H2Configuration
-from h2.connection import H2Connection
 from h2.errors import ErrorCodes
 from h2.exceptions import ProtocolError
 from h2.settings import SettingCodes, Settings
 from hpack import NeverIndexedHeaderTuple
 
+from quorate.service.etcd.errors import EtcdError
+from quorate.service.etcd.goaway import STREAM_ID_MAX, DrainingH2Connection
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.call_dispatch import (
@@ -25,13 +26,21 @@ from quorate.service.server.etcd.call_dispatch import (
     STOPPED,
     CallDispatcher,
     GrpcCall,
+    is_long_lived,
 )
 from quorate.service.server.etcd.connection import EtcdClientConnection
 from quorate.service.server.etcd.protobuf_scan import check_field_count
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
-STREAMS_MAX = 1024
+STREAMS_MAX = 16_384
 """The maximum number of open calls per connection. Clients are told, and queue further calls."""
+LONG_LIVED_MAX = 12_000
+"""A new watch stream, or a call that waits for a lock, is rejected beyond this many long-lived
+calls on its connection."""
+LONG_LIVED_WITH_RENEWALS_MAX = 15_000
+"""The same for a new stream of lease renewals."""
+UNAUTHENTICATED_CALLS_MAX = 1024
+"""The maximum number of open calls on a connection that has not presented valid credentials."""
 HEADER_BYTES_MAX = 16 << 10
 STREAM_WINDOW_BYTES = 256 << 10
 """How far a client may run ahead of the API on one stream."""
@@ -47,6 +56,7 @@ _TIMEOUT = re.compile(rb"(\d{1,8})([HMSmun])")
 _UNITS_S = {b"H": 3600, b"M": 60, b"S": 1, b"m": 1e-3, b"u": 1e-6, b"n": 1e-9}
 _UNESCAPED = "".join(chr(code) for code in range(0x20, 0x7F) if chr(code) != "%")
 _STATUS_CHARACTERS_MAX = 1000
+_DRAIN_PING = b"draining"
 
 
 class FrameLimiter:
@@ -54,16 +64,20 @@ class FrameLimiter:
 
     One rule covers floods of pings, settings, priorities, empty frames, and calls that are reset
     immediately. Each frame costs one token. Responses, payload and elapsed time refill the bucket.
+    The bucket may be overdrawn in proportion to the most streams that were open at once, so that a
+    client can open thousands of watches in one burst, and cancel them in another.
     """
 
-    FRAMES_MAX = 4 * STREAMS_MAX  # enough to open all streams, and to reset them again
+    FRAMES_MAX = 4096
     FRAMES_PER_S = 200
     FRAMES_PER_RESPONSE = 8
+    FRAMES_PER_STREAM = 4  # headers, a request, its end, and a reset
     PAYLOAD_BYTES_PER_FRAME = 256
 
     def __init__(self) -> None:
         self._clock = asyncio.get_running_loop().time
         self._frames: float = self.FRAMES_MAX
+        self._overdraft = 0
         self._refilled_s = self._clock()
 
     def charge(self, frames: int) -> bool:
@@ -72,7 +86,11 @@ class FrameLimiter:
         earned = (now_s - self._refilled_s) * self.FRAMES_PER_S
         self._refilled_s = now_s
         self._frames = min(self._frames + earned, self.FRAMES_MAX) - frames
-        return self._frames >= 0
+        return self._frames >= -self._overdraft
+
+    def allow_streams(self, count: int) -> None:
+        """Note that this many streams are open."""
+        self._overdraft = max(self._overdraft, count * self.FRAMES_PER_STREAM)
 
     def credit(self, *, responses: int = 0, payload_bytes: int = 0) -> None:
         """Note useful traffic in either direction."""
@@ -80,8 +98,8 @@ class FrameLimiter:
         self._frames += payload_bytes / self.PAYLOAD_BYTES_PER_FRAME
 
 
-class _StateMachine(H2Connection):
-    MAX_CLOSED_STREAMS = STREAMS_MAX  # h2 would remember megabytes of them
+class _StateMachine(DrainingH2Connection):
+    MAX_CLOSED_STREAMS = 1024  # h2 would remember megabytes of them
 
     def __init__(self) -> None:
         super().__init__(
@@ -137,7 +155,10 @@ class GrpcSession:
         self._streams: dict[int, _Stream] = {}
         self._blocked: dict[_Stream, None] = {}  # those with output, the longest waiting first
         self._undelivered: deque[tuple[_Stream, bytes | None]] = deque()  # None ends the requests
+        self._long_lived: set[_Stream] = set()
         self._header_bytes = 0
+        self._is_draining = False
+        self._last_stream_id: int | None = None  # once the client has been told the last one
         self.h2.initiate_connection()
         self.h2.receive_data(PREFACE)
         self._reopen_window()
@@ -180,16 +201,30 @@ class GrpcSession:
     def on_writable(self) -> None:
         """Send the output that has been waiting, as far as the client has room."""
         for stream in list(self._blocked):
-            if self.connection.congested:
+            if self.connection.congested or self.h2.outbound_flow_control_window <= 0:
                 break
             self.pump(stream)
 
+    def begin_drain(self) -> None:
+        """End the long-lived calls, and ask the client to send new calls elsewhere."""
+        # Calls that the client has sent before it reads the GOAWAY are still served. They all
+        # precede its response to the ping, and only then does a second GOAWAY name the last one.
+        self._is_draining = True
+        self.h2.send_goaway(STREAM_ID_MAX)
+        self.h2.ping(_DRAIN_PING)
+        self._fail_calls(long_lived_only=True)
+        self.flush()
+
     def stop(self) -> None:
         """End all calls with an error, and send GOAWAY."""
-        for stream in list(self._streams.values()):
-            stream.fail(STOPPED)
-        self.h2.close_connection()
+        self._fail_calls(long_lived_only=False)
+        self.h2.close_connection(last_stream_id=self._last_stream_id)
         self.flush()
+
+    def _fail_calls(self, *, long_lived_only: bool) -> None:
+        for stream in list(self._streams.values()):
+            if stream in self._long_lived or not long_lived_only:
+                stream.fail(STOPPED)
 
     def on_lost(self) -> None:
         """Cancel all calls."""
@@ -228,21 +263,51 @@ class GrpcSession:
                 self.pump(stream)
             case events.WindowUpdated(stream_id=0) | events.RemoteSettingsChanged():
                 self.on_writable()
-            case events.ConnectionTerminated():
+            case events.PingAckReceived() if self._is_draining and self._last_stream_id is None:
+                self._last_stream_id = self.h2.highest_inbound_stream_id
+                self.h2.send_goaway(self._last_stream_id)
+            # Without an error, the client only promises to start no more calls. It waits for the
+            # responses to the open ones, and then closes the connection itself.
+            case events.ConnectionTerminated() if event.error_code != ErrorCodes.NO_ERROR:
                 self.connection.hang_up()
 
     def _open(self, stream_id: int, headers: dict[bytes, bytes], has_ended: bool) -> None:
+        # The final GOAWAY has promised that this call is not executed, so the client retries it on
+        # another replica. If it were served here as well, a put would be applied twice.
+        if self._last_stream_id is not None:
+            self.h2.reset_stream(stream_id, ErrorCodes.REFUSED_STREAM)
+            return
         stream = self._streams[stream_id] = _Stream(self, stream_id, has_ended)
         self.connection.count(CALL_BYTES)
+        meter = self.connection.meter
         try:
             method = _method_of(headers)
             timeout_s = _timeout_s(headers)
+            caller = self.connection.identify(headers)
+            if meter.is_authenticated:
+                self.frame_limiter.allow_streams(len(self._streams))
+            elif len(self._streams) > UNAUTHENTICATED_CALLS_MAX:
+                raise EtcdError.TOO_MANY_REQUESTS.error()
+            if is_long_lived(method):
+                self._add_long_lived(stream, method)
         except GrpcError as error:
             stream.finish(error)
         else:
-            caller = self.connection.identify(headers)
-            meter = self.connection.meter
             stream.begin(GrpcCall(self._dispatcher, stream, meter, method, caller, timeout_s))
+
+    def _add_long_lived(self, stream: _Stream, method: Method) -> None:
+        if self._is_draining:
+            raise GrpcError(STOPPED.status, STOPPED.message)
+        # At STREAMS_MAX, a client silently queues its calls until a stream ends. Suppose that the
+        # holder of a lock shares a connection with waiters who have taken all streams: its Unlock
+        # would wait for one of them to end, and they for the Unlock. So calls that may never end
+        # are rejected well before that limit, and the renewals that keep locks alive last of all.
+        limit = LONG_LIVED_MAX
+        if method is Method.LEASE_KEEP_ALIVE:
+            limit = LONG_LIVED_WITH_RENEWALS_MAX
+        if len(self._long_lived) >= limit:
+            raise EtcdError.TOO_MANY_STREAMS.error()
+        self._long_lived.add(stream)
 
     def _reopen_window(self) -> None:
         used = CONNECTION_WINDOW_BYTES - self.h2.inbound_flow_control_window
@@ -258,6 +323,7 @@ class GrpcSession:
     def _drop(self, stream: _Stream) -> None:
         self._streams.pop(stream.id, None)
         self._blocked.pop(stream, None)
+        self._long_lived.discard(stream)
         stream.close()
 
     # For the streams.

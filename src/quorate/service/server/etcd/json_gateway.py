@@ -15,7 +15,13 @@ from google.protobuf.message import Message
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
 from quorate.service.server.etcd import json_messages
-from quorate.service.server.etcd.call_dispatch import REQUEST_S, STOPPED, CallDispatcher, GrpcCall
+from quorate.service.server.etcd.call_dispatch import (
+    REQUEST_S,
+    STOPPED,
+    CallDispatcher,
+    GrpcCall,
+    is_long_lived,
+)
 from quorate.service.server.etcd.connection import EtcdClientConnection
 
 HEAD_BYTES_MAX = 16 << 10
@@ -60,6 +66,7 @@ class JsonSession:
         self._undelivered: deque[bytes] = deque()
         self._has_request = False
         self._wants_body = True
+        self._is_draining = False
 
     @property
     def buffered_bytes(self) -> int:
@@ -94,6 +101,14 @@ class JsonSession:
     def on_writable(self) -> None:
         """Resume a stream that is waiting for the client to read."""
         self._writable.set()
+
+    def begin_drain(self) -> None:
+        """Close the connection after the current response, which a long-lived call gets now."""
+        self._is_draining = True
+        if self._call is None:
+            self._connection.hang_up()
+        elif is_long_lived(self._call.method):
+            self._call.fail(STOPPED)
 
     def stop(self) -> None:
         """End the call with an error."""
@@ -208,6 +223,8 @@ class JsonSession:
 
     def _send_head(self, status: HTTPStatus, *headers: tuple[str, str]) -> None:
         fields = [("Content-Type", "application/json"), *headers]
+        if self._is_draining:
+            fields.append(("Connection", "close"))
         self._send(h11.Response(status_code=status, reason=status.phrase, headers=fields))
 
     def _send_whole(self, status: HTTPStatus, fields: dict[str, Any]) -> None:
@@ -224,7 +241,10 @@ class JsonSession:
 
     def _end_response(self) -> None:
         self._send(h11.EndOfMessage())
-        self._proceed()
+        if self._is_draining:
+            self._connection.hang_up()
+        else:
+            self._proceed()
 
     def _respond(self, status: HTTPStatus, fields: dict[str, Any]) -> None:
         self._send_whole(status, fields)

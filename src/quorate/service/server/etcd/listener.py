@@ -19,6 +19,10 @@ from quorate.service.server.etcd.json_gateway import JsonSession
 if TYPE_CHECKING:
     from quorate.service.server.tls import ReplicaTls
 
+DRAIN_S = 2.0
+"""How long a replica that is shutting down waits for its clients' calls to finish."""
+DRAIN_CHECK_S = 0.01
+
 
 class EtcdListener:
     """Serves an `Api` on one port.
@@ -49,6 +53,17 @@ class EtcdListener:
     async def start(self, address: Address) -> None:
         """Listen for clients. Raises OSError."""
         self._server = await listen(self.accept, *address)
+
+    async def drain(self) -> None:
+        """Stop listening, and wait up to DRAIN_S for clients to finish their calls and leave."""
+        if self._server is not None:
+            self._server.close()
+        for connection in list(self._port.clients):
+            connection.begin_drain()
+        loop = asyncio.get_running_loop()
+        deadline = loop.time() + DRAIN_S
+        while self._port.clients and loop.time() < deadline:
+            await asyncio.sleep(DRAIN_CHECK_S)
 
     async def stop(self) -> None:
         """Stop listening, and stop the API. Close the connections first, to tell their clients."""

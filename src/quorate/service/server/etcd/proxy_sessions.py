@@ -76,9 +76,16 @@ class ProxySession:
         """Read a page of a range."""
         return msgspec.convert(await self.read(query), RangeResult)
 
-    async def info(self) -> StoreInfo:
-        """Read the state of the store. All earlier changes have reached the watches by then."""
-        return msgspec.convert(await self.read(messages.Info()), StoreInfo)
+    async def info(self, after: messages.Read | None = None) -> StoreInfo:
+        """Read the state of the store. All earlier changes have reached the watches by then.
+
+        `after` is a read that must succeed first. Both share one round trip to the leader.
+        """
+        if after is None:
+            info = await self.read(messages.Info())
+        else:
+            _, info = await asyncio.gather(self.read(after), self.read(messages.Info()))
+        return msgspec.convert(info, StoreInfo)
 
 
 class ProxySessions:

@@ -3,18 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 from collections import deque
 from collections.abc import Iterator
 from itertools import count
 
 from quorate.service.api import messages
-from quorate.service.api.errors import (
-    ACCESS_ERRORS,
-    Compacted,
-    InvalidArgument,
-    ServiceError,
-    Unavailable,
-)
+from quorate.service.api.errors import Code, Compacted, ServiceError, Unauthenticated
 from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
@@ -33,6 +28,9 @@ WATCHES_MAX = 10_000
 UNSENT_BYTES_MAX = 2 << 20
 """A stream's watches are suspended while more than this is queued for the client."""
 RESUME_DELAY_S = 0.005
+RETRY_S = 0.1
+"""The delay before a read is repeated that has failed for a transient reason."""
+TRANSIENT_CODES = Code.UNAVAILABLE, Code.OVERLOADED
 RESPONSE_BYTES = 1 << 20
 """The size at which a response, or a fragment of one, is considered full."""
 MESSAGE_BYTES = 200
@@ -135,7 +133,7 @@ class _Watcher:
         return max(self.position, self.request.start_revision) <= revision
 
     async def run(self) -> None:
-        """Forward changes until the history is compacted or permission is denied."""
+        """Forward changes until the watch fails. That cancels only this watch, not its stream."""
         if 0 < self.request.start_revision < self._store.compacted:
             return self._end(compact_revision=self._store.compacted)
         try:
@@ -143,10 +141,15 @@ class _Watcher:
                 await self._follow()
                 await self._send_queue.wait_for_room()
         except Compacted:
-            compacted = (await self._session.info()).compacted
-            self._end(compact_revision=max(compacted, self.position + 2))
-        except ACCESS_ERRORS as error:
+            await self._end_as_compacted()
+        except ServiceError as error:
             self._end(cancel_reason=_reason(error))
+
+    async def _end_as_compacted(self) -> None:
+        compacted = self.position + 2  # a lower bound
+        with contextlib.suppress(ServiceError):
+            compacted = max(compacted, (await self._session.info()).compacted)
+        self._end(compact_revision=compacted)
 
     def _end(self, *, compact_revision: int = 0, cancel_reason: str = "") -> None:
         self.has_ended = True
@@ -259,28 +262,45 @@ class WatchStream:
 
     async def _create(self, request: schema.WatchCreateRequest) -> None:
         start, end = span(request.key or b"\0", request.range_end)
-        reason = await self._rejection_reason(request, start, end)
-        store = await self._session.info()
-        if reason:
-            rejection = schema.WatchResponse(
-                watch_id=NO_WATCH, created=True, canceled=True, cancel_reason=reason
-            )
-            return self._respond(store.revision, rejection)
+        try:
+            store = await self._check_access(start, end)
+        except Unauthenticated:
+            raise  # the other watches have the same credentials, and the client must log in again
+        except ServiceError as error:
+            return self._reject(await self._revision() or 0, _reason(error))
+        if reason := self._rejection_reason(request, start, end):
+            return self._reject(store.revision, reason)
         id = request.watch_id or next(id for id in self._ids if id not in self._watchers)
         self._respond(store.revision, schema.WatchResponse(watch_id=id, created=True))
         watcher = _Watcher(id, _trimmed(request), store, self._session, self._send_queue)
         self._watchers[id] = watcher, self._tasks.create_task(watcher.run())
 
-    async def _rejection_reason(
+    def _reject(self, revision: int, reason: str) -> None:
+        rejection = schema.WatchResponse(
+            watch_id=NO_WATCH, created=True, canceled=True, cancel_reason=reason
+        )
+        self._respond(revision, rejection)
+
+    async def _check_access(self, start: bytes, end: bytes) -> StoreInfo:
+        """Return the state of the store, or raise ServiceError if a range cannot be watched.
+
+        The native watch would be denied only after `created` was sent. Without a leader, this waits
+        for the next one, as the existing watches do.
+        """
+        while True:
+            try:
+                return await self._session.info(after=messages.Range(start, end, count_only=True))
+            except ServiceError as error:
+                if error.code not in TRANSIENT_CODES:
+                    raise
+            await asyncio.sleep(RETRY_S)
+
+    def _rejection_reason(
         self, request: schema.WatchCreateRequest, start: bytes, end: bytes
     ) -> str:
         """Return the reason why a watch cannot be created, or "" if it can."""
         if request.start_revision < 0:
             return EtcdError.COMPACTED.text
-        try:  # check the permission now: the native watch would be denied only after `created`
-            await self._session.read(messages.Range(start, end, count_only=True))
-        except (*ACCESS_ERRORS, InvalidArgument) as error:
-            return _reason(error)
         if end and end <= start:
             return "mvcc: watcher range is empty"
         if request.watch_id and request.watch_id in self._watchers:
@@ -299,10 +319,12 @@ class WatchStream:
             self._respond(revision or watcher.position, response)
 
     async def _revision(self) -> int | None:
-        """Return the store's revision, or None if there is no leader. The watches stay open."""
+        """Return the store's revision, or None if it cannot be read now. The watches stay open."""
         try:
             return (await self._session.info()).revision
-        except Unavailable:
+        except Unauthenticated:
+            raise
+        except ServiceError:
             return None
 
     def _live(self) -> list[_Watcher]:
