@@ -99,7 +99,7 @@ first-hour: $(READY) # follows the README in a new virtual environment
 # `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-postgres \
-	bench-jobs bench-floods bench-outbox bench-commit
+	bench-etcd-watch bench-jobs bench-floods bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
 ETCD := --etcd benchmarks/peers/bin
@@ -119,6 +119,9 @@ bench-service: $(READY)
 	$(call record,etcd-api,$(SPEED) etcd-api $(ETCD) --json)
 	$(call record,failover,$(SPEED) failover --json)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
+bench-etcd-watch: $(READY)
+	bash scripts/peers
+	$(call record,etcd-watch,$(SPEED) etcd-watch $(ETCD) --json)
 bench-sizing: $(READY)
 	$(call record,store,$(SPEED) store --json)
 	$(call record,sizing,$(SPEED) sizing --json)

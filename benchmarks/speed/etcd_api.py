@@ -26,6 +26,7 @@ from quorate.service.admin.local_cluster import LocalCluster
 
 GO_SHAPES = ((1, 1), (16, 16), (64, 64), (64, 1))
 """The numbers of callers and of connections."""
+WATCH_SHAPES = ((1, 1), (16, 16))
 NATIVE_SHAPES = ((1, 1), (64, 1))
 
 Row = dict[str, Any]
@@ -38,6 +39,7 @@ class Rounds:
 
     times: int
     seconds: float
+    operations: tuple[str, ...] = ("put", "get")
 
     def compare(
         self, loads: Mapping[str, Load], shapes: Sequence[tuple[int, int]], cpu: str
@@ -48,7 +50,7 @@ class Rounds:
         may change.
         """
         rows = []
-        for operation, (clients, connections) in product(("put", "get"), shapes):
+        for operation, (clients, connections) in product(self.operations, shapes):
             shape = {"operation": operation, "clients": clients, "connections": connections}
             rounds = [
                 [load(**shape, seconds=self.seconds) for load in loads.values()]
@@ -78,7 +80,7 @@ def etcd_api_command(
     """Measure etcd's API on three local replicas, and what it costs native clients."""
     rounds = Rounds(times, seconds)
     with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
-        go = _with_go_client(rounds, Path(scratch), etcd.resolve())
+        go = _with_go_client(rounds, Path(scratch), etcd.resolve(), GO_SHAPES)
         native = _with_native_client(rounds, Path(scratch))
     if json:
         run = {"times": times, "seconds": seconds, "load_average": round(os.getloadavg()[1], 1)}
@@ -90,7 +92,30 @@ def etcd_api_command(
     return 0
 
 
-def _with_go_client(rounds: Rounds, scratch: Path, programs: Path) -> list[Row]:
+def etcd_watch_command(
+    etcd: Annotated[
+        Path, typer.Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
+    ],
+    seconds: Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")] = 1.5,
+    times: Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")] = 3,
+    json: terminal.Json = False,
+) -> int:
+    """Measure the cost of creating a watch through etcd's API, on three local replicas."""
+    rounds = Rounds(times, seconds, ("watch",))
+    with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
+        go = _with_go_client(rounds, Path(scratch), etcd.resolve(), WATCH_SHAPES)
+    if json:
+        run = {"times": times, "seconds": seconds, "load_average": round(os.getloadavg()[1], 1)}
+        terminal.print_json({"machine": describe_machine(), **run, "go": go})
+        return 0
+    _print(go, ("etcd", "quorate"), "server CPU µs")
+    print(describe_machine())
+    return 0
+
+
+def _with_go_client(
+    rounds: Rounds, scratch: Path, programs: Path, shapes: Sequence[tuple[int, int]]
+) -> list[Row]:
     with (
         started_etcd(programs, scratch / "etcd") as theirs,
         LocalCluster(scratch / "quorate", 3, 0, etcd=True) as ours,
@@ -99,7 +124,7 @@ def _with_go_client(rounds: Rounds, scratch: Path, programs: Path) -> list[Row]:
             "etcd": partial(load_etcd, theirs),
             "quorate": partial(_load_leader, ours, programs),
         }
-        return rounds.compare(loads, GO_SHAPES, "server_cpu_us")
+        return rounds.compare(loads, shapes, "server_cpu_us")
 
 
 def _load_leader(cluster: LocalCluster, programs: Path, **settings: Any) -> Row:

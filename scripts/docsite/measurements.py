@@ -182,7 +182,12 @@ def _etcd_api() -> Parts:
     found = load_result("etcd-api")
     ratios = [row["ratio"] for row in found["go"]]
     failed = (row[name]["failed"] for row in found["go"] for name in ("etcd", "quorate"))
+    watches = load_result("etcd-watch")
+    costs = [row["quorate"]["cpu_us"] / row["etcd"]["cpu_us"] for row in watches["go"]]
     return found | {
+        "watches": _side_by_side(watches["go"], etcd="etcd", quorate="Quorate"),
+        "watch_cost": f"{min(costs):.0f} to {max(costs):.0f}",
+        "watch_load_average": watches["load_average"],
         "go": _side_by_side(found["go"], etcd="etcd", quorate="Quorate"),
         "native": _side_by_side(found["native"], off="off", on="on"),
         "least": f"{min(ratios):.2f}",

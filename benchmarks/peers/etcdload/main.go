@@ -22,7 +22,7 @@ func main() {
 	conns := flag.Int("conns", 8, "gRPC connections")
 	secs := flag.Float64("secs", 8, "")
 	size := flag.Int("size", 64, "value bytes")
-	op := flag.String("op", "put", "put | get (linearizable) | sget (serializable)")
+	op := flag.String("op", "put", "put | get (linearizable) | sget (serializable) | watch (create one, and keep it)")
 	ca := flag.String("ca", "", "a PEM file with the CA, for TLS")
 	flag.Parse()
 	config := clientv3.Config{Endpoints: strings.Split(*eps, ","), DialTimeout: 5 * time.Second}
@@ -71,6 +71,9 @@ func main() {
 					_, err = c.Put(ctx, k, val)
 				case "get":
 					_, err = c.Get(ctx, k)
+				case "watch":
+					created := <-c.Watch(context.Background(), k, clientv3.WithCreatedNotify())
+					err = created.Err()
 				default:
 					_, err = c.Get(ctx, k, clientv3.WithSerializable())
 				}
