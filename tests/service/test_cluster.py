@@ -164,7 +164,7 @@ def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
 def test_a_value_that_is_too_long_is_refused_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
         Client(cluster.endpoints, timeout=HANG_S) as client,
-        pytest.raises(InvalidArgument, match="524288"),
+        pytest.raises(InvalidArgument, match="1572864"),
     ):
         client.put("k", b"x" * (messages.VALUE_BYTES_MAX + 1))
 

@@ -11,6 +11,7 @@ import pytest
 from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthenticated
 from quorate._util.progress import no_progress
 from quorate.cli import run as quorate
+from quorate.errors import UsageError
 from quorate.runtime import run
 from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
@@ -25,6 +26,7 @@ from quorate.service.api.messages import (
     SetRole,
     SetUser,
 )
+from quorate.service.api.pbft import size_limits
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.users import Role, User
 from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
@@ -82,6 +84,17 @@ def test_a_liar_gets_nothing_into_a_backup(liar: str, guard: str) -> None:
 def hosts() -> list[str]:
     port = free_port(4)
     return [f"127.0.0.1:{port + number}" for number in range(4)]
+
+
+def test_a_backup_with_a_value_that_pbft_cannot_serve_is_rejected(tmp_path: Path) -> None:
+    store = StateMachine()
+    write(store, 1, OpenSession(), Put(b"huge", bytes(size_limits.VALUE_BYTES_MAX + 1)))
+    save_store(store, "former", tmp_path / "backup")
+    with pytest.raises(UsageError, match="huge"):
+        run(
+            restore_new_cluster(tmp_path / "backup", tmp_path / "cluster", hosts(), protocol="pbft")
+        )
+    assert not (tmp_path / "cluster").exists()
 
 
 def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: Path) -> None:

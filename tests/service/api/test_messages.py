@@ -33,7 +33,7 @@ def test_a_frame_beyond_the_limit_is_rejected_by_its_length_alone() -> None:
     [
         (messages.Put(b"", b""), "key .* 4096 .* 0"),
         (messages.Delete(b"k" * 4097), "key .* 4096 .* 4097"),
-        (messages.Put(b"k", b"v" * 524_289), "value .* 524288 .* 524289"),
+        (messages.Put(b"k", b"v" * 1_572_865), "value .* 1572864 .* 1572865"),
     ],
 )
 def test_an_invalid_command_is_rejected_with_the_reason(

@@ -5,17 +5,21 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from quorate import Code
+from quorate.runtime.wal import SPARE_BYTES
 from quorate.service.api import messages as m
 from quorate.service.replication import client_memory, watchers
 from quorate.service.replication.client_memory import ClientMemory
+from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.watchers import Watchers
 from service.fakes import FakeClient
 from service.secured import ROOT, SecuredReplica
 from service.store.machines import opened, write
+from waiting import eventually
 
 QUOTA = 50_000
 REQUESTS = {
@@ -86,6 +90,22 @@ def test_one_user_fills_only_its_share_of_the_queue_of_writes(tmp_path: Path) ->
         clients = [replica.send(ROOT, replica.batch(put)) for _ in range(20)]
         assert errors_of(*clients) == {Code.OVERLOADED}
         assert (await replica.write(bob, m.Grant(1_000))).succeeded
+
+    asyncio.run(main())
+
+
+def test_the_largest_write_gets_an_entry_that_fits_the_spare_space_of_the_log(
+    tmp_path: Path,
+) -> None:
+    async def main() -> None:
+        replica, _, _ = await with_users(tmp_path)
+        most = bytes(m.VALUE_BYTES_MAX)
+        with mock.patch.object(Proposals, "_propose") as propose:
+            replica.send(ROOT, replica.batch(m.Put(b"a", bytes(1_000_000))))
+            swap = m.compare_and_set(b"a", most, most)
+            replica.send(ROOT, replica.batch(m.Put(b"b", bytes(200_000)), swap))
+            await eventually(lambda: propose.called)
+        assert 0 < sum(map(len, propose.call_args.args[2])) < SPARE_BYTES
 
     asyncio.run(main())
 

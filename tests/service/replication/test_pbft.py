@@ -13,7 +13,7 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate import Code, InvalidArgument, Unsupported
+from quorate import Code, InvalidArgument, Key, Unsupported
 from quorate.errors import UsageError
 from quorate.kernel import Receive, core
 from quorate.protocols import pbft
@@ -24,6 +24,7 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
+from quorate.service.api.pbft import size_limits
 from quorate.service.api.pbft.credentials import Responses, agreed_clock, replica_group
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.config import Members, load_config, load_members
@@ -233,7 +234,7 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
 
 def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     backend = backend_in(tmp_path)
-    long = [messages.Put(bytes([65 + i]), bytes(messages.VALUE_BYTES_MAX)) for i in range(3)]
+    long = [messages.Put(bytes([65 + i]), bytes(size_limits.VALUE_BYTES_MAX)) for i in range(3)]
     asked = [
         messages.Write(7, 1, 1, 0, [messages.OpenSession(), *long]),
         messages.Query(5, [messages.Get(b"A"), messages.Get(b"B"), messages.Get(b"C")]),
@@ -277,7 +278,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
 def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
     backend = backend_in(tmp_path)
-    put = messages.Put(b"k", bytes(messages.VALUE_BYTES_MAX))
+    put = messages.Put(b"k", bytes(size_limits.VALUE_BYTES_MAX))
     backend.executor.execute(
         Operation(
             "c",
@@ -298,6 +299,27 @@ def test_large_answers_can_be_read_at_once(tmp_path: Path) -> None:
             await asyncio.gather(*(client.put(key, "x" * 400_000) for key in keys))
             assert len(await client.range()) == 3
             assert None not in await asyncio.gather(*map(client.get, keys))
+
+    run(body())
+
+
+def test_values_and_transactions_have_lower_limits_than_under_paxos(tmp_path: Path) -> None:
+    most = bytes(size_limits.VALUE_BYTES_MAX)
+    huge = bytes(messages.VALUE_BYTES_MAX)
+
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster, patient(cluster) as client:
+            outcomes = await asyncio.gather(
+                client.put("a", most),
+                client.put("b", most + b"x"),
+                client.compare_and_set("a", most + b"x", ""),
+                client.compare_and_set("a", most, most + b"x"),
+                client.txn(then=[Key(key).put(most) for key in "bcd"]),
+                client.compare_and_set("a", huge, huge),
+                return_exceptions=True,
+            )
+            assert [type(outcome) for outcome in outcomes[1:]] == [InvalidArgument] * 5
+            assert [(item.key, item.value) for item in await client.range()] == [(b"a", most)]
 
     run(body())
 

@@ -143,6 +143,19 @@ def test_many_compactions_of_a_long_history_are_spread_over_entries() -> None:
     assert results[-1] is Code.OVERLOADED
 
 
+def test_keeping_a_value_is_charged_by_its_size_but_for_at_least_half_a_mebibyte() -> None:
+    writer = Writer()
+    writer(Put(b"small", b""), Put(b"big", BIG))
+    keep_small = [Put(b"small", b"", keep_value=True)]
+    assert writer(Txn([], keep_small * 303))[0].succeeded
+    for steps in (
+        keep_small * 304,
+        [Put(b"big", b"", keep_value=True)] * 104,
+        [Put(b"small", BIG), *keep_small * 104],
+    ):
+        assert writer(Txn([], steps)) == [Code.TOO_MANY_KEYS]
+
+
 def test_deleting_a_large_value_does_not_read_it() -> None:
     writer = Writer()
     writer(Put(b"a", BIG))

@@ -82,7 +82,11 @@ def _print(report: ImportReport) -> None:
             print(f"skipped {_keys(count)} {reason}")
     for keys, problem in (
         (report.conflicts, "exists with a different value; use --overwrite to replace it"),
-        (report.too_large, "is too large: the limits are 4 KiB for a key and 512 KiB for a value"),
+        (
+            report.too_large,
+            "is too large: the limits are 4 KiB for a key and 1.5 MiB for a value "
+            "(512 KiB in a Byzantine cluster)",
+        ),
     ):
         for key in sorted(keys):
             name = key[:KEY_BYTES_SHOWN].decode(errors="backslashreplace")

@@ -9,8 +9,8 @@ import msgspec
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api import messages
-from quorate.service.api.errors import Compacted
-from quorate.service.api.values import prefix_end, qualified_name
+from quorate.service.api.errors import Code, Compacted, InvalidArgument
+from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import Channel
@@ -63,7 +63,6 @@ class EtcdImport:
         self.report = ImportReport()
         self._source = source
         self._target = target
-        self._key_bytes_max = messages.KEY_BYTES_MAX - len(qualified_name(target.namespace, ""))
         self._overwrite = overwrite
         self._timeout_s = timeout_s
 
@@ -108,10 +107,13 @@ class EtcdImport:
             report.reserved += 1
         elif kv.lease:
             report.leased += 1
-        elif len(kv.key) > self._key_bytes_max or len(kv.value) > messages.VALUE_BYTES_MAX:
-            report.too_large.append(kv.key)
         else:
-            await self._write(kv.key, kv.value)
+            try:
+                await self._write(kv.key, kv.value)
+            except InvalidArgument as error:  # the limits depend on the kind of store
+                if error.code is not Code.INVALID_ARGUMENT:
+                    raise
+                report.too_large.append(kv.key)
 
     async def _write(self, key: bytes, value: bytes) -> None:
         while not await self._target.compare_and_set(key, None, value):

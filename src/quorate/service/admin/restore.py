@@ -22,6 +22,7 @@ from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import LEASED_PREFIXES, RevokeToken
+from quorate.service.api.pbft import size_limits
 from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.admin import reports_in
 from quorate.service.config import (
@@ -36,7 +37,7 @@ from quorate.service.connection_string import ConnectionString
 from quorate.service.location import resolve
 from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.folder_daemon import folder_config
-from quorate.service.store.cursor import LEASE
+from quorate.service.store.cursor import LEASE, VALUE
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
@@ -166,6 +167,8 @@ class ClusterRestore:
 
     def write(self, store: StateMachine) -> None:
         """Write the store and the replicas' settings. Raises UsageError; then call it again."""
+        if self._operator is not None:
+            _check_fits_pbft(store)
         # A counter would repeat if two copies of the directory were restored one after the other,
         # and the replicas of the first restore could then join those of the second.
         generation = max(int(time.time()), self._former.generation + 1)
@@ -205,6 +208,16 @@ def lock_wait_s(info: BackupInfo, store: StateMachine) -> float:
         for _, it in store.keyspace.items(prefix, prefix_end(prefix))
     )
     return max([LOCK_WAIT_MIN_S, *(store.leases[item[LEASE]].ttl_ms / 1000 for item in held)])
+
+
+def _check_fits_pbft(store: StateMachine) -> None:
+    for key, item in store.keyspace.items():
+        if len(item[VALUE]) > size_limits.VALUE_BYTES_MAX:
+            raise UsageError(
+                f"values in a Byzantine cluster must be at most {size_limits.VALUE_BYTES_MAX} "
+                f"bytes long, but the key {key[:80]!r} has {len(item[VALUE])}; shorten or delete "
+                "it, and make a new backup"
+            )
 
 
 def _check_is_new(folder: Path) -> None:

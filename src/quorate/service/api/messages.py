@@ -26,8 +26,9 @@ from quorate.service.api.store_ids import RAISED_TOKEN_MAX
 VERSION = 3
 FRAME_BYTES_MAX = 4 << 20
 KEY_BYTES_MAX = 4 << 10
-VALUE_BYTES_MAX = 512 << 10
-TRANSACTION_BYTES_MAX = (1 << 20) + (16 << 10)
+VALUE_BYTES_MAX = 1536 << 10
+"""1.5 MiB, which is etcd's default limit for a whole request."""
+TRANSACTION_BYTES_MAX = 2 * VALUE_BYTES_MAX + (16 << 10)
 """Enough to compare a key with one value of the maximum size, and set it to another."""
 TRANSACTION_DEPTH_MAX = 8
 KEYS_MAX = 10_000

@@ -212,7 +212,7 @@ class AsyncClient:
 
         Args:
             key: The key, of 1 to 4,096 bytes.
-            value: The value, of at most 512 KiB.
+            value: The value, of at most 1.5 MiB (512 KiB in a Byzantine cluster).
             ttl: Seconds after which the key expires, unless it is written again first.
             lease: A lease, or its id, to attach the key to. It cannot be combined with `ttl`.
             store_id: Apply the write only if the store has this id, which changes on a restore.

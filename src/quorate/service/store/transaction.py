@@ -28,6 +28,8 @@ from quorate.service.store.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT, R
 
 RESULT_ITEM_BYTES = 48
 """The maximum encoded size of an item in a result, not counting its key and value."""
+KEPT_VALUE_BYTES_MIN = 512 << 10
+"""The least size that is charged for keeping a value. Replaying existing logs depends on it."""
 
 _ABSENT: StoredItem = (b"", 0, 0, 0, 0)
 _RELATIONS = {
@@ -88,6 +90,7 @@ class TxnExecution:
         self._keyspace = machine.keyspace
         self._leases = machine.leases
         self._planned_keys: dict[int, int] = {}  # how many keys each lease gains
+        self._longest_put = 0  # of the values planned so far, in bytes
         self._room = messages.PAGE_BYTES  # for items in the result
         self._truncated = False
         self._granted = 0
@@ -149,8 +152,10 @@ class TxnExecution:
             raise error_for(code)
         if put.lease:
             self._plan_attachment(put)
-        if put.keep_value:  # its size is not known yet: an earlier operation may change it
-            self._spend(messages.VALUE_BYTES_MAX // BYTES_PER_UNIT)
+        self._longest_put = max(self._longest_put, len(put.value))
+        if put.keep_value:  # the value is the stored one, or that of an earlier operation
+            stored = (self._keyspace.get(put.key) or _ABSENT)[VALUE]
+            self._spend(max(KEPT_VALUE_BYTES_MIN, len(stored), self._longest_put) // BYTES_PER_UNIT)
         if (put.keep_value or put.keep_lease) and self._keyspace.get(put.key) is None:
             raise error_for(Code.KEY_NOT_FOUND)
 

@@ -11,7 +11,7 @@ import pytest
 import quorate
 from quorate import cli
 from quorate.service.admin import etcd_import
-from quorate.service.api.messages import KEY_BYTES_MAX, VALUE_BYTES_MAX
+from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.etcd_url import EtcdUrl
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, run
@@ -48,7 +48,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         for name in ("new", "same", "other"):
             source.put(name, "1")
         source.put("leased", "1", ttl=600)
-    etcd.ctl("put", "large", input="x" * (VALUE_BYTES_MAX + 1))
+    etcd.ctl("put", "x" * (KEY_BYTES_MAX + 1), "1")
     command = ["import", etcd.url, "--endpoints", str(tmp_path)]
     with quorate.Client(tmp_path, timeout=60) as target:
         target.put("same", "1")
@@ -61,7 +61,7 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
             "skipped 1 key with a lease",
             "skipped 1 key under quorate/",
         ]
-        assert [line.split()[1] for line in err.splitlines()] == ["'other'", "'large'"]
+        assert [line.split()[1][:6] for line in err.splitlines()] == ["'other", "'xxxxx"]
         values = {item.key: item.value for item in target.range()}
         assert values == {b"new": b"1", b"same": b"1", b"other": b"2"}
 

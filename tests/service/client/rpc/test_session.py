@@ -380,7 +380,7 @@ async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     long = messages.compare_and_set(
         b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
     )
-    ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
+    ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), long.success[0], long)
     first = list(session.new_frames(0.0, 0))
     again = list(session.retry_frames(0.0, 0))
     for frames in (first, again):

@@ -21,7 +21,7 @@ from quorate.service.api.errors import (
     ServiceError,
     error_for,
 )
-from quorate.service.api.messages import ErrorResponse, Result, Write, Written
+from quorate.service.api.messages import FRAME_BYTES_MAX, ErrorResponse, Result, Write, Written
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.replicator import clock_ms
@@ -145,6 +145,10 @@ class Proposals:
         taken = []
         size = 0
         while self._queue and (not size or size < entry_bytes_max):
+            # A follower whose disk has just filled up has only the log's spare space, 4 MiB, for
+            # this entry, and stops if it needs more. The largest write fits only if it goes alone.
+            if size and size + self._queue[0].weight > FRAME_BYTES_MAX - entry_bytes_max:
+                break
             pending = self._queue.popleft()
             size += pending.weight
             if pending.caller is not None:

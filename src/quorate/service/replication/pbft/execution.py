@@ -30,6 +30,7 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.messages import ErrorResponse, encode_body
 from quorate.service.api.pbft.credentials import Requests
+from quorate.service.api.pbft.size_limits import check_sizes
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.replication.watchers import knows_revision
@@ -186,6 +187,7 @@ class Executor:
             if isinstance(request, messages.Query):
                 query, _ = authorize(client, request, now_s)
                 return self.read(query, budget)
+            check_sizes(request)
             _, caller = authorize(client, request, now_s)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:

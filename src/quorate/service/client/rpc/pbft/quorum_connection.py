@@ -194,6 +194,8 @@ class QuorumConnection:
         while self._unsent and size < OPERATION_BYTES and len(taken) < REQUESTS_MAX:
             encoded = messages.encode_body(self._unsent[0])
             size += len(encoded)
+            if taken and size > messages.FRAME_BYTES_MAX - OPERATION_BYTES:
+                break  # replicas would drop the frame, and not say that this request is too large
             if not self._is_authenticated and size > UNAUTHENTICATED_OPERATION_BYTES_MAX:
                 break
             try:
