@@ -84,7 +84,7 @@ class Connector:
         """Record that the replica has stopped responding."""
 
     def check_abandoned(self) -> float:
-        """Called while an abandoned write is unresolved. Returns the seconds to the next call."""
+        """Called until abandoned writes are withdrawn. Returns the seconds to the next call."""
         return math.inf
 
     async def close(self) -> None:

@@ -79,6 +79,7 @@ class PendingWrite(msgspec.Struct, eq=False):
         size: The encoded size of the command, in bytes.
         frame_size: The size of the frame in which the command was last sent, in bytes.
         last_error: The code with which the leader last declined to execute the command.
+        is_withdrawn: Whether the NoOp has been sent in place of the abandoned command.
     """
 
     command: messages.Command
@@ -89,6 +90,7 @@ class PendingWrite(msgspec.Struct, eq=False):
     size: int = 0
     frame_size: int = 0
     last_error: Code | None = None
+    is_withdrawn: bool = False
 
     def __post_init__(self) -> None:
         self.size = messages.encoded_size(self.command)
@@ -207,8 +209,9 @@ class ClientSession:
 
     @property
     def has_abandoned(self) -> bool:
-        """Whether the outcome of an abandoned call is still unknown."""
-        return any(call.outcome is not None for call in self._sent.values())
+        """Whether the command of an abandoned call has yet to be replaced by its NoOp."""
+        calls = self._sent.values()
+        return any(call.outcome is not None and not call.is_withdrawn for call in calls)
 
     @property
     def is_open(self) -> bool:
@@ -434,6 +437,7 @@ class ClientSession:
         for call in calls:
             call.in_flight += 1
             call.frame_size = size
+            call.is_withdrawn = call.outcome is not None
             commands.append(call.command)
             if call.outcome is None and call.deadline != NO_DEADLINE:
                 ttl_s = min(ttl_s, call.deadline - now, FRAME_TTL_S)

@@ -303,7 +303,9 @@ class PbftConnector(Connector):
     def check_abandoned(self) -> float:
         # PBFT's client retransmits an operation until it is executed. Suppose that a put times
         # out while the replicas are down, and they return an hour later: the put would be applied
-        # then. Aborting the link drops the operation, and the session resends it as NoOp.
+        # then. Aborting the link drops the operation, and the session resends it as NoOp. That
+        # happens only once: if the link were also aborted while the NoOp waits, a cluster that
+        # needs more than SILENCE_S for an operation could never respond to this client again.
         if self._link is not None and self._link.is_stuck:
             self._link.abort()
         return SILENCE_S
