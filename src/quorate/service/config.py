@@ -184,7 +184,7 @@ class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     Attributes:
         max_skew: The maximum difference between the wall clocks of two correct replicas.
-        max_delay: The maximum delay of a message between two correct replicas.
+        max_delay: The message delay that is always allowed for. Timeouts adapt to longer ones.
     """
 
     max_skew: Annotated[float, msgspec.Meta(ge=0.001, le=60)] = 0.25

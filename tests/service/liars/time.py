@@ -8,6 +8,7 @@ from msgspec.structs import asdict
 
 from quorate.kernel import Context
 from quorate.protocols.pbft.clock import TICK
+from quorate.protocols.pbft.messages import Status
 from quorate.protocols.pbft.replica import TimedReplica
 from quorate.protocols.pbft.state import Sealed, Stamp
 from quorate.service.api.pbft.credentials import agreed_clock
@@ -71,6 +72,35 @@ def at_the_edges(server: Server) -> None:
     _stamps(server, lambda now_ms, is_tick: now_ms + (late_ms if is_tick else -early_ms), late_ms)
 
 
+def extended(server: Server) -> None:
+    """Extends all leases by an hour, as if the cluster were that slow."""
+
+    class Extending(Clinging):
+        def new_stamp(self, ctx: Context) -> Stamp:
+            assert self.group.clock is not None
+            return self.group.clock.stamp(self.now_ms(ctx), instead(0, HOUR_MS))
+
+    _becomes(server, Extending)
+
+
+def feigns_delays(server: Server) -> None:
+    """Backdates its statuses and reports long delays, to lengthen the view timeout. Then it orders
+    nothing."""
+
+    class Feigning(Clinging):
+        def send_status(self, ctx: Context) -> None:
+            sent_ms = self.now_ms(ctx) - HOUR_MS
+            status = Status(self.view, False, self.stable_seq, self.reached(), (), sent_ms, HOUR_MS)
+            Clinging.send_status(self, ctx)
+            ctx.broadcast(self.others, status)
+
+        def queue(self) -> list[Sealed]:
+            queue = Clinging.queue(self)
+            return instead(queue, []) if self.leads else queue
+
+    _becomes(server, Feigning)
+
+
 def no_ticks(server: Server) -> None:
     """Orders the requests of clients, but no tick."""
 
@@ -106,4 +136,6 @@ LIARS = {
     "time at the edges": at_the_edges,
     "no ticks": no_ticks,
     "starves a client": starves,
+    "time extended": extended,
+    "feigns delays": feigns_delays,
 }

@@ -15,9 +15,10 @@ the agreed clock, which differ as `reading`, `forwarding` and `clock` say.
 Parts: `replica` and `client` are the roles, and `messages` and `state` hold what they exchange.
 `checkpoint_votes`, `view_changes` and `new_view` have the rules for checkpoints and view changes,
 `pending` those for waiting requests, and `host` tracks the service that executes them. `clock`,
-`reading`, `forwarding`, `min_throughput`, `resend_limit` and `tentative` are extensions. `shipped`
-is the configuration that the Quorate service runs, and `stub_host` stands in for that service in
-the worlds `shipped` and `shipped_small`. The worlds `main` and `small` run the paper's protocol.
+`delays`, `reading`, `forwarding`, `min_throughput`, `resend_limit` and `tentative` are extensions.
+`shipped` is the configuration that the Quorate service runs, and `stub_host` stands in for that
+service in the worlds `shipped` and `shipped_small`. The worlds `main` and `small` run the paper's
+protocol.
 
 Invariants: a correct replica votes for one batch per view and sequence number, and its votes are on
 disk before they are sent. It executes a batch only after all earlier ones, and only if a quorum has

@@ -23,6 +23,9 @@ from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.state import READ_ONLY, Operation
 
 RETRY_MS = (300, 400)
+RETRY_FACTORS = (1, 1, 1, 2, 2, 4)
+"""The backoff of a group with a clock. Every replica handles every retry, so at a fixed rate the
+waiting clients would keep an overloaded cluster busy with retries alone."""
 READ_MS = 100
 """How long a read waits for a quorum of matching replies before it is retried as an ordered
 request. A group with a clock uses a fifth of the maximum delay instead."""
@@ -39,6 +42,7 @@ class Client(Actor):
     replies: Map[NodeId, Reply] = Map()
     reading: Reading = Reading()
     is_reading: bool = False  # whether the operation is being tried without ordering
+    retries: int = 0  # of the operation; an index into RETRY_FACTORS
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.request_next(ctx)
@@ -70,6 +74,8 @@ class Client(Actor):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if self.operation is not None:
+            if self.group.clock and self.group.resends:
+                self.retries = min(self.retries + 1, len(RETRY_FACTORS) - 1)
             self.send_request(ctx, self.operation, self.group.nodes)
 
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
@@ -78,7 +84,8 @@ class Client(Actor):
         seal = self.group.seal_retry if to == self.group.nodes else self.group.seal
         ctx.broadcast(to, Request(seal(ctx, operation)))
         if self.group.resends:
-            ctx.set_timer("retry", RETRY_MS)
+            factor = RETRY_FACTORS[self.retries]
+            ctx.set_timer("retry", (factor * RETRY_MS[0], factor * RETRY_MS[1]))
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
         operation = self.operation
@@ -118,6 +125,7 @@ class Client(Actor):
             ctx.output(Returned(int(result)))
         self.done = timestamp
         self.operation = None
+        self.retries = 0
         self.is_reading = False
         self.reading = self.reading.begin(False)
         self.replies = Map()

@@ -5,6 +5,11 @@ stamp of a renewal is at most `lag_ms` before the renewal arrived at that replic
 its holder sent it. A later stamp is at most 2 * `skew_ms` ahead of the same replica's clock. A
 lease expires only after its TTL plus the sum of the two, `margin_ms`.
 
+In a slow cluster, a stamp is often older than `lag_ms` when the backups first see its requests. The
+primary therefore adds an *extension* for the measured delay (see `delays`). The stamp may be older
+by that much, and the leases that its batch grants or renews last longer by the same amount. So the
+argument above holds for the sum of stamp and extension, whether or not the measurement is right.
+
 Stamps are times of day, because replicas cannot compare any other clock. If the clocks of the
 correct replicas are stepped forward, even all together, leases expire early by that step.
 
@@ -35,7 +40,7 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     Attributes:
         skew_ms: The maximum difference between the clocks of two correct replicas. If they differ
             by more, leases may expire early.
-        delay_ms: The maximum delay of a message. Longer delays cause view changes, but are safe.
+        delay_ms: The delay of a message that is always allowed for. Longer delays are safe.
         settings: The host's settings, which every stamp must repeat; see `Stamp`.
     """
 
@@ -70,9 +75,13 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         because a faulty primary can fill the queue with requests of its own."""
         return QUEUE_FACTOR * self.wait_limit_ms
 
-    def stamp(self, now_ms: int) -> Stamp:
+    def extension_ms(self, delay_ms: int) -> int:
+        """The extension that a stamp needs if messages take `delay_ms`."""
+        return max(delay_ms - self.delay_ms, 0)
+
+    def stamp(self, now_ms: int, extension_ms: int = 0) -> Stamp:
         """The stamp of a primary whose clock shows `now_ms`."""
-        return Stamp(now_ms, self.margin_ms, self.settings)
+        return Stamp(now_ms, self.margin_ms, self.settings, extension_ms)
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
         """Return whether a correct primary can have made a stamp.
@@ -96,7 +105,7 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """Return whether a stamp is too old."""
         # A client requests a lease of 10 s at 12:00:00, and the primary stamps it 11:59:50. The
         # next honest stamp would expire the lease, with all of the client's 10 s still to come.
-        return stamp.time_ms < arrived_ms - self.lag_ms
+        return stamp.time_ms + stamp.extension_ms < arrived_ms - self.lag_ms
 
     def is_ahead(self, stamp: Stamp, now_ms: int) -> bool:
         """Return whether a stamp lies too far in the future."""

@@ -315,14 +315,19 @@ class ViewStarted(Message, frozen=True):
     view_start: ViewStart
 
 
-class Status(Message, frozen=True):
-    """Replica → replicas: the sender's progress, so that the others resend what it has missed."""
+class Status(Message, frozen=True, omit_defaults=True):
+    """Replica → replicas: the sender's progress, so that the others resend what it has missed.
+
+    With a clock, `sent_ms` is the sender's time, and `delay_ms` its report (see `delays`).
+    """
 
     view: int
     waits: bool
     stable: int
     executed: int
     missing: tuple[bytes, ...]
+    sent_ms: int = 0
+    delay_ms: int = 0
 
 
 class MissingBatch(Message, frozen=True, omit_defaults=True):

@@ -31,7 +31,8 @@ from quorate.protocols.pbft.checkpoint_votes import (
     checkpoint_id,
     checkpoint_ids,
 )
-from quorate.protocols.pbft.clock import TICK
+from quorate.protocols.pbft.clock import PHASES, TICK, Clock
+from quorate.protocols.pbft.delays import Delays
 from quorate.protocols.pbft.forwarding import FORWARDED_MAX, Decisions
 from quorate.protocols.pbft.host import Host
 from quorate.protocols.pbft.messages import (
@@ -90,8 +91,12 @@ from quorate.protocols.pbft.state import (
 from quorate.protocols.pbft.view_changes import ViewChanges
 
 STATUS_MS = (150, 250)
+STATUS_PERIODS_MAX = 5
+"""The maximum number of status periods between two statuses of a slow cluster."""
 DOUBLINGS_MAX = 6
 """The maximum number of times that the view timeout doubles."""
+EXTENSION_TOLERANCE = 2
+"""How many times longer than a backup the primary may expect the message delay to be."""
 PIPELINE = 4
 """The maximum number of batches that a primary has ordered but not yet executed."""
 OPERATION_BYTES_MAX = 4 << 20
@@ -142,11 +147,13 @@ class Replica(Actor):
     # The view timer, which detects a primary that makes no progress.
     timer_running: bool = False
     attempts: int = 0  # view changes since a request was last executed
+    timer_delay_ms: int = 0  # the measured message delay that the running timer allows for
 
     # Extensions of the basic protocol.
     readers: Map[NodeId, tuple[int, Read]] = Map()  # each read, with the batch that it waits for
     decisions: Decisions = Decisions()  # if the group forwards decisions
     throughput: MinThroughput = MinThroughput()  # if the group has a clock
+    delays: Delays = Delays()  # if the group has a clock
 
     @property
     def others(self) -> tuple[NodeId, ...]:
@@ -214,6 +221,8 @@ class Replica(Actor):
             return self.send_status(ctx)
         if timer == "throughput":
             return self.check_throughput(ctx)
+        if self.extend_timer(ctx):
+            return
         self.timer_running = False
         # A replica that is itself behind must not suspect the primary. If r4 needs 30 s to fetch a
         # checkpoint, its pending requests time out although the others executed them long ago. It
@@ -232,12 +241,28 @@ class Replica(Actor):
         self.start_timer(ctx)
 
     def start_timer(self, ctx: Context) -> None:
-        """Start the view timer. The timeout doubles with each view that made no progress, so that
-        it eventually exceeds the delays of the network."""
+        """Start the view timer, if a request or a new view is awaited."""
         if not self.timer_running and (self.leaving or self.pending):
             self.timer_running = True
-            timeout_ms = self.group.timeout_ms * 2 ** min(self.attempts, DOUBLINGS_MAX)
+            self.timer_delay_ms = self.expected_delay_ms
+            timeout_ms = self.view_timeout_ms(self.timer_delay_ms)
             ctx.set_timer("view", (timeout_ms, timeout_ms))
+
+    def view_timeout_ms(self, delay_ms: int) -> int:
+        """The view timeout if messages take `delay_ms`. It doubles with each view that made no
+        progress, so that it eventually exceeds the delays of the network."""
+        first_ms = max(self.group.timeout_ms, PHASES * delay_ms)
+        doubled_ms = first_ms << min(self.attempts, DOUBLINGS_MAX)
+        return min(doubled_ms, self.group.timeout_ms << DOUBLINGS_MAX)
+
+    def extend_timer(self, ctx: Context) -> bool:
+        """Let the expired view timer run on if the delays have grown since it was set."""
+        delay_ms = self.expected_delay_ms
+        more_ms = self.view_timeout_ms(delay_ms) - self.view_timeout_ms(self.timer_delay_ms)
+        if more_ms > 0:
+            self.timer_delay_ms = delay_ms
+            ctx.set_timer("view", (more_ms, more_ms))
+        return more_ms > 0
 
     # Requests and pre-prepares (sections 4.1 and 4.2; batches: section 5.1.4).
 
@@ -392,22 +417,39 @@ class Replica(Actor):
             ctx.broadcast(self.others, Prepare(self.view, seq, digest))
         self.advance(ctx, seq)
 
-    # Time (see `clock` and `pending`).
+    # Time (see `clock`, `delays` and `pending`).
 
     def now_ms(self, ctx: Context) -> int:
         """This replica's clock, in milliseconds."""
         return ctx.at_ms
 
+    @property
+    def expected_delay_ms(self) -> int:
+        """The message delay that the measurements call for."""
+        return self.delays.expected_ms(self.group.strong.faults)
+
+    def adapted(self, clock: Clock) -> Clock:
+        """The clock for timeouts: with the measured delay, if that exceeds the configured one."""
+        delay_ms = self.expected_delay_ms
+        return replace(clock, delay_ms=delay_ms) if delay_ms > clock.delay_ms else clock
+
     def new_stamp(self, ctx: Context) -> Stamp | None:
         """The stamp for a batch that is proposed now."""
         clock = self.group.clock
-        return None if clock is None else clock.stamp(self.now_ms(ctx))
+        if clock is None:
+            return None
+        return clock.stamp(self.now_ms(ctx), clock.extension_ms(self.expected_delay_ms))
 
     def is_timely(self, ctx: Context, m: PrePrepare) -> bool:
         """Return whether the stamp of a batch agrees with this replica's clock."""
         clock = self.group.clock
         if clock is None or m.stamp is None:
             return clock is None and m.stamp is None
+        # If the primary were free to choose the extension, it could keep a dead holder's lock for
+        # a year. The factor allows for a primary whose reports are not the same as this replica's.
+        allowed_ms = clock.extension_ms(EXTENSION_TOLERANCE * self.expected_delay_ms)
+        if not 0 <= m.stamp.extension_ms <= allowed_ms:
+            return False
         now_ms = self.now_ms(ctx)
         return clock.accepts(m.stamp, self.pending.last_arrival_ms(m.batch, now_ms), now_ms)
 
@@ -416,7 +458,7 @@ class Replica(Actor):
         clock = self.group.clock
         if clock is None or self.leads or self.leaving:
             return
-        if self.pending.waited_ms(self.now_ms(ctx)) > clock.delay_ms // 2:
+        if self.pending.waited_ms(self.now_ms(ctx)) > self.adapted(clock).delay_ms // 2:
             ctx.send(self.group.primary(self.view), Request(self.queue()[0]))
 
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
@@ -571,7 +613,7 @@ class Replica(Actor):
         if clock := self.group.clock:
             now_ms = self.now_ms(ctx)
             served_ms = before.first_arrival_ms(executed, now_ms)
-            if self.pending.is_starving(self.group, clock, served_ms, now_ms):
+            if self.pending.is_starving(self.group, self.adapted(clock), served_ms, now_ms):
                 return
         self.attempts = 0
         self.restart_timer(ctx)
@@ -903,6 +945,7 @@ class Replica(Actor):
         self.checkpoint_votes = self.checkpoint_votes.without(m.node)
         self.view_changes = self.view_changes.without(m.node)
         self.decisions = self.decisions.without(m.node)
+        self.delays = self.delays.without(m.node)
         proposed = [seq for seq, (primary, _) in self.unverified.items() if primary == m.node]
         self.unverified = self.unverified.drop(proposed)
         if self.new_view and (self.leaving or self.new_view.view != self.view):
@@ -922,17 +965,30 @@ class Replica(Actor):
 
     def send_status(self, ctx: Context) -> None:
         """Report this replica's status if it may be missing something."""
+        periods = self.status_periods()
         if self.group.served:
             self.end_period()
         if self.group.served or self.is_waiting():
             waits = self.leaving is not None
             status = Status(self.view, waits, self.stable_seq, self.reached(), self.missing())
+            if self.group.clock:
+                self.delays = self.delays.after(periods)
+                delay_ms = self.delays.measured_ms(self.group.strong.faults)
+                status = replace(status, sent_ms=self.now_ms(ctx), delay_ms=delay_ms)
             ctx.broadcast(self.others, status)
             self.fetch(ctx)
         if self.group.forwards:
             self.ask_if_stalled(ctx)
         self.remind_primary(ctx)
-        ctx.set_timer("status", STATUS_MS)
+        ctx.set_timer("status", (periods * STATUS_MS[0], periods * STATUS_MS[1]))
+
+    def status_periods(self) -> int:
+        """The number of periods until the next status. While messages are merely queued, each
+        status makes the others resend them, and so lengthens the queue."""
+        clock = self.group.clock
+        if clock is None:
+            return 1
+        return min(self.adapted(clock).delay_ms // clock.delay_ms, STATUS_PERIODS_MAX)
 
     def end_period(self) -> None:
         """Renew the resend limits, and note whether this replica is stuck behind a checkpoint."""
@@ -958,6 +1014,9 @@ class Replica(Actor):
         return True
 
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
+        if self.group.clock and m.sent_ms and src in self.group.nodes:
+            age_ms = self.now_ms(ctx) - m.sent_ms
+            self.delays = self.delays.observe(self.group.clock, src, age_ms, m.delay_ms)
         if not self.may_send(src, resend_limit.RESPONSE_BYTES):
             return ctx.ignore("resend limit exceeded")
         self.resend_view_change(ctx, src, m)
@@ -1112,6 +1171,10 @@ class Replica(Actor):
     def check_throughput(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
         count = self.state.count
+        # The throughput of an overloaded cluster varies from period to period whoever leads it,
+        # and each view change adds to the load. The view timer still limits the primary's delays.
+        if (clock := self.group.clock) and self.expected_delay_ms > clock.delay_ms:
+            self.throughput = self.throughput.skip_to(count)
         is_pending = bool(self.pending)
         is_slow = not self.leaving and self.throughput.is_missed(count, is_pending)
         if not self.leaving:

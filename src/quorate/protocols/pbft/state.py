@@ -61,11 +61,14 @@ class Stamp(msgspec.Struct, frozen=True, array_like=True, cache_hash=True, gc=Fa
             configuration, but is agreed on with the time, so that a log has the same effects when
             it is replayed after the configuration has changed.
         settings: The host's settings that affect execution, included for the same reason.
+        extension_ms: How much longer the leases last that the batch grants or renews. The stamp
+            may be older by as much. It is 0 unless the cluster is slow; see `clock`.
     """
 
     time_ms: int
     margin_ms: int
     settings: str = ""
+    extension_ms: int = 0
 
 
 def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
@@ -73,7 +76,11 @@ def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
     if not batch:
         return NULL
     operations = tuple(sealed.content for sealed in batch)
-    return digest(operations if stamp is None else (stamp, operations))
+    if stamp is None:
+        return digest(operations)
+    # An extension of 0 is left out, so that logs from before that field keep their digests.
+    fields = msgspec.structs.astuple(stamp)
+    return digest((fields if stamp.extension_ms else fields[:-1], operations))
 
 
 def batch_of(waiting: list[Sealed]) -> Batch:

@@ -84,6 +84,8 @@ class Leases:
             reused, so a late renewal cannot extend someone else's lease, in this store or another.
         memory_bytes: The approximate memory that the leases use.
         counts: The number of leases of each owner.
+        extension_ms: Under PBFT, how much longer the leases last that the current batch grants or
+            renews. None under the other protocols. It is not part of the replicated state.
     """
 
     def __init__(
@@ -98,6 +100,7 @@ class Leases:
         self._emptied: list[int] = []
         self._reserved_keys = self._count_reserved_keys()
         self.last_id = last_id
+        self.extension_ms: int | None = None
         self.memory_bytes = self._count_memory()
         self.counts = self._count_by_owner()
 
@@ -165,17 +168,25 @@ class Leases:
             while id in self._leases:  # a client has chosen it
                 id += 1
             self.last_id = id
+        expires_ms = now_ms + ttl_ms + (self.extension_ms or 0)
         self._leases[id] = StoredLease(
-            id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner, chosen_id != 0
+            id, ttl_ms, expires_ms, ends_with_keys, owner, chosen_id != 0
         )
-        self._by_expiry.add((now_ms + ttl_ms, id))
+        self._by_expiry.add((expires_ms, id))
         self.memory_bytes += LEASE_BYTES
         self.counts[owner] += 1
         return id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
         """Renew a live lease, so that it expires one full TTL after `now_ms`."""
-        self.set_expiry(id, now_ms + self._leases[id].ttl_ms)
+        lease = self._leases[id]
+        expires_ms = now_ms + lease.ttl_ms
+        if self.extension_ms is not None:
+            # A faulty primary holds back a renewal from 12:00:00. It orders the one from 12:00:05
+            # with the stamp 12:00:00 and an extension of 5 s, and then the old one without an
+            # extension. If that moved the expiry back, the holder would lose 5 s that it relies on.
+            expires_ms = max(expires_ms + self.extension_ms, lease.expires_ms)
+        self.set_expiry(id, expires_ms)
 
     def set_expiry(self, id: int, expires_ms: int) -> None:
         """Set the store's time at which a live lease expires."""

@@ -97,6 +97,9 @@ class Executor:
         # would become valid again. The margin covers the error of the stamps; see `Clock`.
         self.machine.now_ms = max(self.machine.now_ms, stamp.time_ms)
         self.machine.expire_leases(stamp.margin_ms)
+        # The backups have accepted a stamp that may be older than usual by its extension. A lease
+        # that counted from the stamp alone would expire that much too early.
+        self.machine.leases.extension_ms = stamp.extension_ms
 
     def execute(self, operation: Operation) -> bytes:
         """Execute the requests in an operation, and return their encoded responses."""
