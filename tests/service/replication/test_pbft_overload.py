@@ -66,11 +66,13 @@ def test_a_recovered_cluster_fails_over_quickly_again() -> None:
 
 
 def test_a_lease_from_an_old_stamp_lasts_its_ttl() -> None:
-    """The primary stamps as early as its extension allows, and the next one tells the truth."""
+    """The primary stamps as early as its extension allows, and later tells the truth."""
 
     def backdates(server: Server) -> None:
         class Backdating(Clinging):
             def new_stamp(self, ctx: Context) -> Stamp | None:
+                if self.state.count:
+                    return Clinging.new_stamp(self, ctx)
                 assert self.group.clock is not None
                 return self.group.clock.stamp(self.now_ms(ctx) - 6_000, 6_000)
 
@@ -80,10 +82,9 @@ def test_a_lease_from_an_old_stamp_lasts_its_ttl() -> None:
         sent_s = world.now
         await client.put("key", "value", ttl=8)
         assert views(cluster) == [0] * 4
-        world.host("n1").crash()
         while await client.get("key") is not None:
             await asyncio.sleep(0.5)
-        assert 8 <= world.now - sent_s < 20
+        assert 8 <= world.now - sent_s < 11
 
     with (
         mock.patch.object(Delays, "expected_ms", return_value=3_500),
@@ -152,7 +153,7 @@ def test_calls_end_at_their_timeouts_and_back_off_while_the_cluster_stalls() -> 
             partial(client.put, "key", "3"),
             partial(client.get, "key"),
             partial(client.range, prefix="k"),
-            partial(client.update, "key", lambda old: old),
+            partial(client.update, "key", lambda old: old, b""),
         ):
             began_s = world.now
             with pytest.raises(ServiceError):

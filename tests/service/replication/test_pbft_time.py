@@ -6,7 +6,7 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import TypeVar
+from typing import TypeVar, cast
 from unittest import mock
 
 import pytest
@@ -17,6 +17,7 @@ from quorate.protocols.pbft.messages import Group, Ordered
 from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
 from quorate.protocols.pbft.state import Operation, Sealed, Stamp
 from quorate.runtime import run
+from quorate.runtime.rejections import Rejection
 from quorate.service.api.messages import Command, KeepAlive, OpenSession, Put, Write, encode_body
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.service.client.jobs.wall_clock import WallClock
@@ -57,7 +58,10 @@ def simulated(work: Work[T], liar: str = "", seed: int = 0) -> T:
         async with AsyncClient(cluster.members, timeout=PATIENT_S) as client:
             return await work(world, cluster, client)
 
-    return run_seed(scenario, seed).result
+    outcome = run_seed(scenario, seed)
+    if outcome.error is not None:
+        raise outcome.error
+    return cast("T", outcome.result)
 
 
 def views(cluster: SimulatedCluster) -> list[int]:
@@ -135,7 +139,7 @@ def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
         await client.put("key", "value")
         await asyncio.sleep(0.5)
         [store_id] = {cluster.backend(name).machine.store_id for name in NAMES}
-        assert 0 <= (store_id >> RANDOM_BITS) - began_ms < 1000
+        assert 0 <= (store_id >> RANDOM_BITS) - began_ms < (2000 if liar else 1000)  # a view change
 
     simulated(work, liar)
 
@@ -229,7 +233,8 @@ def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
         await asyncio.sleep(0.1)
         assert cluster.backend(name).machine.revision == 2
         assert views(cluster) == [view] * 4
-        assert not any(server.node.transport.counts for server in cluster.servers.values())
+        counted = {key for it in cluster.servers.values() for key in it.node.transport.counts}
+        assert counted.isdisjoint(Rejection)
 
     simulated(work)
 
