@@ -59,7 +59,7 @@ class ScriptedApi:
             return schema.RangeResponse(kvs=kvs, count=len(kvs))
         if method is Method.COMPACT:
             raise GrpcError(StatusCode.OUT_OF_RANGE, "100% gelöscht")
-        if method is Method.LOCK:
+        if method in (Method.LOCK, Method.CAMPAIGN):
             await self._hang()
         return method.response()
 

@@ -195,7 +195,7 @@ def test_draining_does_not_wait_long_for_a_paused_client() -> None:
     on_simulated_host(test)
 
 
-@pytest.mark.parametrize("method", [Method.WATCH, Method.LOCK])
+@pytest.mark.parametrize("method", [Method.WATCH, Method.LOCK, Method.CAMPAIGN])
 def test_long_lived_calls_leave_streams_for_renewals_and_other_calls(
     method: Method, monkeypatch: pytest.MonkeyPatch
 ) -> None:

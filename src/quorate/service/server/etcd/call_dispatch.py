@@ -36,7 +36,7 @@ STOPPED = GrpcError(StatusCode.UNAVAILABLE, "etcdserver: server stopped")
 
 def is_long_lived(method: Method) -> bool:
     """Return whether a call may stay open indefinitely. All others end within seconds."""
-    return method.is_stream or method.name in ("LOCK", "CAMPAIGN")
+    return method.is_stream or method in (Method.LOCK, Method.CAMPAIGN)
 
 
 class Carrier(Protocol):
