@@ -16,10 +16,14 @@ from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
 from servers.etcd import Etcd
+from service.differential import locks
 from service.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from service.differential.sequences import Step, sequence
 from service.etcd_wire import GrpcClient
 from waiting import HANG_S
+
+LOCKS_EVERY = 4
+"""Every so many seeds have a second sequence, of locks and elections."""
 
 
 class Mismatch(AssertionError):
@@ -50,12 +54,20 @@ class Comparison:
             if difference := await self._compare(steps, seed):
                 raise Mismatch(_report(await self._shrink(difference, seed), seed))
             sequences += 1
+            if seed % LOCKS_EVERY == 0:
+                if difference := await self._compare(locks.sequence(seed), seed, of_locks=True):
+                    raise Mismatch(_report(await self._shrink(difference, seed, True), seed))
+                self._theirs.counts["lock sequences"] += 1
         return Counter(sequences=sequences) + (self._theirs.counts - before)
 
-    async def _compare(self, steps: list[Step], seed: int) -> _Difference | None:
+    async def _compare(
+        self, steps: list[Step], seed: int, *, of_locks: bool = False
+    ) -> _Difference | None:
         players = self._ours, self._theirs
-        steps = [*PROLOGUE, *steps, *EPILOGUE]
-        ours, theirs = await asyncio.gather(*(player.play(steps, seed) for player in players))
+        # The keys of our locks are in another place than etcd's, so they get no EPILOGUE.
+        steps = [*PROLOGUE, *steps, *(() if of_locks else EPILOGUE)]
+        play = Player.play_locks if of_locks else Player.play
+        ours, theirs = await asyncio.gather(*(play(player, steps, seed) for player in players))
         for count, (our, their) in enumerate(zip(ours, theirs, strict=True), 1):
             if our != their or our == SILENCE:
                 revision = max(player.revision for player in players) + 2
@@ -63,7 +75,9 @@ class Comparison:
                 return _Difference(steps[len(PROLOGUE) : count], our, their)
         return None
 
-    async def _shrink(self, difference: _Difference, seed: int) -> _Difference:
+    async def _shrink(
+        self, difference: _Difference, seed: int, of_locks: bool = False
+    ) -> _Difference:
         """Leave out ever smaller runs of steps, as long as the answers differ."""
         size = len(difference.steps) // 2
         while size and SILENCE not in (difference.ours, difference.theirs):
@@ -71,7 +85,7 @@ class Comparison:
             while end > 0:
                 start = max(end - size, 0)
                 steps = difference.steps[:start] + difference.steps[end:]
-                shorter = await self._compare(steps, seed)
+                shorter = await self._compare(steps, seed, of_locks=of_locks)
                 if shorter and len(shorter.steps) < len(difference.steps):
                     difference = shorter
                 end = min(start, len(difference.steps) - 1)

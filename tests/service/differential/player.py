@@ -12,6 +12,7 @@ from google.protobuf.message import Message
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
+from service.differential.locks import LockPlayer
 from service.differential.sequences import (
     LONG_TTLS_S,
     NO_END,
@@ -67,6 +68,21 @@ class Player:
         except TimeoutError:
             answers.append(SILENCE)
         watches.close()
+        await self._clear()
+        return answers
+
+    async def play_locks(self, steps: list[Step], seed: int) -> list[Any]:
+        """Like `play`, for a sequence of the module `locks`."""
+        answers: list[Any] = []
+        self._client = random.Random(seed).choice(self._clients)
+        locks = LockPlayer(self._client, self.revision, self.counts)
+        try:
+            async with asyncio.timeout(HANG_S):
+                for step in steps:
+                    answers.append(await locks.answer(step))  # noqa: PERF401
+        except TimeoutError:
+            answers.append(SILENCE)
+        await locks.close()
         await self._clear()
         return answers
 

@@ -67,6 +67,10 @@ class EtcdClient:
         response = await self._call(Method.TXN, compare=[compare], success=[put])
         return int(response.succeeded and response.header.revision)
 
+    async def call(self, method: Method, **fields: Any) -> Any:
+        """The response to any other call."""
+        return await self._call(method, **fields)
+
     async def watch(self, since: int | None) -> AsyncGenerator[Change, None]:
         """All changes after a revision, or after a snapshot. Raises Compacted and Unavailable."""
         if since is None:

@@ -3,10 +3,15 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import math
 import random
 from functools import partial
 
 from quorate import AsyncClient, AsyncLock, ServiceError
+from quorate.service.etcd.schema import Method
+from service.etcd_locks import read_token
+from service.workload.etcd_client import EtcdClient
 from service.workload.setting import Setting, Violated
 
 PAUSE_S = 0.1
@@ -42,10 +47,46 @@ class Locks:
             raise Violated("order", f"{name} has the lock with {lock.token}, ahead of {queue[:1]}")
         for use in range(random.choice((1, 3, 15))):
             if lock.held:
-                if lock.token < self._latest or (use == 0 and lock.token == self._latest):
-                    after = f"after {self._latest} did"
-                    raise Violated("exclusion", f"{name} uses the lock as {lock.token}, {after}")
-                self._latest = lock.token
+                self._use(name, lock.token, is_first=use == 0)
             await asyncio.sleep(PAUSE_S)
             if self._setting.now() > self._setting.until_s:
                 return  # give the others a chance
+
+    def _use(self, name: str, token: int, *, is_first: bool) -> None:
+        if token < self._latest or (is_first and token == self._latest):
+            raise Violated(
+                "exclusion", f"{name} uses the lock as {token}, after {self._latest} did"
+            )
+        self._latest = token
+
+    async def work_through_etcd(self, name: str) -> None:
+        """Run a client of etcd's Lock and Election services."""
+        with contextlib.closing(EtcdClient(self._setting)) as etcd:
+            await self._setting.repeat(name, lambda _: self._take_through(etcd, name), PAUSE_S)
+
+    async def _take_through(self, etcd: EtcdClient, name: str) -> None:
+        """Hold the lock once, with a lease that is not renewed."""
+        setting = self._setting
+        ttl_s = math.ceil(2 * setting.timeout_s)
+        valid_until = setting.now() + 0.9 * ttl_s
+        lease = (await etcd.call(Method.LEASE_GRANT, TTL=ttl_s)).ID
+        key = b""
+        while not key and setting.now() < valid_until:
+            try:
+                if random.random() < 0.5:
+                    key = (await etcd.call(Method.LOCK, name=b"it", lease=lease)).key
+                else:
+                    key = (await etcd.call(Method.CAMPAIGN, name=b"it", lease=lease)).leader.key
+            except ServiceError:  # retry with the same lease, probably at another replica
+                setting.counts["etcd locks retried"] += 1
+                await asyncio.sleep(PAUSE_S)
+        fence = await read_token(etcd.call, key) if key else None
+        for use in range(random.choice((1, 3))):
+            if setting.now() >= valid_until:
+                raise TimeoutError
+            if fence is None:
+                raise Violated("exclusion", f"{name} was granted the lock, but does not hold it")
+            self._use(name, fence.token, is_first=use == 0)
+            await asyncio.sleep(PAUSE_S)
+        await etcd.call(Method.UNLOCK, key=key)
+        setting.counts["etcd locks"] += 1

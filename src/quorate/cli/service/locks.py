@@ -89,7 +89,7 @@ def locks_command(
     """List the processes that hold or are waiting for a lock, in queue order.
 
     `since` is when a process requested the lock, by its own clock. A semaphore can have several
-    holders.
+    holders. A client of etcd's API is listed with its IP address.
 
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running: this is safe only with fencing. Exits with 1 if the lock was not held.

@@ -121,7 +121,7 @@ async def _join(
 def _prefer_if_older(first: Item, oldest: schema.RangeResponse) -> None:
     """Replace the oldest plain key by the first key of the queue, if that is older."""
     if oldest.kvs and first.create_revision < oldest.kvs[0].create_revision:
-        range_reader.fill(oldest.kvs[0], first)
+        range_reader.fill(oldest.kvs[0], lock_queue.as_candidate(first))
 
 
 async def _find_predecessor(

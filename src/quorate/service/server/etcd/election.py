@@ -33,7 +33,7 @@ async def campaign(
     response = schema.CampaignResponse(leader=leader)
     response.header.revision = joined.result.revision
     with lock_queue.withdrawing_on_error(session, own.key):
-        is_changed = _as_leader(own).value != request.value  # a retry with another value
+        is_changed = lock_queue.as_candidate(own).value != request.value  # a retry with another value
         if is_changed and not (await _set_value(session, own, request.value)).succeeded:
             raise EtcdError.NOT_ELECTED.error()
         await lock_queue.wait_until_first(session, joined)
@@ -124,13 +124,7 @@ async def _read_leader(
     holder = EtcdHolder.of(first)
     if place is not None and holder is not None and holder.has_plain_key:
         return await _read(session, place.plain_key, page.revision) or first, page.revision
-    return _as_leader(first), page.revision
-
-
-def _as_leader(item: Item) -> Item:
-    """A key of a queue, with the value that it has in an election."""
-    holder = EtcdHolder.of(item)
-    return item if holder is None else item._replace(value=holder.value)
+    return lock_queue.as_candidate(first), page.revision
 
 
 def _response(item: Item, revision: int) -> schema.LeaderResponse:

@@ -71,6 +71,12 @@ class EtcdHolder(msgspec.Struct, frozen=True, omit_defaults=True):
         return None
 
 
+def as_candidate(item: Item) -> Item:
+    """A key of a queue, with the value that it has in an election."""
+    holder = EtcdHolder.of(item)
+    return item if holder is None else item._replace(value=holder.value)
+
+
 class Joined(NamedTuple):
     """The result of joining a queue.
 
