@@ -17,6 +17,7 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import Method
+from quorate.service.store.state_machine import StateMachine
 from service.etcd_api import Etcd, refused, simulated
 from service.etcd_locks import (
     creation,
@@ -90,6 +91,20 @@ async def test_only_the_holder_has_a_token_and_it_follows_the_store_id(etcd: Etc
     for fields in {"revision": 1}, {"range_end": b"\0"}:
         with refused(EtcdError.INVALID_TOKEN_READ):
             await etcd.call(Method.RANGE, key=b"quorate/token/" + held, **fields)
+
+
+@simulated(leads=True)
+async def test_places_survive_a_snapshot_but_not_a_restore(etcd: Etcd) -> None:
+    await etcd.call(Method.LOCK, name=b"l", lease=await etcd.grant(ID=1))
+    await etcd.call(Method.TXN, **go_lock(b"l", await etcd.grant(ID=2)))
+    original = etcd.servers[etcd.node].backend.machine
+    with original.snapshot() as (header, chunks):
+        copy = StateMachine.restored(header, chunks)
+    assert len(copy.keyspace) == 3
+    assert copy.check_lease(1, etcd_client=True) is None
+    copy.detach_from_original(original.store_id + (1 << 40))
+    copy.check_invariants()
+    assert len(copy.keyspace) == len(copy.leases) == 0
 
 
 @simulated()
@@ -303,9 +318,13 @@ async def test_the_mutex_of_go_waits_for_a_native_holder_and_excludes_the_next(e
         assert not has_acquired(joined)
         waiting = await started(asyncio.create_task(third.acquire()))
         ahead = newest_key(b"l", own_revision(joined) - 1)
-        assert await etcd.keys(**ahead) == [native] == await etcd.keys(**oldest_key(b"l"))
+        alias = b"l/" + native
+        assert await etcd.keys(**ahead) == [alias] == await etcd.keys(**oldest_key(b"l"))
         assert await read_token(etcd.call, b"l/a") is None
-        await first.release()
+        async with etcd.stream() as watch:
+            await watch.create(key=alias)
+            await first.release()
+            assert (await watch.events(1))[0].type == schema.EventType.DELETE
         assert await etcd.keys(**ahead) == []
         assert has_acquired(await etcd.call(Method.TXN, **go_lock(b"l", 10)))
         token = (await read_token(etcd.call, b"l/a")).token

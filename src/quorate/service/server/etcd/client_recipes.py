@@ -6,6 +6,8 @@ then repeatedly read the newest older key under `NAME/` and watch it, until ther
 requests have a fixed form. So the transaction also joins the queue of Quorate's lock `NAME`, and
 the read also finds the keys in that queue. The store removes the queue key with the plain key.
 
+Such a key is returned under an alias, `NAME/` followed by the key, which can be watched.
+
 No other response changes: a read is only amended if it concerns a key of the form `NAME/LEASE`.
 Source: `mutex.go`, `election.go` and `key.go` in etcd's `client/v3/concurrency`, 3.4 to 3.7.
 """
@@ -16,7 +18,7 @@ import contextlib
 
 from quorate.service.api import messages
 from quorate.service.api.errors import PermissionDenied
-from quorate.service.api.etcd_queue_keys import name_in_plain_key, queue_of
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX, name_in_plain_key, queue_of
 from quorate.service.api.items import Item
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import prefix_end
@@ -53,10 +55,23 @@ async def read_range(session: ProxySession, request: schema.RangeRequest) -> sch
     if request == _oldest_key(name) and response.kvs and _is_plain_key(response.kvs[0], name):
         page = await lock_queue.read_first(session, queue_of(name), response.header.revision)
         for first in page.items:
-            _prefer_if_older(first, response)
+            _prefer_if_older(name, first, response)
     elif newest > 0 and request == _newest_key(name, newest):
         return await _find_predecessor(session, name, newest, response)
     return response
+
+
+def resolve_alias(key: bytes) -> bytes:
+    """The key of a queue for which `key` is an alias; otherwise `key` itself."""
+    name, _, rest = key.rpartition(b"/" + LOCKS_PREFIX)
+    real = LOCKS_PREFIX + rest
+    return real if name and real.startswith(queue_of(name)) else key
+
+
+def _aliased(name: bytes, item: Item) -> Item:
+    # The key must be within the range that was read. Go's package `namespace` cuts its prefix off
+    # each key without checking, so the caller would otherwise watch a key that never changes.
+    return lock_queue.as_candidate(item)._replace(key=b"%s/%s" % (name, item.key))
 
 
 def _leased_creation(request: schema.TxnRequest) -> schema.PutRequest | None:
@@ -114,14 +129,14 @@ async def _join(
     assert isinstance(result, WriteResult)
     response = await kv.txn_response(session, request, command, result)
     if len(response.responses) > 1:  # a mutex is acquired at once if its key is the oldest
-        _prefer_if_older(joined.first, response.responses[1].response_range)
+        _prefer_if_older(name, joined.first, response.responses[1].response_range)
     return response
 
 
-def _prefer_if_older(first: Item, oldest: schema.RangeResponse) -> None:
+def _prefer_if_older(name: bytes, first: Item, oldest: schema.RangeResponse) -> None:
     """Replace the oldest plain key by the first key of the queue, if that is older."""
     if oldest.kvs and first.create_revision < oldest.kvs[0].create_revision:
-        range_reader.fill(oldest.kvs[0], lock_queue.as_candidate(first))
+        range_reader.fill(oldest.kvs[0], _aliased(name, first))
 
 
 async def _find_predecessor(
@@ -139,7 +154,7 @@ async def _find_predecessor(
     page = await session.page(messages.Range(queue, end, limit=1, reverse=True))
     response = schema.RangeResponse(count=plain.count)
     response.header.revision = page.revision  # the caller's watch begins here
-    await range_reader.extend(response.kvs, page.items)
+    await range_reader.extend(response.kvs, [_aliased(name, item) for item in page.items])
     return response
 
 

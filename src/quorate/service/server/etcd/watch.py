@@ -16,6 +16,7 @@ from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError, translate
 from quorate.service.etcd.schema import EventType, FilterType
+from quorate.service.server.etcd.client_recipes import resolve_alias
 from quorate.service.server.etcd.interfaces import Stream
 from quorate.service.server.etcd.kv_commands import span
 from quorate.service.server.etcd.proxy_sessions import ProxySession
@@ -249,7 +250,7 @@ class WatchStream:
             while (request := await self._stream.receive()) is not None:
                 match request.WhichOneof("request_union"):
                     case "create_request":
-                        await self._create(request.create_request)
+                        await self._create(_with_real_key(request.create_request))
                     case "cancel_request":
                         await self._cancel(request.cancel_request.watch_id)
                     case "progress_request":
@@ -374,6 +375,12 @@ def _reason(error: ServiceError) -> str:
     rejection = translate(error)
     code = rejection.status.name.title().replace("_", "")
     return f"rpc error: code = {code} desc = {rejection.message}"
+
+
+def _with_real_key(request: schema.WatchCreateRequest) -> schema.WatchCreateRequest:
+    if not request.range_end:
+        request.key = resolve_alias(request.key)
+    return request
 
 
 def _with_items_before(change: Change) -> Iterator[KeyEvent]:
