@@ -62,7 +62,7 @@ def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
         done = shell(scripts["first-steps.sh"], ETCDCTL_USER=f"root:{token}")
         assert done.stdout.startswith("OK\ngreen\nonly one at a time\n"), done.stderr
         assert done.returncode == 0, done.stderr
-        done = shell(scripts["hold.sh"], ETCDCTL_USER=f"root:{token}")
+        done = shell(scripts["hold.sh"], ETCDCTL_USER=f"root:{token}", COLUMNS="200")
         assert "127.0.0.1 (etcd client)" in done.stdout, done.stderr
         held = json.loads(done.stdout.splitlines()[-1])
         assert held["fence"] == json.loads(scripts["token.json"])["fence"]
