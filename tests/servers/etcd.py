@@ -19,6 +19,13 @@ from waiting import StillFalse, wait_until
 ROOT_PASSWORD = "root-secret"
 
 
+def program() -> str:
+    """The path of etcd: $QUORATE_TEST_ETCD, or else the `etcd` on the path."""
+    path = shutil.which(os.environ.get("QUORATE_TEST_ETCD", "etcd"))
+    assert path, "etcd is missing: sudo apt-get install etcd-server etcd-client"
+    return path
+
+
 class Member(Process):
     """One process of etcd. It serves clients once a majority of the members runs."""
 
@@ -160,8 +167,6 @@ class Etcd:
         return f"{'https' if self._tls else 'http'}://{member.endpoint}"
 
     def _command(self, member: Member) -> list[str]:
-        program = shutil.which(os.environ.get("QUORATE_TEST_ETCD", "etcd"))
-        assert program, "etcd is missing: sudo apt-get install etcd-server etcd-client"
         flags = {
             "name": member.name,
             "data_dir": member.name,
@@ -175,4 +180,5 @@ class Etcd:
         if self._tls:
             flags |= {"cert_file": "server.pem", "key_file": "server.pem"}
             flags |= {"trusted_ca_file": self.ca, "client_cert_auth": "true"}
-        return [program, *(f"--{name.replace('_', '-')}={value}" for name, value in flags.items())]
+        options = (f"--{name.replace('_', '-')}={value}" for name, value in flags.items())
+        return [program(), *options]

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from quorate import LocalCluster
 from servers.etcd import Etcd
+from servers.etcd_proxies import GrpcProxy, Nginx
 from servers.pgbouncer import PgBouncer
 from servers.postgres import Postgres, role_url
 from servers.process import Process, ProcessFault
@@ -45,13 +46,17 @@ class Differences:
     has_sessions: bool = True
 
 
+ETCD = Differences(unsupported=frozenset(Feature), has_sessions=False)
+ETCD_PROXIES = {"grpc_proxy": GrpcProxy, "nginx": Nginx}
 DIFFERENCES = {
     "folder": Differences(),
     "paxos": Differences(),
     "pbft": Differences(),
     "postgres": Differences(),
     "pgbouncer": Differences(),
-    "etcd": Differences(unsupported=frozenset(Feature), has_sessions=False),
+    "etcd": ETCD,
+    "grpc_proxy": ETCD,
+    "nginx": ETCD,
 }
 
 
@@ -90,6 +95,9 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
     elif name == "etcd":
         with Etcd(3) as etcd:
             yield Backend(etcd.url, differences, lambda: etcd.leader().pid)
+    elif name in ETCD_PROXIES:
+        with Etcd(3) as etcd, ETCD_PROXIES[name](etcd) as proxy:
+            yield Backend(proxy.url, differences, lambda: etcd.leader().pid)
     else:
         protocol = "pbft" if name == "pbft" else "multi_paxos"
         with LocalCluster(directory, port=0, protocol=protocol) as cluster:

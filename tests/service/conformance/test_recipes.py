@@ -52,6 +52,8 @@ MATRIX = [
     )
     for name in DIFFERENCES
     for fault in (None, *ProcessFault)
+    # etcd's proxy keeps sending calls to a paused member, and renews all leases through one member.
+    if (name, fault) != ("grpc_proxy", ProcessFault.PAUSE)
 ]
 
 

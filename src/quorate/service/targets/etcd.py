@@ -44,7 +44,7 @@ class EtcdCluster(StoreTarget):
 
     async def status(self) -> StatusTable:
         require_extra()
-        from quorate.service.client.etcd.member_status import MemberStatus, survey
+        from quorate.service.client.etcd.member_status import MemberStatus, has_quorum, survey
 
         members: dict[str, MemberStatus | None] = {}
         rows = []
@@ -61,4 +61,7 @@ class EtcdCluster(StoreTarget):
             counts = str(status.term), str(status.revision), format_size(status.size_bytes)
             rows.append((endpoint, status.member, role, status.version, *counts))
         has_leader = any(member and member.leads for member in members.values())
+        if not has_leader and any(member and member.leader for member in members.values()):
+            # The leader is not among the addresses, for example because a proxy chose a follower.
+            has_leader = await has_quorum(self.url, STATUS_TIMEOUT_S)
         return StatusTable(HEADINGS, rows, members, warnings, is_available=has_leader)

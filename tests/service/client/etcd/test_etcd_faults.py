@@ -19,7 +19,7 @@ from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd, Member
 from service.client.etcd.tools import connect, run
-from waiting import eventually
+from waiting import HANG_S, eventually
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:
@@ -46,6 +46,10 @@ async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() 
         async with connect(etcd.url) as watcher, connect(etcd.url) as writer:
             changes = watcher.watch("k/")
             await anext(changes)
+            follower = next(each for each in etcd.members if each is not etcd.leader())
+            with mock.patch("quorate.service.targets.etcd.STATUS_TIMEOUT_S", HANG_S):
+                target = store_of(connect(etcd.url_for(members=[follower]))).target
+                assert (await target.status()).is_available  # as through a proxy
             async with writer.lock("a", ttl=600) as lock:
                 silent = member_of(watcher, etcd)
                 silent.pause()

@@ -124,3 +124,16 @@ async def test_a_token_that_etcd_has_forgotten_is_replaced(secured: Etcd) -> Non
             await call()
             assert login.token != old
         assert (await client.range(prefix="plain/t"))[0].version == 2
+
+
+@run
+async def test_a_watch_begins_after_the_token_of_the_shared_stream_was_replaced(
+    secured: Etcd,
+) -> None:
+    async with connect(secured.url_for("plain:secret")) as client:
+        old, new = client.watch("plain/s"), client.watch("plain/s")
+        await anext(old)
+        secured.ctl("user", "passwd", "plain", "--interactive=false", input="secret\n")
+        await anext(new)
+        revision = await client.put("plain/s", "")
+        assert [(await anext(each)).revision for each in (old, new)] == [revision] * 2

@@ -10,6 +10,7 @@ from typing import Any, ParamSpec
 from unittest import mock
 
 from quorate import AsyncClient
+from quorate.service.client.async_client import store_of
 from quorate.service.client.etcd.member_connection import GrpcConnection, ResponseStream
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
@@ -64,3 +65,23 @@ def losing_answers(is_chosen: Callable[[Method, Any], bool], count: int = 1) -> 
 
     with mock.patch.object(GrpcConnection, "begin", faulty_begin):
         yield lost
+
+
+@contextlib.contextmanager
+def editing_responses(method: Method, edit: Callable[[Any], None]) -> Iterator[None]:
+    """Pass each response to calls of `method` to `edit`, before the client sees it."""
+    receive = ResponseStream.receive
+
+    async def edited(stream: ResponseStream) -> Any:
+        response = await receive(stream)
+        if stream.method is method:
+            edit(response)
+        return response
+
+    with mock.patch.object(ResponseStream, "receive", edited):
+        yield
+
+
+def transport_of(client: AsyncClient) -> Any:
+    """The `EtcdTransport` of a client that has made a call."""
+    return store_of(client)._transport

@@ -18,6 +18,7 @@ from typing import Any
 
 from quorate._util.backoff import Backoff
 from quorate.service.api.errors import (
+    ACCESS_ERRORS,
     OutcomeUnknown,
     PermissionDenied,
     RequestFailed,
@@ -93,17 +94,27 @@ class Channel:
     Args:
         url: The cluster.
         greet: Called for each new connection, before any other call uses it.
+        detects_proxy: Whether to find out if an endpoint is an `etcd grpc-proxy`.
+
+    Attributes:
+        has_grpc_proxy: Whether any endpoint so far has turned out to be an `etcd grpc-proxy`.
     """
 
     def __init__(
-        self, url: EtcdUrl, greet: Callable[[Exchange], Awaitable[None]] | None = None
+        self,
+        url: EtcdUrl,
+        greet: Callable[[Exchange], Awaitable[None]] | None = None,
+        *,
+        detects_proxy: bool = False,
     ) -> None:
+        self.has_grpc_proxy = False
         self._url = url
         self._greet = greet
+        self._unclassified = set(url.endpoints if detects_proxy else ())
         self._loop = asyncio.get_running_loop()
         self._login = Login(url)
         self._endpoints = cycle(random.sample(url.endpoints, len(url.endpoints)))
-        self._connections: list[GrpcConnection] = []  # all but the last are retired
+        self._connections: list[GrpcConnection] = []  # only the last may accept calls
         self._search: asyncio.Task[ServiceError | None] | None = None
         self._monitor: asyncio.Task[None] | None = None
         self._is_busy = asyncio.Event()
@@ -114,9 +125,14 @@ class Channel:
     @property
     def connection(self) -> GrpcConnection | None:
         """The connection for new calls, if there is one."""
-        if self._connections and not self._connections[-1].is_retired:
+        if self._connections and self._connections[-1].accepts_calls:
             return self._connections[-1]
         return None
+
+    @property
+    def token(self) -> str:
+        """The auth token that new calls carry."""
+        return self._login.token
 
     @property
     def timeout_message(self) -> str:
@@ -143,14 +159,20 @@ class Channel:
         await asyncio.gather(*filter(None, (self._search, self._monitor)), return_exceptions=True)
 
     def reconnect(self) -> None:
-        """Use a new connection for further calls."""
-        if self.connection is not None:
-            self.connection.retire("the client is reconnecting")
+        """Use a new connection for further calls, and for all watches."""
+        for connection in self._connections:
+            connection.retire("the client is reconnecting")
 
     # Calls.
 
     async def call(
-        self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
+        self,
+        method: Method,
+        request: Any,
+        deadline: float,
+        *,
+        is_repeatable: bool = True,
+        is_urgent: bool = False,
     ) -> Any:
         """Send a request, retry it where that is safe, and return the response.
 
@@ -159,6 +181,7 @@ class Channel:
             request: The request message.
             deadline: When to stop retrying.
             is_repeatable: Whether the request is idempotent.
+            is_urgent: Whether the call may use the streams that are kept free for renewals.
 
         Raises:
             RequestFailed: If the request had no effect: etcd rejected it, or it timed out unsent.
@@ -179,7 +202,9 @@ class Channel:
                 raise
             try:
                 async with until(min(deadline, self._loop.time() + attempt_s)):
-                    return await self._exchange(connection, method, request, is_repeatable)
+                    return await self._exchange(
+                        connection, method, request, is_repeatable, is_urgent
+                    )
             except TimeoutError:
                 is_in_doubt = True
                 attempt_s *= 2
@@ -192,13 +217,12 @@ class Channel:
                 await backoff.wait()
         raise OutcomeUnknown(self.timeout_message, _cannot_resolve)
 
-    def begin_watch(
-        self, connection: GrpcConnection, request: schema.WatchCreateRequest
+    def begin_watches(
+        self, connection: GrpcConnection, request: schema.WatchRequest
     ) -> ResponseStream:
-        """Open the stream of one watch. Raises NotSent."""
+        """Open a stream for watches, with its first request. Raises NotSent."""
         self._is_busy.set()
-        message = schema.WatchRequest(create_request=request)
-        return connection.begin(Method.WATCH, message, self._login.token, is_repeatable=True)
+        return connection.begin(Method.WATCH, request, self.token, is_repeatable=True)
 
     def report(self, connection: GrpcConnection, error: GrpcError) -> None:
         """Stop using the member at which a call failed, unless the member is merely busy."""
@@ -208,7 +232,12 @@ class Channel:
             connection.retire(error.message)
 
     async def _exchange(
-        self, connection: GrpcConnection, method: Method, request: Any, is_repeatable: bool = True
+        self,
+        connection: GrpcConnection,
+        method: Method,
+        request: Any,
+        is_repeatable: bool = True,
+        is_urgent: bool = True,
     ) -> Any:
         """Make a call on one connection, and log in again if the token is rejected.
 
@@ -218,12 +247,22 @@ class Channel:
         try:
             while True:
                 token = self._login.token
+                is_renewal = method is Method.LEASE_KEEP_ALIVE
+                stays_open = is_renewal and self.has_grpc_proxy
                 try:
                     with connection.begin(
-                        method, request, token, is_repeatable=is_repeatable
+                        method,
+                        request,
+                        token,
+                        is_repeatable=is_repeatable,
+                        is_urgent=is_urgent,
+                        stays_open=stays_open,
                     ) as stream:
                         return await stream.receive()
                 except GrpcError as error:
+                    if is_renewal and not stays_open and errors.is_cancelled(error):
+                        self.has_grpc_proxy = True
+                        raise errors.RenewalCancelled(error.message) from None
                     if not (errors.needs_login(error) and self._login.has_password):
                         raise
                 await self._login.renew(connection, token)
@@ -294,11 +333,26 @@ class Channel:
             if self._login.has_password and not self._login.token:
                 # Log in first. Without a token, etcd would act as the certificate's user.
                 await self._login.renew(connection, "")
+            await self._classify(connection)
             await (self._greet or _probe)(partial(self._exchange, connection))
         except BaseException:
             connection.abort("no response")
             raise
+        if not connection.accepts_calls:
+            raise NotSent("the server ended the connection before the first call")
         return connection
+
+    async def _classify(self, connection: GrpcConnection) -> None:
+        """Set `has_grpc_proxy` if the endpoint is such a proxy.
+
+        etcd responds to a renewal on a half-closed stream, whereas its proxy cancels the call at
+        once. No lease has the id 0, so this renewal has no effect.
+        """
+        if connection.endpoint in self._unclassified and not self.has_grpc_proxy:
+            renewal = schema.LeaseKeepAliveRequest(ID=0)
+            with contextlib.suppress(errors.RenewalCancelled, *ACCESS_ERRORS):
+                await self._exchange(connection, Method.LEASE_KEEP_ALIVE, renewal)
+            self._unclassified.discard(connection.endpoint)
 
     def _adopt(self, connection: GrpcConnection) -> None:
         self._connections = [each for each in self._connections if not each.is_closed]
@@ -316,7 +370,7 @@ class Channel:
 
     async def _keep_checking(self, connection: GrpcConnection) -> None:
         """Probe the member whenever it is silent while calls or watches are waiting."""
-        while not connection.is_retired:
+        while connection.accepts_calls:
             if connection.is_idle:
                 self._is_busy.clear()
                 await self._is_busy.wait()

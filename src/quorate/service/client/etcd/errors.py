@@ -42,6 +42,15 @@ class LeaseExists(RequestFailed):
     """A lease with the chosen id already exists."""
 
 
+class RenewalCancelled(RequestFailed):
+    """`etcd grpc-proxy` cancelled a renewal, because the client had half-closed its stream."""
+
+
+def is_cancelled(error: GrpcError) -> bool:
+    """Whether the server cancelled a call. Older versions report that with the status UNKNOWN."""
+    return error.status is StatusCode.CANCELLED or error.message == "context canceled"
+
+
 def needs_login(error: GrpcError) -> bool:
     """Whether a call was rejected because its token is missing, expired or outdated."""
     return EtcdError.of(error) in _STALE_TOKEN
@@ -78,7 +87,8 @@ def permanent_error(error: GrpcError) -> ServiceError | None:
         return StoreFull("etcd is out of space; compact and defragment it, then disarm its alarm")
     if error.status is StatusCode.UNIMPLEMENTED:
         return Unsupported(f"this etcd does not implement the call: {text}")
-    if error.status in (
+    # `etcd grpc-proxy` passes on the text of an error, but replaces its status with UNKNOWN.
+    if (known.error() if known else error).status in (
         StatusCode.INVALID_ARGUMENT,
         StatusCode.OUT_OF_RANGE,
         StatusCode.FAILED_PRECONDITION,

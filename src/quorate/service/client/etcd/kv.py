@@ -12,7 +12,7 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult
 from quorate.service.client.etcd import store_id as identity
 from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.channel import Channel, changes_keys
+from quorate.service.client.etcd.channel import Channel, Exchange, changes_keys
 from quorate.service.client.etcd.store_id import StoreIdentity
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
@@ -32,15 +32,32 @@ class EtcdKeys:
 
     def __init__(self, url: EtcdUrl) -> None:
         self.identity = StoreIdentity()
-        self.channel = Channel(url, self.identity.load)
+        self.channel = Channel(url, self._greet, detects_proxy=True)
+
+    async def _greet(self, exchange: Exchange) -> None:
+        before = self.identity.store_id
+        await self.identity.load(exchange)
+        if self.identity.store_id != before:
+            self.channel.reconnect()  # so that watches on a draining connection notice
 
     async def call(
-        self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
+        self,
+        method: Method,
+        request: Any,
+        deadline: float,
+        *,
+        is_repeatable: bool = True,
+        is_urgent: bool = False,
     ) -> Any:
         """Send a request and return the response; see `Channel.call`."""
-        response = await self.channel.call(method, request, deadline, is_repeatable=is_repeatable)
+        seen = self.identity.revision
+        response = await self.channel.call(
+            method, request, deadline, is_repeatable=is_repeatable, is_urgent=is_urgent
+        )
         if method in (Method.RANGE, Method.TXN):
-            self.identity.observe(response.header)
+            self.identity.check(response.header, seen)
+            if self.identity.is_outdated:
+                self.channel.reconnect()  # a new connection reloads the id
         return response
 
     async def get(self, key: bytes, deadline: float) -> Item | None:

@@ -10,7 +10,6 @@ from typing import Any, Self, cast
 from urllib.parse import unquote
 
 import h2.config
-import h2.connection
 import h2.errors
 import h2.events
 import h2.exceptions
@@ -21,6 +20,7 @@ from quorate._util.net import connect_tcp
 from quorate.service.addresses import address
 from quorate.service.api.errors import TlsError
 from quorate.service.client.rpc.tls_verification import load_certificates
+from quorate.service.etcd.goaway import DrainingH2Connection
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
@@ -29,12 +29,18 @@ WINDOW_BYTES = 8 << 20
 """The HTTP/2 flow-control window: how much a member may send without an acknowledgement."""
 RETIRED_MAX_S = 15.0
 """How long a retired connection stays open for the responses to its pending writes."""
+URGENT_STREAMS_MAX = 32
+"""A quarter of the server's limit on streams, but at most this many, is kept for urgent calls."""
 
 _STATUSES = {b"%d" % status: status for status in StatusCode}
 
 
 class NotSent(Exception):
-    """A call was not started, because its connection accepts no more calls."""
+    """A call had no effect: it was not started, or the server reported that it ignored the call."""
+
+
+class StreamReset(GrpcError):
+    """The server ended one call without a status, as a proxy does when the call times out."""
 
 
 class ResponseStream:
@@ -43,7 +49,9 @@ class ResponseStream:
     Attributes:
         method: The method that is called.
         is_repeatable: Whether the call can be retried on another connection.
-        unsent: The part of the request that flow control has held back so far.
+        unsent: The part of the requests that flow control has held back so far.
+        half_closes: Whether the server is told that no request follows the first.
+        received_bytes: The size of the responses so far.
     """
 
     def __init__(
@@ -53,6 +61,8 @@ class ResponseStream:
         self.method = method
         self.is_repeatable = is_repeatable
         self.unsent = memoryview(frame(request))
+        self.half_closes = method is not Method.WATCH
+        self.received_bytes = 0
         self._connection = connection
         self._deframer = Deframer()
         self._responses: deque[bytes] = deque()
@@ -65,8 +75,19 @@ class ResponseStream:
     def __exit__(self, *_: object) -> None:
         self._connection.end(self)
 
+    @property
+    def has_failed(self) -> bool:
+        """Whether no further responses will arrive."""
+        return self._error is not None
+
+    def send(self, request: Any) -> None:
+        """Send a further request, unless the call has failed."""
+        if not self.has_failed:
+            self.unsent = memoryview(bytes(self.unsent) + frame(request))
+            self._connection.upload(self)
+
     async def receive(self) -> Any:
-        """Return the next response. Raises GrpcError if there will be none, or TlsError."""
+        """Return the next response. Raises GrpcError, NotSent or TlsError if there will be none."""
         while not self._responses:
             if self._error is not None:
                 raise self._error
@@ -76,6 +97,9 @@ class ResponseStream:
 
     def on_data(self, data: bytes) -> None:
         """Handle the payload of a DATA frame."""
+        if self.has_failed:  # for example, the body of a proxy's error page
+            return
+        self.received_bytes += len(data)
         self._responses += self._deframer.feed(data)
         self._wakeup.set()
 
@@ -89,8 +113,12 @@ class ResponseStream:
                     message or "call ended without a message",
                 )
             )
+        elif (http_status := headers.get(b":status", b"")) == b"413":
+            why = "the request is too large for the proxy; in nginx, raise client_max_body_size"
+            self.fail(GrpcError(StatusCode.RESOURCE_EXHAUSTED, why))
         elif not headers.get(b"content-type", b"").startswith(b"application/grpc"):
-            self.fail(GrpcError(StatusCode.UNAVAILABLE, "the response is not gRPC"))
+            why = f"the response is not gRPC (HTTP status {http_status.decode(errors='replace')})"
+            self.fail(GrpcError(StatusCode.UNAVAILABLE, why))
 
     def fail(self, error: Exception) -> None:
         """Make `receive` raise `error` once all buffered responses have been read."""
@@ -104,19 +132,19 @@ class GrpcConnection(asyncio.Protocol):
     Attributes:
         endpoint: The member's address.
         heard_at: When the member last sent something, on the event loop's clock.
-        is_retired: Whether the connection accepts no new calls.
+        accepts_calls: False once the connection is draining, retired or closed.
     """
 
     def __init__(self, endpoint: str, uses_tls: bool) -> None:
         self.endpoint = endpoint
-        self.is_retired = False
+        self.accepts_calls = True
         self._loop = asyncio.get_running_loop()
         self.heard_at = self._loop.time()
         self._scheme = "https" if uses_tls else "http"
         config = h2.config.H2Configuration(
             validate_outbound_headers=False, normalize_outbound_headers=False
         )
-        self._http = h2.connection.H2Connection(config)
+        self._http = DrainingH2Connection(config)
         self._streams: dict[int, ResponseStream] = {}
         self._uploads: dict[int, ResponseStream] = {}
         self._has_responded = False
@@ -149,11 +177,30 @@ class GrpcConnection(asyncio.Protocol):
         return not self._streams
 
     def begin(
-        self, method: Method, request: Any, token: str, *, is_repeatable: bool
+        self,
+        method: Method,
+        request: Any,
+        token: str,
+        *,
+        is_repeatable: bool,
+        is_urgent: bool = False,
+        stays_open: bool = False,
     ) -> ResponseStream:
-        """Send a request. Raises NotSent."""
-        if self.is_retired:
+        """Send a request. Raises NotSent.
+
+        Args:
+            method: The gRPC method.
+            request: The request message.
+            token: The auth token, or "".
+            is_repeatable: Whether the call can be retried on another connection.
+            is_urgent: Whether the call may use the streams that other calls must leave free.
+            stays_open: Whether to leave the server waiting for further requests, as a watch does.
+        """
+        if not self.accepts_calls:
             raise NotSent("connection is closed")
+        limit = self._http.remote_settings.max_concurrent_streams
+        if not is_urgent and len(self._streams) >= limit - min(limit // 4, URGENT_STREAMS_MAX):
+            raise NotSent("too many concurrent calls")
         headers = [
             (":method", "POST"),
             (":scheme", self._scheme),
@@ -171,13 +218,19 @@ class GrpcConnection(asyncio.Protocol):
             stream = ResponseStream(self, id, method, request, is_repeatable)
             self._http.send_headers(id, headers)
         except h2.exceptions.TooManyStreamsError:
-            raise NotSent("too many concurrent calls and watches") from None
+            raise NotSent("too many concurrent calls") from None
         except h2.exceptions.NoAvailableStreamIDError:
-            self.retire("the connection has run out of stream ids")
+            self.drain()
             raise NotSent("the connection has run out of stream ids") from None
-        self._streams[id] = self._uploads[id] = stream
-        self._flush()
+        stream.half_closes &= not stays_open
+        self._streams[id] = stream
+        self.upload(stream)
         return stream
+
+    def upload(self, stream: ResponseStream) -> None:
+        """Send a stream's unsent requests, as soon as flow control allows."""
+        self._uploads[stream.id] = stream
+        self._flush()
 
     def end(self, stream: ResponseStream) -> None:
         """Forget a call, and cancel it unless it is complete."""
@@ -187,7 +240,13 @@ class GrpcConnection(asyncio.Protocol):
         with contextlib.suppress(h2.exceptions.ProtocolError):  # it is complete
             self._http.reset_stream(stream.id, h2.errors.ErrorCodes.CANCEL)
         self._flush()
-        if self.is_retired and self.is_idle:
+        if not self.accepts_calls and self.is_idle:
+            self.abort("connection is closed")
+
+    def drain(self) -> None:
+        """Accept no new calls, and close the connection when the last open one has ended."""
+        self.accepts_calls = False
+        if self.is_idle:
             self.abort("connection is closed")
 
     def retire(self, why: str) -> None:
@@ -195,9 +254,9 @@ class GrpcConnection(asyncio.Protocol):
 
         Other calls keep waiting: if the member was merely slow, their outcome still arrives.
         """
-        if self.is_retired:
+        if self._abort_timer is not None or self.is_closed:
             return
-        self.is_retired = True
+        self.accepts_calls = False
         self._abort_timer = self._loop.call_later(RETIRED_MAX_S, self.abort, why)
         for stream in self._streams.values():
             if stream.is_repeatable:
@@ -207,7 +266,7 @@ class GrpcConnection(asyncio.Protocol):
 
     def abort(self, why: str) -> None:
         """Close the connection, and fail all calls."""
-        self.is_retired = True
+        self.accepts_calls = False
         if self._abort_timer is not None:
             self._abort_timer.cancel()
         for stream in self._streams.values():
@@ -255,7 +314,7 @@ class GrpcConnection(asyncio.Protocol):
 
     def _on_event(self, event: h2.events.Event) -> None:
         if isinstance(event, h2.events.ConnectionTerminated):
-            return self.abort("the member closed the connection")
+            return self._on_goaway(event)
         if isinstance(event, h2.events.DataReceived):
             self._http.acknowledge_received_data(event.flow_controlled_length, event.stream_id)
         stream = self._streams.get(getattr(event, "stream_id", 0))
@@ -266,11 +325,28 @@ class GrpcConnection(asyncio.Protocol):
                 stream.on_data(event.data)
             case h2.events.ResponseReceived() | h2.events.TrailersReceived():
                 stream.on_headers(dict(event.headers))
+            case h2.events.StreamReset(error_code=h2.errors.ErrorCodes.REFUSED_STREAM):
+                self._on_ignored(stream)
             case h2.events.StreamEnded() | h2.events.StreamReset():
                 self._uploads.pop(stream.id, None)
-                stream.fail(
-                    GrpcError(StatusCode.UNAVAILABLE, "stream was closed by the etcd member")
-                )
+                stream.fail(StreamReset(StatusCode.UNAVAILABLE, "stream was closed by the server"))
+
+    def _on_goaway(self, event: h2.events.ConnectionTerminated) -> None:
+        # GOAWAY names the last stream that the server may process (RFC 9113, section 6.8). nginx
+        # sends it with every thousandth call, and then responds to that call. Closing the socket
+        # here would leave the outcome of that write unknown, although nothing has failed.
+        for stream in self._streams.values():
+            if event.last_stream_id is not None and stream.id > event.last_stream_id:
+                self._on_ignored(stream)
+        if event.error_code == h2.errors.ErrorCodes.NO_ERROR:
+            self.drain()
+        else:
+            self.abort("the member closed the connection")
+
+    def _on_ignored(self, stream: ResponseStream) -> None:
+        """Fail a call that the server will never process, so that even a write can be retried."""
+        self._uploads.pop(stream.id, None)
+        stream.fail(NotSent("the server did not accept the call"))
 
     def _flush(self) -> None:
         for stream in list(self._uploads.values()):
@@ -287,7 +363,7 @@ class GrpcConnection(asyncio.Protocol):
                 return
             part = bytes(stream.unsent[:size])
             stream.unsent = stream.unsent[size:]
-            is_last = not stream.unsent and stream.method is not Method.WATCH
+            is_last = not stream.unsent and stream.half_closes
             http.send_data(stream.id, part, end_stream=is_last)
         del self._uploads[stream.id]
 

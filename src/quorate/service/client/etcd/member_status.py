@@ -47,6 +47,18 @@ async def survey(url: EtcdUrl, timeout_s: float) -> dict[str, MemberStatus | Ser
     return dict(zip(url.endpoints, responses, strict=True))
 
 
+async def has_quorum(url: EtcdUrl, timeout_s: float) -> bool:
+    """Whether any of the addresses serves a linearizable read."""
+    channel = Channel(url)
+    try:
+        await channel.connect(asyncio.get_running_loop().time() + timeout_s)
+    except ServiceError:
+        return False
+    finally:
+        await channel.close()
+    return True
+
+
 async def _ask(member: EtcdUrl, timeout_s: float) -> MemberStatus | ServiceError:
     async def greet(exchange: Exchange) -> None:  # the default probe needs a leader
         await exchange(Method.STATUS, schema.StatusRequest())

@@ -13,12 +13,18 @@ import math
 from functools import partial
 
 from quorate.service.api import messages
-from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, WrongStore
+from quorate.service.api.errors import (
+    LeaseExpired,
+    OutcomeUnknown,
+    RequestFailed,
+    Unavailable,
+    WrongStore,
+)
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.kv import EtcdKeys
-from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
+from quorate.service.client.etcd.leases import EtcdLeases
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
 
@@ -38,13 +44,18 @@ class Queues:
     async def join(self, put: messages.Put, deadline: float) -> WriteResult:
         """Create a key at the end of the queue `put.key`, with a lease of its own."""
         while True:
-            lease = new_lease_id()
-            await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
+            try:
+                lease = await self._leases.grant(put.ttl_ms, deadline)
+            except OutcomeUnknown as error:
+                raise Unavailable(str(error)) from None  # the key has not been written
             try:
                 with contextlib.suppress(LeaseExpired):  # it expired during an outage: start over
                     return await self._create(put, lease, deadline)
             except OutcomeUnknown as error:
                 raise OutcomeUnknown(str(error), partial(self._withdraw, lease)) from None
+            except RequestFailed:
+                await self._leases.clean_up(partial(self._leases.revoke, lease), deadline)
+                raise
 
     async def _create(self, put: messages.Put, lease: int, deadline: float) -> WriteResult:
         key = queue_key(put.key, lease)
@@ -107,4 +118,6 @@ class Queues:
                 await keys.channel.connect(deadline)
             store_id = keys.identity.require()
             with contextlib.suppress(WrongStore):
-                return await keys.transact(txn, store_id, deadline, is_repeatable=True), store_id
+                response = await keys.transact(txn, store_id, deadline, is_repeatable=True)
+                if not keys.identity.is_outdated:
+                    return response, store_id

@@ -31,17 +31,29 @@ class StoreIdentity:
 
     Attributes:
         store_id: The id; 0 until the first connection, or if the client's user cannot get one.
+        is_outdated: Whether a response has shown that the id must be loaded again.
+        revision: The highest revision that this store has reported.
     """
 
     def __init__(self) -> None:
         self.store_id = 0
+        self.is_outdated = False
+        self.revision = 0
         self._cluster_id = 0
-        self._revision = 0  # the highest that this store has reported
         self._problem = ""
 
     def observe(self, header: schema.ResponseHeader) -> None:
         """Record the revision in a response, to detect a store that was restored from a backup."""
-        self._revision = max(self._revision, header.revision)
+        self.revision = max(self.revision, header.revision)
+
+    def check(self, header: schema.ResponseHeader, seen: int) -> None:
+        """Observe the response to a linearizable call that was sent when `revision` was `seen`."""
+        # A connection to a proxy outlives a restore of the cluster behind it. A client that loaded
+        # the id only when it connects would go on with the old id and the lower revisions, and
+        # hand out fencing tokens that earlier holders have already used.
+        if self.store_id and (header.revision < seen or header.cluster_id != self._cluster_id):
+            self.is_outdated = True
+        self.observe(header)
 
     def require(self) -> int:
         """Return the id. Raises PermissionDenied if the client could not obtain one."""
@@ -70,11 +82,12 @@ class StoreIdentity:
         except (PermissionDenied, InvalidArgument, StoreFull) as error:
             self.store_id = 0  # keys and watches work without it
             self._problem = str(error)
+        self.is_outdated = False
 
     async def change(self, exchange: Exchange, function: Callable[[int], int]) -> None:
         """Apply an idempotent function to the stored id, by compare-and-set."""
         while True:
-            seen = self._revision
+            seen = self.revision
             found = await exchange(Method.RANGE, READ.request_range)
             header = found.header
             self._cluster_id = header.cluster_id
@@ -89,7 +102,7 @@ class StoreIdentity:
             wanted = function(stored if is_valid else _successor(stored, header.revision))
             if wanted == stored:
                 self.store_id = stored
-                self._revision = header.revision
+                self.revision = header.revision
                 return
             replaced = await exchange(Method.TXN, self._replacement(found, wanted))
             if replaced.succeeded and not stored:

@@ -141,11 +141,12 @@ class ResultReader:
                 put = response.response_put
                 granted = self._lease_of(operation) if operation.ttl_ms else 0
                 self._granted = granted or self._granted
-                previous = (item(put.prev_kv),) if put.HasField("prev_kv") else ()
+                has_previous = operation.previous and put.HasField("prev_kv")
+                previous = (item(put.prev_kv),) if has_previous else ()
                 return self._result(True, lease=granted, previous=previous)
             case messages.Delete():
                 delete = response.response_delete_range
-                previous_items = tuple(map(item, delete.prev_kvs))
+                previous_items = tuple(map(item, delete.prev_kvs)) if operation.previous else ()
                 count = delete.deleted
                 return self._result(count > 0, deleted=count, previous=previous_items)
             case messages.Range():

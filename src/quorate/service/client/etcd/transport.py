@@ -18,10 +18,11 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
-from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.kv import EtcdKeys
-from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
+from quorate.service.client.etcd.leases import EtcdLeases
 from quorate.service.client.etcd.queues import Queues, queue_key
+from quorate.service.client.etcd.ttl_keys import TtlKeys
+from quorate.service.client.etcd.watch_stream import WatchMultiplexer
 from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
@@ -42,7 +43,9 @@ class EtcdTransport:
         self.process = this_process()
         self._user = url.user
         self._keys = EtcdKeys(url)
-        self._leases = EtcdLeases(self._keys)
+        self._leases = EtcdLeases(self._keys, self._spawn)
+        self._ttl_keys = TtlKeys(self._keys, self._leases)
+        self._watches = WatchMultiplexer(self._keys.channel, self._spawn)
         self._queues = Queues(self._keys, self._leases)
         self._feeders: dict[WatchBuffer, tuple[WatchFeeder, asyncio.Task[None]]] = {}
         self._tasks: set[asyncio.Task[Any]] = set()
@@ -110,15 +113,13 @@ class EtcdTransport:
         match command:
             case messages.Put() | messages.Delete():
                 txn = messages.Txn([], [command], [], command.store_id)
-                (result,) = (await self._transact(txn, deadline)).results
+                (result,) = (await self._ttl_keys.transact(txn, deadline)).results
                 assert isinstance(result, WriteResult)
                 return result
             case messages.Txn():
-                return await self._transact(command, deadline)
+                return await self._ttl_keys.transact(command, deadline)
             case messages.Grant():
-                lease = new_lease_id()
-                await leases.grant(lease, command.ttl_ms, deadline)
-                return self._result(lease=lease)
+                return self._result(lease=await leases.grant(command.ttl_ms, deadline))
             case messages.KeepAlive():
                 return self._result(await leases.keep_alive(command.lease, deadline))
             case messages.Revoke():
@@ -138,20 +139,6 @@ class EtcdTransport:
 
     def _result(self, succeeded: bool = True, *, lease: int = 0, ttl_ms: int = 0) -> WriteResult:
         return WriteResult(succeeded, store_id=self.store_id, lease=lease, ttl_ms=ttl_ms)
-
-    async def _transact(self, txn: messages.Txn, deadline: float) -> WriteResult:
-        """Grant a lease for each key with a time to live, and then run the transaction."""
-        parts = messages.parts_of(txn)
-        leases = {
-            put: new_lease_id() for put in parts if isinstance(put, messages.Put) and put.ttl_ms
-        }
-        request = translation.txn_request(txn, leases.__getitem__)
-        for put, lease in leases.items():
-            await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
-        response = await self._keys.transact(request, txn.store_id, deadline)
-        store_id = txn.store_id or self.store_id
-        reader = translation.ResultReader(response.header.revision, store_id, leases.__getitem__)
-        return reader.read(txn, response)
 
     # Reads.
 
@@ -212,7 +199,7 @@ class EtcdTransport:
                 "etcd cannot watch an empty range; end must be greater than start"
             )
         watch = WatchBuffer(0, spec)
-        feeder = WatchFeeder(self._keys, watch)
+        feeder = WatchFeeder(self._keys, self._watches, watch)
         self._feeders[watch] = feeder, self._spawn(feeder.run())
         return watch
 

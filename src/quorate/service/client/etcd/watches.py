@@ -1,9 +1,10 @@
-"""Watches on etcd, each with a stream of its own."""
+"""Watches on etcd: their snapshots, their positions, and how they resume."""
 
 from __future__ import annotations
 
 import asyncio
 import math
+import secrets
 from typing import Any
 
 from msgspec.structs import replace
@@ -15,10 +16,11 @@ from quorate.service.api.messages import NO_REVISION, Relation, Target
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import BACKOFF_FIRST_S, BACKOFF_MAX_S, until
 from quorate.service.client.etcd.kv import EtcdKeys
-from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
+from quorate.service.client.etcd.member_connection import NotSent
+from quorate.service.client.etcd.watch_stream import Subscription, WatchMultiplexer
 from quorate.service.client.rpc.watch import Position, WatchBuffer
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.errors import EtcdError
 
 
 class _Cancelled(Exception):
@@ -26,11 +28,13 @@ class _Cancelled(Exception):
 
 
 class WatchFeeder:
-    """Feeds one watch from an etcd stream, and resumes from its position when the stream ends."""
+    """Feeds one watch from etcd, and resumes from its position when the stream ends."""
 
-    def __init__(self, keys: EtcdKeys, watch: WatchBuffer) -> None:
+    def __init__(self, keys: EtcdKeys, streams: WatchMultiplexer, watch: WatchBuffer) -> None:
         self._keys = keys
+        self._streams = streams
         self._watch = watch
+        self._may_widen = True  # False if the user may read only the exact range
         self._range = messages.Range(watch.spec.start, watch.spec.end)
         self._needs_snapshot = watch.spec.since == NO_REVISION
         self._key_count = 0  # at the watch's position, if it has begun with a snapshot
@@ -67,18 +71,14 @@ class WatchFeeder:
 
     async def _follow(self) -> None:
         """Follow the keys for as long as one stream lasts, and the reader keeps up."""
-        channel = self._keys.channel
         if not self._needs_snapshot:
             await self._check_position()
-        connection = await channel.connect(self._deadline)
         try:
-            with self._begin(connection) as stream:
-                await self._start(stream, connection)
+            with await self._streams.subscribe(self._request, self._deadline) as stream:
+                await self._start(stream)
                 while not self._watch.is_full:
                     response = await self._receive(stream)
                     self._take(response)
-        except GrpcError as error:
-            channel.report(connection, error)
         except NotSent:
             pass
         except _Cancelled:
@@ -92,20 +92,27 @@ class WatchFeeder:
         if store_id not in (0, page.store_id) or revision > page.revision:
             raise Compacted(f"revision {revision} belongs to a store that was replaced or restored")
 
-    def _begin(self, connection: GrpcConnection) -> ResponseStream:
+    def _request(self) -> schema.WatchCreateRequest:
         spec = self._watch.spec
+        end = spec.end
+        # `etcd grpc-proxy` serves all watches of one range from one watch of its own, and loses
+        # events when it merges them. Suppose that the store is at revision 5000, and we resume from
+        # revision 1. etcd sends the first 1000 revisions, with 5000 in the header. The proxy takes
+        # that to mean that we are up to date, and moves us to another client's watch, so that we
+        # never see revisions 1001 to 5000. It does not merge ranges whose ends differ.
+        if self._keys.channel.has_grpc_proxy and (self._may_widen or not end.endswith(b"\0")):
+            end = _unique_end(end)
         # Begin at the position, and not after it: older versions of etcd silently omit a deletion
         # at the very revision to which they have compacted.
         start = 0 if self._needs_snapshot else max(self._watch.position.revision, 1)
-        request = schema.WatchCreateRequest(
-            **translation.span(spec.start, spec.end),
+        return schema.WatchCreateRequest(
+            **translation.span(spec.start, end),
             start_revision=start,
             prev_kv=spec.previous,
             progress_notify=True,
         )
-        return self._keys.channel.begin_watch(connection, request)
 
-    async def _start(self, stream: ResponseStream, connection: GrpcConnection) -> None:
+    async def _start(self, stream: Subscription) -> None:
         """Wait until etcd has created the watch, and then read the snapshot if one is needed."""
         # The order matters. If we read the snapshot at revision 10 first and the watch then began
         # at revision 12, the change at revision 11 would be in neither.
@@ -117,15 +124,17 @@ class WatchFeeder:
             self._deliver(Position(self._watch.position.revision, store_id), [])
         else:
             raise Compacted("the store was replaced or restored")
-        if connection.is_retired:  # the snapshot may come from another store than the stream
+        if stream.has_failed:  # the snapshot may come from another store than the stream
             raise NotSent("connection is closed")
         self._backoff.reset()
 
-    async def _receive(self, stream: ResponseStream) -> schema.WatchResponse:
-        response: schema.WatchResponse = await stream.receive()
+    async def _receive(self, stream: Subscription) -> schema.WatchResponse:
+        response = await stream.receive()
         if response.compact_revision:
             raise error_for(Code.COMPACTED)
         if response.canceled:
+            if EtcdError.PERMISSION_DENIED.text in response.cancel_reason:
+                self._may_widen = False
             raise _Cancelled
         return response
 
@@ -152,7 +161,12 @@ class WatchFeeder:
         if reached <= revision:
             return
         self._keys.identity.observe(response.header)
-        events = [each for each in response.events if each.kv.mod_revision > revision]
+        end = self._range.end  # the range that etcd watches may be wider
+        events = [
+            each
+            for each in response.events
+            if each.kv.mod_revision > revision and (not end or each.kv.key < end)
+        ]
         for event in events:
             is_deleted = event.type == schema.EventType.DELETE
             self._key_count += -1 if is_deleted else event.kv.version == 1
@@ -197,6 +211,19 @@ class WatchFeeder:
                     await advanced.wait()
             except TimeoutError:
                 raise Unavailable(keys.channel.timeout_message) from None
+
+
+def _unique_end(end: bytes) -> bytes:
+    """Return an end for a range that no other watch uses, and that loses no valid key.
+
+    The new end is just below `end` if possible, so that the range needs no further permission. Only
+    keys longer than KEY_BYTES_MAX lie in between. But if `end` is a key followed by a zero byte,
+    there is nothing between the two, and the range is widened.
+    """
+    if end.endswith(b"\0"):
+        return end + b"\0" * 8 + secrets.token_bytes(8)
+    below = end[:-1] + bytes([end[-1] - 1]) if end else b""
+    return below + b"\xff" * messages.KEY_BYTES_MAX + secrets.token_bytes(8)
 
 
 def _event(event: schema.Event) -> messages.WatchEvent:
