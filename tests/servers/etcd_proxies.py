@@ -51,7 +51,7 @@ class Nginx(EtcdProxy):
     def __init__(self, etcd: Etcd, **directives: object) -> None:
         assert NGINX.exists(), "nginx is missing: sudo apt-get install nginx"
         super().__init__(etcd)
-        (site,) = re.findall(r"```nginx\n(.*?)```", GUIDE.read_text(), re.DOTALL)
+        (site,) = re.findall(r"```nginx etcd.conf\n(.*?)```", GUIDE.read_text(), re.DOTALL)
         for name in directives:
             site = re.sub(rf"(?m)^ *{name} .*\n", "", site)
         # The first of the guide's members stands for all of ours.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 from collections.abc import Iterator
 from typing import Any
 from unittest import mock
@@ -203,6 +204,21 @@ async def test_reads_do_not_come_from_the_cache(etcd: Etcd, grpc_proxy: GrpcProx
             await writer.put("a", "")
             assert [item.version for item in await reader.range(prefix="a")] == [version]
             assert (await reader.txn(quorate.Key("a").version == version)).succeeded
+
+
+@run
+async def test_watches_are_created_one_at_a_time(grpc_proxy: GrpcProxy) -> None:
+    valid = schema.WatchCreateRequest(key=b"a")
+    empty = schema.WatchCreateRequest(key=b"a", range_end=b"a")  # the proxy rejects this itself
+    async with connect(grpc_proxy.url) as client:
+        await client.get("connected")
+        streams = transport_of(client)._watches
+        with (
+            await streams.subscribe(lambda: valid, math.inf) as first,
+            await streams.subscribe(lambda: empty, math.inf) as second,
+        ):
+            assert list(streams._stream._unconfirmed) == [first]
+            assert [(await each.receive()).canceled for each in (first, second)] == [False, True]
 
 
 @run
