@@ -14,9 +14,9 @@ import pytest
 import quorate
 from quorate.service.api import messages
 from quorate.service.client.core import ClientCore
-from quorate.service.client.postgres import admin, schema, snapshots
+from quorate.service.client.postgres import admin, schema, sharing, snapshots
 from quorate.service.client.postgres.sql_table import open_table
-from quorate.service.client.postgres.table import StoreMissing
+from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
 from quorate.service.postgres_url import PostgresUrl
 from servers.postgres import PASSWORD, ROLE, role_url
 from waiting import HANG_S, wait_until
@@ -139,6 +139,53 @@ def test_dead_rows_are_reclaimed_beside_an_open_transaction(database: Any) -> No
         assert client.info().store_id == ids[0]
         assert moved.info().store_id > ids[1]  # the rewrite has not hidden the break
     assert asyncio.run(admin.load_store(PostgresUrl.parse(role_url(database)))).revision == 5
+
+
+def with_short_lock_timeout(database: Any) -> None:
+    database.sql(schema.SCHEMA_SQL.replace("'2s'", "'20ms'") + schema.grant_sql(ROLE))
+
+
+def test_only_an_append_that_can_succeed_waits_for_the_head(database: Any) -> None:
+    async def story(blocker: Any) -> None:
+        url = PostgresUrl.parse(role_url(database))
+        with contextlib.closing(await open_table(url, False)) as table:
+            head = (await table.exchange(None)).head
+            blocker.execute("SELECT FROM quorate_head FOR UPDATE")
+            late = Append(b"", head.epoch, only_after=head.slot - 1)
+            assert not (await table.exchange(None, late)).appended
+            channels = frozenset({"all"})
+            with pytest.raises(HeadBusy):
+                await table.exchange(None, Append(b"", head.epoch), channels)
+            await table.exchange(None, None, channels)
+            listened = await table.connection.query("SELECT pg_listening_channels()")
+            assert listened == [("quorate.default.all",)]
+
+    with_short_lock_timeout(database)
+    with client_of(database) as client:
+        client.put("x", "1")
+    with database.server.connect(database.name) as blocker:
+        asyncio.run(story(blocker))
+
+
+def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
+    with_short_lock_timeout(database)
+    backends = (
+        "SELECT pid FROM pg_stat_activity "
+        "WHERE datname = current_database() AND application_name = 'quorate'"
+    )
+    with (
+        client_of(database) as client,
+        database.server.connect(database.name) as blocker,
+        ThreadPoolExecutor(1) as pool,
+    ):
+        first = client.put("x", "1")
+        before = database.sql(backends)
+        blocker.execute("SELECT FROM quorate_head FOR UPDATE")
+        writing = pool.submit(client.put, "x", "2")
+        wait_until(lambda: sharing._latest[PostgresUrl.parse(role_url(database))].follower.problem)
+        blocker.rollback()
+        assert writing.result() == first + 1
+        assert database.sql(backends) == before
 
 
 def test_a_restore_in_progress_is_not_taken_for_an_empty_database(database: Any) -> None:

@@ -29,7 +29,7 @@ from quorate.service.api.results import WriteResult
 from quorate.service.client.postgres import notifications, snapshots
 from quorate.service.client.postgres.log_reader import LogReader, Outcomes
 from quorate.service.client.postgres.store_copy import StoreCopy
-from quorate.service.client.postgres.table import AppendFailed, LogTable, TableOpener
+from quorate.service.client.postgres.table import AppendFailed, HeadBusy, LogTable, TableOpener
 from quorate.service.client.rpc.session import FRAME_TTL_S
 from quorate.service.replication.read_responder import ReadResponder
 from quorate.service.replication.requester import Requester
@@ -256,8 +256,17 @@ class LogFollower:
                 if await snapshots.create_store(table, StateMachine(), self._grace_s):
                     log.info("created a new store at %s", self._name)
                 tail = await self.reader.exchange(table)
-            await self.reader.catch_up(table, tail)
-            await self._serve(table)
+            while True:
+                try:
+                    await self.reader.catch_up(table, tail)
+                    return await self._serve(table)
+                except HeadBusy as busy:
+                    # Keep the connection. If 100 processes reconnected whenever the database was
+                    # too slow for them, their logins would make it slower still.
+                    self.problem = str(busy.error)
+                    self._interrupt()
+                await self._backoff.wait()
+                tail = await self.reader.exchange(table)
         finally:
             table.close()
             self._interrupt()

@@ -118,11 +118,12 @@ DECLARE
     channel text;
     ignored text := quorate_begin(); -- PERFORM would start the executor, and an assignment does not
 BEGIN
-    SELECT xmin, * INTO head FROM quorate_head WHERE store = _store FOR UPDATE;
+    -- When a lease expires, all processes try to append after the same slot. Those that come too
+    -- late must not lock the row: each would commit a write, and delay other renewals.
+    SELECT xmin, * INTO head FROM quorate_head
+    WHERE store = _store AND slot = coalesce(_only_after, slot) FOR UPDATE;
     clock := quorate_clock();
-    IF NOT FOUND OR head.format > _format OR head.epoch <> _epoch
-        OR head.slot <> _only_after OR clock > _deadline_ms
-    THEN
+    IF NOT FOUND OR head.format > _format OR head.epoch <> _epoch OR clock > _deadline_ms THEN
         RETURN 0;
     END IF;
     IF _new_epoch IS NULL

@@ -28,6 +28,7 @@ from quorate.service.client.postgres.table import (
     Append,
     AppendFailed,
     Head,
+    HeadBusy,
     LogRow,
     LogTable,
     SnapshotId,
@@ -80,6 +81,7 @@ class SqlTable(LogTable):
     async def exchange(
         self, after: int | None, append: Append | None = None, listen: frozenset[str] | None = None
     ) -> Tail:
+        former_channels = self._channels
         statements = self._subscribe(listen)
         if append is not None:
             statements.append(self._append_sql(append))
@@ -94,7 +96,11 @@ class SqlTable(LogTable):
         except StatementFailed as error:
             is_before_commit = error.completed < len(statements) - 1
             if append is not None and is_before_commit and error.sqlstate in _FROM_EXECUTION:
-                raise AppendFailed(self._explain(error)) from None
+                if error.sqlstate != _LOCK_TIMEOUT:
+                    raise AppendFailed(self._explain(error)) from None
+                await self.connection.execute("ROLLBACK")  # this also undoes LISTEN and UNLISTEN
+                self._channels = former_channels
+                raise HeadBusy(error) from None
             raise self._explain(error) from None
         appended = 0 if append is None else int(results[len(statements) - 2].get_value(0, 0) or 0)
         if (found := results[-2].get_value(0, 0)) is None:

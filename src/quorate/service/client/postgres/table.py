@@ -34,6 +34,10 @@ class AppendFailed(Exception):
         self.error = error
 
 
+class HeadBusy(AppendFailed):
+    """An append has timed out waiting for other writers. The connection can still be used."""
+
+
 class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The state of a store's log at one moment.
 
