@@ -45,6 +45,8 @@ STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
 CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 """Text that is meant as a connection string, and must never be mistaken for a new folder."""
+MISTYPED_POSTGRES = re.compile(r"postgres(ql)?//|(\w+=\S*\s+)*(host|hostaddr|dbname|password)=")
+"""A URL without its colon, or libpq's keywords. With a slash, each would name a new folder."""
 NativeWhere = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
 """How a caller names a folder or a Quorate cluster; see `locate`."""
 Where = NativeWhere | EtcdUrl | PostgresUrl
@@ -118,6 +120,11 @@ def locate(where: NativeWhere) -> Location:
             )
         return endpoints
     where = where.strip(STRAY_CHARACTERS)
+    if MISTYPED_POSTGRES.match(where):
+        raise UsageError(
+            "a store in PostgreSQL must be given as a URL, such as "
+            "postgresql://USER:PASSWORD@HOST/DATABASE; for a folder, begin its path with ./"
+        )
     if CONNECTION_STRING.match(where):
         return ConnectionString.parse(where)
     if is_path(where):  # the shell does not expand ~ after --endpoints= or in an environment file

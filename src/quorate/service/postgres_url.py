@@ -86,6 +86,10 @@ class PostgresUrl(msgspec.Struct, frozen=True):
         for option in filter(None, (parts["options"] or "").split("&")):
             name, _, found[name] = option.partition("=")
         found = {name: unquote(value) for name, value in found.items()}
+        # After a ? in place of a &, or the reverse, the password would be part of another value,
+        # which error messages quote.
+        if any("password=" in value for name, value in found.items() if "password" not in name):
+            raise UsageError(_MALFORMED)
         store = found.pop("store", DEFAULT_STORE)
         grace = found.pop("failover_grace", None)
         return cls(tuple(found.items()), store, None if grace is None else _seconds(grace))

@@ -45,6 +45,8 @@ def test_quorates_parameters_and_sqlalchemys_driver_are_not_passed_on() -> None:
         "postgresql://db/shop?password=secret&sslpassword=secret",
         "postgresql://ann:x?secret@db/shop",
         "postgresql://ann:secret/shop",
+        "postgresql://db/shop&password=secret",
+        "postgresql://db/shop?store=eu?password=secret",
         "postgresql://ann:secret@db:port/shop",
         "postgresql://ann:secret@db/shop?store=a'b",
         "postgresql://ann:secret@db/shop?failover_grace=0",
@@ -57,6 +59,20 @@ def test_a_password_is_never_shown(text: str) -> None:
     except quorate.UsageError as error:
         shown = str(error)
     assert "secret" not in shown
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "host=/run/postgresql password=secret",
+        "user=ann password=secret sslrootcert=/etc/ca.pem",
+        "postgresql//ann:secret@db/shop",
+    ],
+)
+def test_a_mistyped_database_does_not_become_a_private_folder(text: str) -> None:
+    with pytest.raises(quorate.UsageError, match="postgresql://") as caught:
+        quorate.AsyncClient(text)
+    assert "secret" not in str(caught.value)
 
 
 def test_a_name_that_could_end_a_literal_is_rejected() -> None:
