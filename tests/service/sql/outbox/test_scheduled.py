@@ -119,6 +119,27 @@ def test_the_latest_missed_times_are_delivered(catch_up: int, missed: list[int])
     simulate(scenario)
 
 
+@pytest.mark.parametrize(
+    ("start", "due"),
+    [
+        ({"at": PAST}, ["again"]),
+        ({"at": datetime(2099, 1, 1, tzinfo=UTC)}, []),
+        ({"delay": DAY_S}, []),
+    ],
+)
+def test_sending_again_keeps_an_overdue_time_unless_it_postpones_the_start(
+    start: dict[str, Any], due: list[str]
+) -> None:
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        with database:
+            OUTBOX.send(database, "first", repeat=DAY_S, name="daily", at=PAST)
+            overdue = f"scheduled = scheduled - {1000 * DAY_S}, due = due - {1000 * DAY_S}"
+            database.execute(f"UPDATE {schema.SCHEDULED} SET {overdue}")
+            OUTBOX.send(database, "again", repeat=DAY_S, name="daily", **start)
+        assert enqueue(database) == due
+
+
 def test_a_cron_schedule_follows_its_time_zone_and_keeps_its_ids() -> None:
     def send(database: Any, **options: Any) -> tuple[str, datetime]:
         id = OUTBOX.send(database, {}, repeat="0 9 * * *", tz="Europe/Berlin", name="a", **options)

@@ -253,7 +253,7 @@ class Relay:
     def _expect_response(self) -> None:
         self._progress.expect_progress(
             HealthReason.STALLED,
-            "no messages are delivered, because the database does not respond",
+            "no messages are delivered: the database does not respond, or this process was paused",
             "check the database, and look for a transaction that blocks the relay",
             STALL_S + self._spec.poll_s,
         )

@@ -71,7 +71,7 @@ class ScheduledTable:
         if repetition is not None:
             # A program sends its daily message again at each start. If it starts at 9:01, before a
             # relay has seen that 9:00 has come, then moving on to tomorrow would lose today's.
-            if former and repetition.has_times_of(former[1]) and not timing.has_start:
+            if former and repetition.has_times_of(former[1]) and timing.has_begun_by(former[0]):
                 time = min(time, former[0])
             id = _id_of(slot, time)
         values = {

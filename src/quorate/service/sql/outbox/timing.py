@@ -97,10 +97,9 @@ class MessageTiming(NamedTuple):
             name,
         )
 
-    @property
-    def has_start(self) -> bool:
-        """Whether the sender has given `delay` or `at`."""
-        return self.delay_ms is not None or self.at_ms is not None
+    def has_begun_by(self, time: int) -> bool:
+        """Return whether the schedule includes this time, which may be in the past."""
+        return self.delay_ms is None and (self.at_ms is None or self.at_ms <= time)
 
     def first_time(self, now: int) -> int:
         """Return when the message is first due, if the database's clock shows `now`."""
