@@ -105,8 +105,6 @@ class LockPlayer:
 
     async def answer(self, step: Step) -> list[Any]:
         """The response to a step, and those of the waiting calls and observers that it affects."""
-        self._counts["calls"] += 1
-        self._counts[f"{step.method.name.lower()} calls in lock sequences"] += 1
         leaders = {name: self._leader(name) for name in NAMES}
         before = self.revision
         answers = await self._perform(step.method, step.fields)
@@ -123,6 +121,9 @@ class LockPlayer:
                 and (leaders[name] != self._leader(name) or is_proclaimed)
             ):
                 answers.append(await self._observed(name))
+        if answers:  # otherwise the step was skipped
+            self._counts["calls"] += 1
+            self._counts[f"{step.method.name.lower()} calls in lock sequences"] += 1
         return answers
 
     def _leader(self, name: bytes) -> tuple[int, bytes] | None:

@@ -61,6 +61,8 @@ class Locks:
 
     async def work_through_etcd(self, name: str) -> None:
         """Run a client of etcd's Lock and Election services."""
+        while not self._latest:  # until the store is not empty; see `Registers.work_through_etcd`
+            await asyncio.sleep(PAUSE_S)
         with contextlib.closing(EtcdClient(self._setting)) as etcd:
             await self._setting.repeat(name, lambda _: self._take_through(etcd, name), PAUSE_S)
 
