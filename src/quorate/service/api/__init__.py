@@ -11,6 +11,7 @@
 Invariants:
 
 - Commands are stored in the log as clients send them, so their encoding is a stored format. Most
-  structs are encoded as arrays: add fields at the end, with defaults, and never change a tag.
+  structs are encoded as arrays: never change a tag, and never add a field to a request or to
+  anything in one, because PBFT would then skip it in old logs. Add a new kind instead (ADR 49).
 - A command that passes validation can be applied to any store without raising an exception.
 """
