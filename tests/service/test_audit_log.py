@@ -6,7 +6,6 @@ import asyncio
 import contextlib
 import http.client
 import json
-import logging
 import socket
 import ssl
 from pathlib import Path
@@ -20,6 +19,7 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.replication import audit_log
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.testing import World, run_seed
+from service.audit_events import AuditEvents
 from waiting import HANG_S, wait_until
 
 HOST = "127.0.0.1"
@@ -138,7 +138,7 @@ def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
 
 
 def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
-    caplog: pytest.LogCaptureFixture,
+    audit_events: AuditEvents,
 ) -> None:
     async def scenario(world: World) -> None:
         log = AuditLog("orders", "n1")
@@ -147,20 +147,7 @@ def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
             log.login_refused(LoginPort.CLIENT, origin, "unknown token")
         await asyncio.sleep(2 * audit_log.WINDOW_S)
 
-    caplog.set_level(logging.INFO, "quorate.audit")
-    audit_log.log.addHandler(handler := Collector())
-    try:
-        assert run_seed(scenario, 0).error is None
-    finally:
-        audit_log.log.removeHandler(handler)
-    assert len(handler.events) <= 3 * audit_log.SOURCES_MAX + 1
-    assert sum(event["count"] for event in handler.events) == 3000
-
-
-class Collector(logging.Handler):
-    def __init__(self) -> None:
-        super().__init__()
-        self.events: list[dict[str, Any]] = []
-
-    def emit(self, record: logging.LogRecord) -> None:
-        self.events.append(json.loads(record.getMessage()))
+    assert run_seed(scenario, 0).error is None
+    written = audit_events.find("login.refused")
+    assert len(written) <= 3 * audit_log.SOURCES_MAX + 1
+    assert sum(event["count"] for event in written) == 3000

@@ -67,6 +67,16 @@ def test_the_connection_string_is_enough_for_programs_and_commands(
         assert run(command.split()) == 0, command
 
 
+def test_tls_1_2_is_rejected(cluster: LocalCluster) -> None:
+    context = ssl.create_default_context(cafile=cluster.directory / "ca.pem")
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
+    with (
+        socket.create_connection(address(cluster.addresses["n1"]), 30) as raw,
+        pytest.raises((ssl.SSLError, ConnectionError)),
+    ):
+        context.wrap_socket(raw, server_hostname="127.0.0.1").close()
+
+
 def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
     leader = cluster.leader()
     follower = next(at for node, at in cluster.addresses.items() if node != leader)

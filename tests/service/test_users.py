@@ -21,6 +21,7 @@ from quorate.service.api.messages import RevokeToken
 from quorate.service.config import Auth, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
+from service.audit_events import AuditEvents
 from service.simulated import ENDPOINTS, NAMES
 
 ROOT_TOKEN = "qrt_root"
@@ -121,7 +122,9 @@ async def test_an_expired_token_loses_its_idle_watch_and_its_lock(world: World) 
 
 
 @simulate(seeds=1)
-async def test_a_relayed_connection_is_checked_and_ended(world: World) -> None:
+async def test_a_relayed_connection_is_checked_and_ended(
+    world: World, audit_events: AuditEvents
+) -> None:
     async def from_afar(token: str, seen: list[int]) -> None:
         async with connect(token) as shop:
             await shop.put("shop/k", "v")
@@ -141,6 +144,8 @@ async def test_a_relayed_connection_is_checked_and_ended(world: World) -> None:
             await asyncio.sleep(0.1)
         await root.users.revoke_token(token.id)
         await asyncio.wait_for(done, 30)
+    (relayed, *_), (refused, *_) = map(audit_events.find, ("connection.relayed", "login.refused"))
+    assert relayed["address"] not in (None, refused["address"])  # the leader sees the follower
 
 
 async def leader_of(root: AsyncClient) -> str:

@@ -39,6 +39,7 @@ from quorate.service.server.replica import Server
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, run_seed
 from servers.ports import free_port
+from service.audit_events import AuditEvents
 from service.liars import operations
 from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
@@ -71,7 +72,9 @@ async def announce_new_key(cluster: SimulatedCluster, node: str) -> pbft_rekey.R
 @pytest.mark.usefixtures("small_window")
 @pytest.mark.nightly("4-False", "4-True")
 @pytest.mark.parametrize(("count", "signed"), [(1, False), (4, False), (4, True)])
-def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed: bool) -> None:
+def test_replicas_are_recovered_in_turn_while_a_client_writes(
+    count: int, signed: bool, audit_events: AuditEvents
+) -> None:
     async def scenario(world: World) -> None:
         cluster = SimulatedCluster(world, root_token=new_token(), signed=signed)
         where = cluster.connection()
@@ -100,6 +103,8 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
 
     result_of(scenario)
+    replaced = audit_events.find("keys.replaced", epoch=2, replicas=["n1"])
+    assert {event["node"] for event in replaced} >= set(NAMES[1:])
 
 
 async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: bool) -> None:

@@ -33,6 +33,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import temporary_store
 from servers.ports import free_port
+from service.audit_events import AuditEvents
 from service.store.machines import write
 from waiting import HANG_S
 
@@ -72,7 +73,7 @@ def save(file: Path, cluster: str, lock_ttl_ms: int = 10_000) -> str:
 
 @pytest.mark.parametrize(("protocol", "replicas"), [("multi_paxos", 3), ("pbft", 4)])
 def test_a_running_program_continues_with_its_connection_string(
-    protocol: str, replicas: int, tmp_path: Path
+    protocol: str, replicas: int, tmp_path: Path, audit_events: AuditEvents
 ) -> None:
     directory, file = tmp_path / "cluster", tmp_path / "backup"
     port = free_port(replicas)
@@ -88,6 +89,7 @@ def test_a_running_program_continues_with_its_connection_string(
             async with running(directory):
                 await root.users.set_role("backup", read=["quorate/backup"])
                 await root.users.set("backup", roles=["backup"])
+                await root.users.set_quota("backup", 5 << 20)
                 limited = with_token((await root.users.create_token("backup")).secret)
                 await root.put("colour", "green")
                 await find_target(limited).backup(file, HANG_S)
@@ -106,6 +108,8 @@ def test_a_running_program_continues_with_its_connection_string(
             ClusterRestore(directory).write(read_backup(file)[1])
             async with running(directory):
                 assert (await root.get("colour")).value == b"green"
+                quotas = {usage.user: usage.quota_bytes for usage in await root.users.usage()}
+                assert quotas["backup"] == 5 << 20
                 async with root.lock("report", ttl=HANG_S) as lock:
                     assert lock.token > token
                 if doubt is not None:
@@ -116,6 +120,8 @@ def test_a_running_program_continues_with_its_connection_string(
                         await user.get("colour")
 
     run(body())
+    assert audit_events.find("backup.started", user="backup")
+    assert [event["node"] for event in audit_events.find("backup.restored")] == ["n1"]
 
 
 def test_a_mistake_in_the_arguments_changes_nothing(stopped: mock.Mock, tmp_path: Path) -> None:

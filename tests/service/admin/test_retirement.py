@@ -8,10 +8,14 @@ import pytest
 
 from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
 from quorate.service.admin.backup_file import read_backup
-from quorate.service.api.messages import RETIRED_KEY
+from quorate.service.api.messages import RETIRED_KEY, Put
+from quorate.service.store.audited_changes import Retirement
+from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.service import start_service
+from service.audit_events import AuditEvents
+from service.fakes import first_write
 
 
 def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
@@ -27,7 +31,7 @@ def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
     simulate(main, seeds=2)
 
 
-def test_a_retired_store_serves_nothing_but_backups() -> None:
+def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -> None:
     async def main(world: World) -> None:
         start_service(world)
         target = find_target(None)
@@ -58,6 +62,14 @@ def test_a_retired_store_serves_nothing_but_backups() -> None:
         assert store.keyspace.get(b"colour")[0] == b"green"
 
     simulate(main, seeds=2)
+    assert len(audit_events.find("store.retired")) == 2  # once for each seed
+
+
+def test_a_plain_put_that_retires_the_store_is_reported() -> None:
+    changes = []
+    batch = first_write(Put(b"colour", b""), Put(RETIRED_KEY, b""))
+    StateMachine().write(batch, on_change=lambda _, change: changes.append(type(change)))
+    assert changes == [Retirement]
 
 
 def test_a_forgotten_worker_runs_nothing_and_reports_why() -> None:

@@ -24,6 +24,8 @@ from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.service.admin import certificates, revocation
 from quorate.service.admin.certificates import Authority, record_issued
 from quorate.service.admin.cluster_init import init_cluster
+from quorate.service.admin.pbft_rekey import OperatorFiles
+from quorate.service.admin.restore import ClusterRestore
 from quorate.service.admin.rollout import Rollout
 from quorate.service.admin.rotation import PLAN_FILE, Rotation, Step
 from quorate.service.api import messages
@@ -31,7 +33,9 @@ from quorate.service.api.errors import Code, Unsupported
 from quorate.service.config import Protocol, load_config, read_config
 from quorate.service.server.auth import Principal
 from quorate.service.server.main import serve
+from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
+from service.audit_events import AuditEvents
 
 NATIVE, PEER, ETCD = 7001, 7101, 7301
 
@@ -209,7 +213,9 @@ def test_programs_keep_working_with_their_old_connection_string(
     assert not (site.directory / PLAN_FILE).exists()
 
 
-def test_the_old_secret_is_rejected_on_new_and_open_connections(tmp_path: Path) -> None:
+def test_the_old_secret_is_rejected_on_new_and_open_connections(
+    tmp_path: Path, audit_events: AuditEvents
+) -> None:
     site = Site(tmp_path)
     old = read_config(site.old / "n1.toml").secret
     cert = site.hosts / "n3.pem"
@@ -233,6 +239,33 @@ def test_the_old_secret_is_rejected_on_new_and_open_connections(tmp_path: Path) 
         with pytest.raises(BadMessage):
             await site.open_as_n3(old, cert)
         assert (await site.open_as_root(old))[1].code is Code.UNAUTHENTICATED
+
+    site.run(program)
+    assert [event["changed"] for event in audit_events.find("secrets.loaded", node="n1")] == [
+        ["accepted_secrets"],
+        ["secret", "accepted_secrets"],
+        ["accepted_secrets"],
+    ]
+
+
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_a_directory_from_before_a_restore_or_recovery_is_not_deployed(
+    tmp_path: Path, protocol: Protocol
+) -> None:
+    site = Site(tmp_path, protocol)
+    if protocol == "pbft":
+        OperatorFiles(site.hosts).replace_keys("n4")
+    else:
+        ClusterRestore(site.hosts).write(StateMachine())
+
+    async def program() -> None:
+        await asyncio.sleep(2)
+        with pytest.raises(UsageError, match="quorate restore"):
+            await site.rotate(secret=False)
+        with pytest.raises(UsageError, match="quorate restore"):
+            await revocation.revoke(site.rollout(), ["0" * 32])
+        assert read_config(site.directory / "n1.toml") == read_config(site.old / "n1.toml")
+        await site.rollout(directory=site.hosts).check_is_latest()
 
     site.run(program)
 
@@ -315,7 +348,7 @@ def test_client_certificates_of_the_old_ca_are_replaced_before_it_is_retired(
 
 
 def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
-    tmp_path: Path,
+    tmp_path: Path, audit_events: AuditEvents
 ) -> None:
     site = Site(tmp_path)
     stolen, other = site.issue(tmp_path / "stolen.pem"), site.issue(tmp_path / "other.pem")
@@ -334,6 +367,9 @@ def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
         assert await revocation.revoke(rollout, ids) == ["n3"]
         assert not any(wire.is_open for wire in wires)
         assert kept.is_open
+        loaded = audit_events.find("certificates.loaded", node="n1")
+        assert [event["revoked"] for event in loaded] == [[], sorted(ids)]
+        assert not audit_events.find("login.refused")
 
         site.world.host("n1").crash()
         await asyncio.sleep(2)
@@ -342,6 +378,12 @@ def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
         await asyncio.sleep(2)
         for use in (*uses, (PEER, replica)):
             assert not (await site.open(*use)).is_open, use
+        refused = audit_events.find("login.refused", node="n1")
+        assert {event["port"] for event in refused if event["address"]} == {
+            "client",
+            "etcd",
+            "peer",
+        }
         async with site.client(token="", cert=str(stolen)) as client:
             with pytest.raises(TlsError, match=r"stolen\.pem"):
                 await client.get("key")

@@ -93,11 +93,24 @@ class Rollout:
 
         Suppose that a colleague has rotated the secret, or revoked a certificate, in another copy
         of the directory. Deploying this copy would split the cluster, or undo the revocation.
+
+        A copy from before a `quorate restore` or `quorate recover` is worse, because nothing would
+        fail at first. Running replicas reload only credentials, so the rotation would succeed.
+        Weeks later, they would refuse to start with the generation or the key in their files.
         """
         expected = self._expected()
         for report in reports_in(await self._survey()):
             ours, theirs = expected.get(report.node), report.credentials
-            if ours and theirs and report.node not in self._skipped and _conflict(ours, theirs):
+            if not ours or not theirs or report.node in self._skipped:
+                continue
+            if ours.generation != theirs.generation or report.epoch > self.members.epoch:
+                raise UsageError(
+                    f"{report.node} has generation {theirs.generation} and epoch {report.epoch}, "
+                    f"but the files in {self.directory} have {ours.generation} and "
+                    f"{self.members.epoch}; use the directory in which `quorate restore` or "
+                    "`quorate recover` last ran"
+                )
+            if _conflict(ours, theirs):
                 raise UsageError(
                     f"{report.node} uses a secret, a CA or a revocation that does not match the "
                     f"files in {self.directory}; use the directory in which they were last "
@@ -167,7 +180,7 @@ class Rollout:
         expected = {}
         for config in self.configs():
             revoked = sorted(set(config.tls.revoked)) if config.tls else []
-            status = CredentialStatus(config.secret_ids(), revoked)
+            status = CredentialStatus(config.secret_ids(), revoked, generation=config.generation)
             if self.has_own_ca:
                 trust = self.trust_of(config.node)
                 status = replace(

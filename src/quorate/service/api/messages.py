@@ -1076,6 +1076,7 @@ class CredentialStatus(msgspec.Struct, frozen=True, array_like=True, gc=False):
         certificate: Its own certificate; "" without TLS.
         issuer: The CA that has signed that; "" if it is an intermediate one that is not listed.
         authorities: The CAs that it trusts, sorted.
+        generation: The generation of the cluster in its settings; 0 until the first restore.
     """
 
     secrets: list[str] = []
@@ -1083,6 +1084,7 @@ class CredentialStatus(msgspec.Struct, frozen=True, array_like=True, gc=False):
     certificate: str = ""
     issuer: str = ""
     authorities: list[str] = []
+    generation: int = 0
 
 
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):

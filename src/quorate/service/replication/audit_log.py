@@ -24,6 +24,7 @@ from quorate.service.store.audited_changes import (
     AuditedChange,
     LeaseRevoked,
     LockKeyRemoved,
+    Retirement,
 )
 
 log = logging.getLogger("quorate.audit")
@@ -52,6 +53,8 @@ class AuditEvent(enum.StrEnum):
     LOCK_BROKEN = "lock.broken"
     LEASE_REVOKED = "lease.revoked"
     BACKUP_STARTED = "backup.started"
+    BACKUP_RESTORED = "backup.restored"
+    STORE_RETIRED = "store.retired"
     MEMBERS_CHANGED = "members.changed"
     KEYS_REPLACED = "keys.replaced"
     CERTIFICATES_LOADED = "certificates.loaded"
@@ -199,6 +202,8 @@ def _describe(change: AuditedChange) -> tuple[AuditEvent, dict[str, object]]:
             }
         case messages.RaiseTokens(above):
             return AuditEvent.FENCING_TOKENS_RAISED, {"above": str(above)}
+        case Retirement():
+            return AuditEvent.STORE_RETIRED, {}
         case LockKeyRemoved(key, owner):
             return AuditEvent.LOCK_BROKEN, {"locks": [_lock_name(key)], "owner": owner or None}
         case LeaseRevoked(lease, owner, lock_keys):

@@ -26,6 +26,7 @@ from quorate.runtime.disk import LOCK_FILE, Disk, open_directory, used_mark
 from quorate.runtime.wal import Wal
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.config import RESTORE_SUFFIX, Config
+from quorate.service.replication.audit_log import AuditEvent, AuditLog
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.store.log_entry import new_origin
@@ -120,6 +121,9 @@ async def _load_restore_file(config: Config, directory: Path) -> None:
             return
         await _install(store, config, directory)
         log.info("loaded %d keys from %s", len(store.keyspace), file)
+        AuditLog(config.cluster, config.node).record(
+            AuditEvent.BACKUP_RESTORED, generation=config.generation, revision=store.revision
+        )
     # The file is used only once. If it stayed, and all disks were emptied again, the cluster would
     # return to this backup without anybody noticing, and without a new generation.
     if file is not None:

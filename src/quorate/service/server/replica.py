@@ -299,7 +299,9 @@ class Server:
 
     def _credentials(self) -> messages.CredentialStatus:
         status = messages.CredentialStatus() if self.tls is None else self.tls.status()
-        return msgspec.structs.replace(status, secrets=self.backend.config.secret_ids())
+        return msgspec.structs.replace(
+            status, secrets=self.backend.config.secret_ids(), generation=self.config.generation
+        )
 
 
 def _latency(histogram: Histogram) -> messages.Latency:

@@ -25,8 +25,17 @@ class LockKeyRemoved(NamedTuple):
     owner: str
 
 
+class Retirement(NamedTuple):
+    """The key that retires the store was written."""
+
+
 AuditedChange = (
-    messages.UserCommand | messages.SetLimits | messages.RaiseTokens | LeaseRevoked | LockKeyRemoved
+    messages.UserCommand
+    | messages.SetLimits
+    | messages.RaiseTokens
+    | LeaseRevoked
+    | LockKeyRemoved
+    | Retirement
 )
 
 OnChange = Callable[[str, AuditedChange], None]

@@ -67,9 +67,7 @@ class Permissions:
         # The prefix must be named exactly. A backup also has the users and the stored results of
         # their writes, which a role that may read all keys is not meant to see.
         self._may_back_up = messages.BACKUP_PERMISSION in identity.read
-        # A backup first reads the empty key, which cannot exist, to wait for earlier writes.
-        barrier = [(b"", b"\0")] if self._may_back_up else []
-        self._readable = KeySet((*map(_span, (*identity.read, *named)), *barrier))
+        self._readable = KeySet(map(_span, (*identity.read, *named)))
         self._writable = KeySet((*plain, *map(_span, records)))
         # A user can only append to the queue of a lock or group, and a key leaves the queue only
         # with its lease. If Bob could delete Alice's key, he would get the lock immediately, while

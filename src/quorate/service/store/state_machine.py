@@ -30,6 +30,7 @@ from quorate.service.store.audited_changes import (
     LeaseRevoked,
     LockKeyRemoved,
     OnChange,
+    Retirement,
 )
 from quorate.service.store.cursor import (
     LEASE,
@@ -497,6 +498,10 @@ class StateMachine:
         if key.startswith(LOCK_PREFIX) and (key, owner) != (self._released_key, self.user):
             self._report(LockKeyRemoved(key, owner))
 
+    def note_retired(self) -> None:
+        """Report that a command retires the store."""
+        self._report(Retirement())
+
     def _result(self, succeeded: bool = True, *, lease: int = 0) -> Result:
         return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease)
 
@@ -515,6 +520,8 @@ class StateMachine:
             return TxnExecution(self).run(put)
         # Fast path: a plain put, the most frequent command, cannot fail and needs no planning.
         old = keyspace.put(put.key, put.value)
+        if put.key == messages.RETIRED_KEY:
+            self.note_retired()
         if old is not None and old[LEASE]:
             self.leases.detach(put.key, old[LEASE])
             self.leases.end_emptied()

@@ -67,6 +67,9 @@ class Machine(Protocol):
     def note_detached(self, key: bytes, lease: int) -> None:
         """Note that a key is taken from its lease."""
 
+    def note_retired(self) -> None:
+        """Note that the key that retires the store is written."""
+
     def check_room(self, *, reserved: bool) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
 
@@ -226,6 +229,8 @@ class TxnExecution:
             value = kept[VALUE] if put.keep_value else value
             lease = kept[LEASE] if put.keep_lease else lease
         old = self._keyspace.put(key, value, lease)
+        if key == messages.RETIRED_KEY:
+            self._machine.note_retired()
         if old is not None and old[LEASE]:
             if old[LEASE] != lease:
                 self._machine.note_detached(key, old[LEASE])
