@@ -92,6 +92,7 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
 	bash scripts/kube-apiserver
+	bash scripts/etcd-clients
 	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
 first-hour: $(READY) # follows the README in a new virtual environment
 	QUORATE_SEEDS=1 $(PY) -m pytest -v $(FIRST_HOUR)

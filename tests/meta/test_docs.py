@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from meta.source import PACKAGE, ROOT, tracked, tree
+from meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 from quorate.cli.commands import all_commands, load
 
 DOCS = ROOT / "docs"
@@ -70,6 +70,17 @@ def test_every_file_that_a_page_mentions_exists() -> None:
         return [path for path in missed if not KEY.fullmatch(path)]
 
     assert offenders(missing) == []
+
+
+def test_every_example_that_a_page_shows_equals_its_file() -> None:
+    shown = [
+        (name.strip(), text)
+        for page in PAGES
+        for _, name, text in BLOCK.findall(page.read_text())
+        if name.strip().startswith("examples/")
+    ]
+    assert shown
+    assert [name for name, text in shown if (ROOT / name).read_text() != text] == []
 
 
 def test_every_dotted_name_that_a_page_mentions_exists() -> None:

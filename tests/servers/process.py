@@ -76,6 +76,10 @@ class Process:
     def stop(self, how: signal.Signals = signal.SIGTERM) -> int:
         """Ask the main process to end, and return its exit code."""
         self._process.send_signal(how)
+        return self.wait()
+
+    def wait(self) -> int:
+        """Wait until the main process has ended, and return its exit code."""
         return self._process.wait(HANG_S)
 
     def kill(self) -> None:

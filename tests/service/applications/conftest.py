@@ -17,3 +17,11 @@ def store(tmp_path: Path) -> Iterator[LocalCluster]:
     with LocalCluster(tmp_path / "cluster", 3, 0, secure=True, etcd=True) as cluster:
         yield cluster
     check_logs(cluster.directory)
+
+
+@pytest.fixture(scope="module")
+def open_store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
+    """The same without TLS and users, shared by the tests of a module."""
+    with LocalCluster(tmp_path_factory.mktemp("cluster"), 3, 0, etcd=True) as cluster:
+        yield cluster
+    check_logs(cluster.directory)
