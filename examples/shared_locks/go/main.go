@@ -36,7 +36,7 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("LOCK_TTL: %w", err)
 	}
-	etcd, err := clientv3.NewFromURLs(strings.Split(os.Getenv("ETCD_ENDPOINTS"), ","))
+	etcd, err := clientv3.NewFromURLs(strings.Split(os.Getenv("ETCDCTL_ENDPOINTS"), ","))
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ public class Invoice {
   record Grant(long token, long lineage, String fence) {}
 
   public static void main(String[] args) throws Exception {
-    var endpoints = System.getenv("ETCD_ENDPOINTS").split(",");
+    var endpoints = System.getenv("ETCDCTL_ENDPOINTS").split(",");
     try (var etcd = Client.builder().endpoints(endpoints).build()) {
       var leases = etcd.getLeaseClient();
       long lease = leases.grant(Long.parseLong(System.getenv("LOCK_TTL"))).get().getID();

@@ -9,7 +9,7 @@ import pg from "pg";
 const UPSERT = `INSERT INTO quorate_fence (name, token) VALUES ($1, $2)
   ON CONFLICT (name) DO UPDATE SET token = excluded.token WHERE quorate_fence.token `;
 const { Lock } = grpc.loadPackageDefinition(loadSync(`${import.meta.dirname}/lock.proto`)).v3lockpb;
-const hosts = process.env.ETCD_ENDPOINTS.split(",");
+const hosts = process.env.ETCDCTL_ENDPOINTS.split(",");
 
 // Calls the Lock service, because etcd3's own lock() is a different lock.
 // If a replica fails, retry with the same lease, which keeps its place in the queue.

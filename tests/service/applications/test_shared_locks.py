@@ -135,7 +135,7 @@ class Contest:
         jdbc = f"jdbc:postgresql://{HOST}:{server.port}/{self.database.name}?user={server.user}"
         environment = os.environ | {
             "QUORATE": self._store.connection_string,
-            "ETCD_ENDPOINTS": ",".join(endpoints),
+            "ETCDCTL_ENDPOINTS": ",".join(endpoints),
             "LOCK_TTL": f"{ttl_s:.0f}",
             "DATABASE_URL": f"{self.database.url()}?sslmode=disable&application_name={name}",
             "JDBC_URL": f"{jdbc}&ApplicationName={name}",
