@@ -45,8 +45,11 @@ STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
 CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 """Text that is meant as a connection string, and must never be mistaken for a new folder."""
-MISTYPED_POSTGRES = re.compile(r"postgres(ql)?//|(\w+=\S*\s+)*(host|hostaddr|dbname|password)=")
-"""A URL without its colon, or libpq's keywords. With a slash, each would name a new folder."""
+MISTYPED_POSTGRES = re.compile(
+    r"postgres(ql)?//|[\w.-]+:[^/]*@[^/]+/|(\w+=\S*\s+)*(host|hostaddr|dbname|password)="
+)
+"""A URL without its colon or its scheme, or libpq's keywords. With a slash, each would name a new
+folder."""
 NativeWhere = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
 """How a caller names a folder or a Quorate cluster; see `locate`."""
 Where = NativeWhere | EtcdUrl | PostgresUrl

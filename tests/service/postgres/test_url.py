@@ -67,6 +67,7 @@ def test_a_password_is_never_shown(text: str) -> None:
         "host=/run/postgresql password=secret",
         "user=ann password=secret sslrootcert=/etc/ca.pem",
         "postgresql//ann:secret@db/shop",
+        "ann:secret@db:5432/shop",
     ],
 )
 def test_a_mistyped_database_does_not_become_a_private_folder(text: str) -> None:

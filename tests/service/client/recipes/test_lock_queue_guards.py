@@ -186,7 +186,10 @@ async def test_an_eviction_revokes_the_lease_of_the_holder(world: World) -> None
     core.read_queue.return_value = RangeResult((AHEAD,))
     assert await evict_holders(core, "a", None)
     assert await evict_holders(core, "a", 1.0)
-    assert core.revoke.call_args_list == [mock.call(3, core.timeout), mock.call(3, 1.0)]
+    assert core.revoke.call_args_list == [
+        mock.call(3, core.timeout, forced=True),
+        mock.call(3, 1.0, forced=True),
+    ]
 
 
 @simulate(seeds=1)
