@@ -5,8 +5,10 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import json
+import os
 import shlex
 import shutil
+import socket
 import subprocess
 import sys
 import threading
@@ -110,6 +112,13 @@ def test_rotation_and_revocation_under_paxos(
         listed = [(it["kind"], it["status"]) for it in json.loads(capsys.readouterr().out)]
         replicas = [("replica", "revoked")] * 3 + [("replica", "valid")] * 3
         assert listed == [*replicas, ("user", "revoked")]
+
+    lines = (operator.directory / "audit.jsonl").read_text().splitlines()
+    rotated, issued, revoked = map(json.loads, lines)
+    assert (rotated["audit"], rotated["ca"], rotated["secret"]) == ("rotation.started", True, True)
+    assert (issued["audit"], issued["name"]) == ("certificate.issued", "root")
+    assert (revoked["audit"], revoked["ids"]) == ("revocation.started", [issued["id"]])
+    assert (issued["uid"], issued["host"]) == (os.getuid(), socket.gethostname())
 
 
 @pytest.mark.nightly

@@ -11,10 +11,12 @@ import typer
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
 from quorate.cli.service.init import DEFAULT_DIRECTORY
+from quorate.service.admin import directory_audit
 from quorate.service.admin.cluster_init import checked_name, hosts_of
 from quorate.service.api.errors import Unsupported
 from quorate.service.config import CLUSTER_FILE, load_members, read_config
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
+from quorate.service.replication.audit_log import AuditEvent
 
 Directory = Annotated[Path, typer.Option("--dir", help="The directory created by `quorate init`.")]
 Days = Annotated[int, typer.Option(min=1, max=3650, help="Days until the certificate expires.")]
@@ -109,9 +111,12 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json =
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:
-    from quorate.service.admin.certificates import record_issued
+    from quorate.service.admin.certificates import read_issued, record_issued
 
     with explain_os_errors(f"cannot write to {directory}"):
         record_issued(directory, pem)
+    issued = read_issued(directory)[-1]
+    holder = {"replica": issued.replica} if issued.replica else {"name": issued.user}
+    directory_audit.record(directory, AuditEvent.CERTIFICATE_ISSUED, id=issued.id, **holder)
     with explain_os_errors(f"cannot write {file}"):
         write_file(file, pem)

@@ -17,9 +17,11 @@ from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
+from quorate.service.admin import directory_audit
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.sync_client import Client
 from quorate.service.config import CONNECTION_FILE
+from quorate.service.replication.audit_log import AuditEvent
 
 if TYPE_CHECKING:
     from quorate.service.admin.rollout import Rollout
@@ -87,6 +89,7 @@ def rotate_command(
         lambda step: terminal.warn(STEPS[step].format(subject)),
         confirm or (),
     )
+    directory_audit.record(directory, AuditEvent.ROTATION_STARTED, ca=ca, secret=secret)
     try:
         plan = asyncio.run(rotation.run(ca=ca, secret=secret))
     except Unavailable as error:
@@ -140,6 +143,7 @@ def revoke_command(
         ids |= revocation.ids_issued_to(rollout, user=user)
     if replica:
         ids |= revocation.ids_issued_to(rollout, replica=replica)
+    directory_audit.record(directory, AuditEvent.REVOCATION_STARTED, ids=sorted(ids))
     try:
         renewed = asyncio.run(revocation.revoke(rollout, ids))
     except Unavailable as error:

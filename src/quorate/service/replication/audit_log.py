@@ -59,6 +59,10 @@ class AuditEvent(enum.StrEnum):
     KEYS_REPLACED = "keys.replaced"
     CERTIFICATES_LOADED = "certificates.loaded"
     SECRETS_LOADED = "secrets.loaded"
+    # Commands write these to the directory of `quorate init`.
+    CERTIFICATE_ISSUED = "certificate.issued"
+    REVOCATION_STARTED = "revocation.started"
+    ROTATION_STARTED = "rotation.started"
 
 
 class LoginPort(enum.StrEnum):
@@ -94,6 +98,12 @@ class _Source(NamedTuple):
     reason: str
 
 
+def audit_line(event: AuditEvent, **fields: object) -> str:
+    """Return the JSON for an event that happens now: ASCII, with control characters escaped."""
+    time = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+    return json.dumps({"time": time, "audit": event, **fields})
+
+
 class AuditLog:
     """Writes the audit events of one replica."""
 
@@ -106,15 +116,8 @@ class AuditLog:
 
     def record(self, event: AuditEvent, origin: Origin = NO_CLIENT, **details: object) -> None:
         """Write an event. This is not rate-limited, so it must require a permission."""
-        fields = {
-            "time": datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z"),
-            "audit": event,
-            "cluster": self._cluster,
-            "node": self._node,
-            **{name: value or None for name, value in origin._asdict().items()},
-            **details,
-        }
-        log.info("%s", json.dumps(fields))  # in ASCII, with escapes for all control characters
+        who = {name: value or None for name, value in origin._asdict().items()}
+        log.info("%s", audit_line(event, cluster=self._cluster, node=self._node, **who | details))
 
     def record_change(self, change: AuditedChange, origin: Origin, slot: int) -> None:
         """Write a change that the store has applied in a slot of the log."""

@@ -1,0 +1,29 @@
+"""The audit log in the directory of `quorate init`, for changes that no replica can attribute.
+
+A certificate is issued without any replica, and a revocation or rotation reaches the replicas as a
+changed file. Only the command itself knows who has run it, and where.
+"""
+
+from __future__ import annotations
+
+import os
+import socket
+from pathlib import Path
+
+from quorate._util.files import explain_os_errors
+from quorate.service.replication.audit_log import AuditEvent, audit_line
+
+AUDIT_FILE = "audit.jsonl"
+
+
+def record(directory: Path, event: AuditEvent, **details: object) -> None:
+    """Append an event. Call this before the change, which must not happen unrecorded.
+
+    Raises:
+        UsageError: If the file cannot be written.
+    """
+    login = next(filter(None, map(os.environ.get, ("SUDO_USER", "LOGNAME", "USER"))), None)
+    line = audit_line(event, login=login, uid=os.getuid(), host=socket.gethostname(), **details)
+    file = directory / AUDIT_FILE
+    with explain_os_errors(f"cannot write {file}"), file.open("a", encoding="ascii") as stream:
+        print(line, file=stream)
