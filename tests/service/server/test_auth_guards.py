@@ -14,6 +14,7 @@ from quorate import Code, Role, Unauthenticated, User
 from quorate.service.api import messages as m
 from quorate.service.api.errors import Overloaded
 from quorate.service.config import Auth
+from quorate.service.replication.audit_log import LoginPort
 from quorate.service.server import auth
 from quorate.service.server.auth import ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
@@ -108,3 +109,12 @@ async def test_an_idle_client_is_disconnected_once_when_its_token_expires(world:
     await asyncio.sleep(1 + 3 * auth.EXPIRY_CHECK_S)
     assert (client.closed, gone.closed) == (True, False)
     replicator.forget.assert_called_once_with(client)
+
+
+def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log() -> None:
+    authenticator, replicator = authenticator_of(store_with_alice())
+    authenticator.log_denial(ALICE, Unauthenticated("expired"))
+    replicator.events.warn.assert_called_once_with(m.EventKind.LOGIN, mock.ANY)
+    replicator.audit.login_refused.assert_called_once_with(
+        LoginPort.CLIENT, ALICE.origin(), mock.ANY
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.messages import RESERVED_PREFIX
 from quorate.service.store.leases import Leases
 
@@ -75,3 +76,33 @@ def test_only_a_lease_that_ends_with_its_keys_ends_with_the_last_one() -> None:
         leases.detach(b"key", id)
     leases.end_emptied()
     assert leases.ids() == [plain]
+
+
+def test_the_queue_key_of_an_etcd_client_does_not_reserve_its_lease() -> None:
+    leases = Leases()
+    id = grant(leases)
+    leases.attach(QueueKey(queue_of(b"a"), 1, id).key, id)
+    assert not leases.is_reserved(id)
+
+
+def test_a_delayed_renewal_does_not_undo_an_extension() -> None:
+    leases = Leases()
+    id = grant(leases)
+    for extension_ms in 5_000, 0:
+        leases.extension_ms = extension_ms
+        leases.keep_alive(id, 100)
+        assert leases[id].expires_ms == 6_100
+
+
+def test_only_the_unused_leases_of_one_owner_are_revoked() -> None:
+    leases = Leases()
+    _, used, other = (
+        leases.grant(1_000, 0, 100, ends_with_keys=False, owner=owner)
+        for owner in ("alice", "alice", "bob")
+    )
+    leases.attach(b"key", used)
+    leases.revoke_unused("alice")
+    assert leases.ids() == [used, other]
+    leases.check_invariants({used: {b"key"}})
+    leases.revoke(used)
+    assert dict(leases.counts) == {"bob": 1}

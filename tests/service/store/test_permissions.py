@@ -22,3 +22,10 @@ def test_personalizing_changes_nothing_but_the_user_in_whoami() -> None:
     assert ALICE.personalize(m.Status()) == m.Status()
     query = m.Query(1, [m.Get(b"a"), m.WhoAmI("root")])
     assert ALICE.personalize(query).reads == [m.Get(b"a"), m.WhoAmI("alice")]
+
+
+def test_a_backup_needs_the_admin_role_or_its_own_permission() -> None:
+    Permissions(Identity("root", admin=True)).check(m.ReadSnapshot())
+    Permissions(Identity("backup", read=(m.BACKUP_PERMISSION,))).check(m.ReadSnapshot())
+    with pytest.raises(PermissionDenied):
+        Permissions(Identity("reader", read=(b"",))).check(m.ReadSnapshot())

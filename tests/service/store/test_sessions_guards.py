@@ -8,10 +8,18 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate import Code, Item, Overloaded, WriteResult
+from quorate import Code, Item, Overloaded, RangeResult, RequestFailed, WriteResult
 from quorate.service.api.messages import CloseSession, Command, NoOp, OpenSession, Result, Write
 from quorate.service.store import sessions as sessions_module
-from quorate.service.store.sessions import CLOSED_MS, IDLE_MS, Sessions
+from quorate.service.store.sessions import (
+    CLOSED_MS,
+    GUARANTEED_COMMANDS,
+    IDLE_MS,
+    RESULT_BYTES,
+    SESSION_BYTES,
+    Session,
+    Sessions,
+)
 
 PLAIN = WriteResult(True)
 DETAILED = WriteResult(True, previous=(Item(b"key", b"value", 1, 1, 1),))
@@ -27,11 +35,13 @@ def send(
     floor: int = 1,
     now_ms: int = 0,
     command: Command | None = None,
+    owner: str = "",
+    quota: Any = None,
 ) -> Any:
     """The response to one command, which would have `result` if it were executed now."""
     commands = [command or (OpenSession() if first == 1 else NoOp())]
     batch = Write(session, first, floor, 0, commands)
-    (response,) = sessions.execute_once(batch, "", now_ms, lambda _: result)
+    (response,) = sessions.execute_once(batch, owner, now_ms, lambda _: result, quota)
     sessions.check_invariants(now_ms)
     return response
 
@@ -99,3 +109,99 @@ def test_the_removal_of_a_closed_session_is_tracked() -> None:
     sessions.track_changes()
     sessions.purge_closed(CLOSED_MS)
     assert sessions.take_changed_sessions() == {1: None}
+
+
+def test_a_retry_gets_the_error_code_of_the_first_attempt() -> None:
+    sessions = Sessions()
+    send(sessions, 1, Code.QUOTA_EXCEEDED)
+    assert send(sessions, 1) is Code.QUOTA_EXCEEDED
+
+
+def test_only_results_that_are_remembered_are_charged_and_refunded() -> None:
+    sessions = Sessions()
+    send(sessions, 1)
+    send(sessions, 2, Code.OVERLOADED)
+    send(sessions, 3)
+    send(sessions, 4, floor=3)
+    assert sessions.memory_bytes == SESSION_BYTES + 2 * RESULT_BYTES
+    sessions.evict_idle(IDLE_MS)
+    assert (sessions.memory_bytes, dict(sessions.memory_by_owner)) == (0, {})
+
+
+def test_each_item_and_nested_result_is_charged() -> None:
+    nested = WriteResult(True, results=(RangeResult(DETAILED.previous * 3), DETAILED))
+    sessions = Sessions()
+    send(sessions, 1, nested)
+    size = len(msgspec.msgpack.encode(nested))
+    assert sessions.memory_bytes == SESSION_BYTES + (1 + 2 + 3 + 1) * RESULT_BYTES + size
+
+
+def test_the_quota_applies_only_once_the_reserve_is_exceeded() -> None:
+    sessions = Sessions()
+    send(sessions, 1)
+    full = mock.Mock(user="alice", has_room_for_sessions=lambda: False)
+    number = 1 + GUARANTEED_COMMANDS
+    with mock.patch.object(sessions_module, "SESSION_RESERVE_BYTES", sessions.memory_bytes):
+        assert send(sessions, number, quota=full) == PLAIN
+        assert send(sessions, number + 1, quota=full) is Code.OVERLOADED
+        assert send(sessions, number + 1) == PLAIN
+    with pytest.raises(RequestFailed) as caught:
+        send(sessions, 1, session=2, quota=full)
+    assert caught.value.code is Code.QUOTA_EXCEEDED
+
+
+def test_only_a_named_user_within_its_reserve_may_overflow_a_full_table() -> None:
+    sessions = Sessions()
+    alice, anonymous = mock.Mock(user="alice"), mock.Mock(user="")
+    reserve = SESSION_BYTES + RESULT_BYTES
+    with mock.patch.multiple(
+        sessions_module, SESSIONS_MAX=1, OVERFLOW_FACTOR=1, SESSION_RESERVE_BYTES=reserve
+    ):
+        send(sessions, 1)
+        for quota in None, anonymous:
+            with pytest.raises(Overloaded):
+                send(sessions, 1, session=2, quota=quota)
+        for session in 2, 3:
+            send(sessions, 1, session=session, owner="alice", quota=alice)
+        with pytest.raises(Overloaded):
+            send(sessions, 1, session=4, owner="alice", quota=alice)
+
+
+@pytest.mark.parametrize("results", [None, {}, {1: PLAIN}, {1: Code.ABANDONED}])
+def test_nobody_is_charged_for_the_details_that_an_evicted_session_has_left(results: Any) -> None:
+    """Unless `results` is None, another session has been opened under the same id."""
+    table = [] if results is None else [(1, Session(0, results=results))]
+    sessions = Sessions(table, [(1, 1, DETAILED)])
+    assert dict(sessions.memory_by_owner) == dict(Sessions(table).memory_by_owner)
+    sessions.check_invariants(0)
+
+
+def test_the_details_of_a_session_that_made_room_stay_until_they_are_replaced() -> None:
+    sessions = Sessions()
+    with mock.patch.object(sessions_module, "SESSIONS_MAX", 1):
+        send(sessions, 1, DETAILED)
+        send(sessions, 1, session=2, now_ms=IDLE_MS)
+        assert sessions.snapshot_details() == [(1, 1, DETAILED)]
+        send(sessions, 1, DETAILED, now_ms=2 * IDLE_MS)  # replaces them
+        send(sessions, 1, session=2, now_ms=3 * IDLE_MS)
+        send(sessions, 1, now_ms=4 * IDLE_MS)  # does not replace them
+        send(sessions, 1, session=2, now_ms=5 * IDLE_MS)
+    assert sessions.memory_bytes == SESSION_BYTES + RESULT_BYTES
+
+
+def test_an_idle_session_is_evicted_with_its_details() -> None:
+    sessions = Sessions()
+    send(sessions, 1, DETAILED)
+    sessions.evict_idle(IDLE_MS)
+    assert (len(sessions), sessions.snapshot_details()) == (0, [])
+    assert sessions.has_evicted
+
+
+def test_releasing_an_owner_leaves_the_sessions_of_others_usable() -> None:
+    sessions = Sessions()
+    send(sessions, 1, owner="alice")
+    send(sessions, 1, DETAILED, session=2, owner="bob")
+    sessions.release("alice", 0)
+    assert send(sessions, 1, session=2, owner="bob") == DETAILED
+    with pytest.raises(RequestFailed):
+        send(sessions, 1, owner="alice")

@@ -11,7 +11,9 @@ from unittest import mock
 
 import pytest
 
-from quorate import JobKind, RunOutcome
+from quorate import JobKind, RangeResult, RunOutcome
+from quorate._util import clock
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import worker as worker_module
 from quorate.service.client.jobs.hooks import Hooks
@@ -21,6 +23,7 @@ from quorate.service.client.jobs.worker import JobSpec, Worker
 from quorate.service.client.recipes.lock_queue import Contender, evict_holders
 from quorate.testing import World, simulate
 from service.client.jobs.office import PERIOD_S, TTL_S, Office
+from service.client.recipes.scripted_core import item
 from waiting import HANG_S, eventually
 
 
@@ -103,3 +106,42 @@ def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
     finally:
         may_end.set()
     contender.release.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_the_wait_for_the_lock_does_not_count_while_an_etcd_client_leads(
+    world: World,
+) -> None:
+    async def read_queue(*_: object) -> RangeResult:
+        await asyncio.sleep(1)
+        return RangeResult((item(leader),))
+
+    async def check_twice() -> tuple[int, float | None]:
+        """The number of reads that this causes, and the start of the wait afterwards."""
+        store.read_queue.reset_mock()
+        worker.check_health()
+        worker.check_health()
+        await asyncio.sleep(2)
+        return store.read_queue.call_count, worker._queued_at
+
+    store = mock.Mock(namespace="", read_queue=mock.AsyncMock(side_effect=read_queue))
+    definition = Definition(JobKind.SINGLETON)
+    spec = JobSpec.checked(store, "job", definition, lambda: None, TTL_S, None, False)
+    worker = Worker(spec, mock.Mock(), Hooks())
+    worker.health = health = mock.Mock()
+    leader = queue_of(b"job") + b"native"
+    assert await check_twice() == (0, None)
+    worker._queued_at = queued_at = clock.now()
+    assert await check_twice() == (1, queued_at)
+    leader = QueueKey(queue_of(b"job"), 1, 1).key
+    assert await check_twice() == (1, pytest.approx(queued_at + 3, abs=0.1))
+    worker.check_health()
+    worker._queued_at = None  # the worker gets the lock before the response arrives
+    assert await check_twice() == (1, None)
+    worker._queued_at = queued_at
+    health.may_have_foreign_leader.return_value = False
+    assert await check_twice() == (0, queued_at)
+    health.reset_mock()
+    worker.stopping.set()
+    worker.check_health()
+    assert not health.mock_calls

@@ -38,6 +38,7 @@ class ScriptedCore:
         grant_s: The delay before the response to `enqueue`.
         grant_error: The error with which `enqueue` fails, if any.
         positions: The place in the queue for each call of `enqueue`; 0 once the list is empty.
+        grace_ms: The remaining grace period after a failover, as `enqueue` reports it.
         watches: The number of open watches.
     """
 
@@ -52,6 +53,7 @@ class ScriptedCore:
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
         self.positions: list[int] = []
+        self.grace_ms = 0
         self.watches = 0
         self.keep_alive = mock.AsyncMock(return_value=True)
         self.revoke = mock.AsyncMock()
@@ -68,7 +70,9 @@ class ScriptedCore:
             if self.grant_error is not None:
                 raise self.grant_error
             position = self.positions.pop(0) if self.positions else 0
-            return WriteResult(True, revision=1, store_id=3, lease=LEASE, position=position)
+            return WriteResult(
+                True, revision=1, store_id=3, lease=LEASE, position=position, ttl_ms=self.grace_ms
+            )
 
         return asyncio.create_task(grant())
 

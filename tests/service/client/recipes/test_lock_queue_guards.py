@@ -256,3 +256,14 @@ async def test_a_cancellation_that_coincides_with_the_timeout_is_not_swallowed(
         acquiring = asyncio.create_task(contender.acquire(1, [mock.Mock()]))
         await asyncio.wait({acquiring})
     assert acquiring.cancelled()
+
+
+@simulate(seeds=1)
+async def test_an_empty_queue_is_not_trusted_during_the_grace_period(world: World) -> None:
+    """A failover may have lost the key of a holder that still relies on its lease."""
+    core = scripted_core()
+    core.grace_ms = 10_000
+    core.read_queue.return_value = RangeResult((MINE,))
+    contender, started = Contender(LockSpec(core, "a", TTL_S)), world.now
+    await contender.acquire()
+    assert world.now - started == pytest.approx(10, abs=0.1)

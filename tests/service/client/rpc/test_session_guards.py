@@ -209,3 +209,14 @@ async def test_leaving_closes_a_session_only_if_it_was_opened() -> None:
         writes.session.leave(link)
         assert [call.args[0].first for call in link.write.call_args_list] == sent
         assert link.close.called != is_lost
+
+
+@on_a_loop
+async def test_an_abandoned_write_needs_a_retry_only_until_its_noop_has_been_sent() -> None:
+    writes = Writes(A)
+    assert not writes.session.has_abandoned
+    writes.time_out()
+    assert error_of(writes.calls[0]) is OutcomeUnknown
+    assert writes.session.has_abandoned
+    assert writes.retry(DEADLINE) == [[m.OpenSession(), m.NoOp()]]
+    assert not writes.session.has_abandoned

@@ -352,3 +352,19 @@ def test_a_branch_that_is_not_listed_is_waited_for_but_not_taken_over() -> None:
     tx.database.has_commit_marker.side_effect = [False, True]
     tx.run()
     assert (tx.commit.pending, tx.database.take_over.called) == ([], False)
+
+
+def test_a_locked_key_is_in_doubt_in_the_database_that_holds_it() -> None:
+    tx = Transaction(True, True, key="k1")
+    with mock.patch.object(Branch, "claim", side_effect=[True, KeyLocked()]):
+        tx.fails_with(InDoubt)
+    assert (tx.commit.claimed, tx.commit.in_doubt_at) == ({"db0"}, {"db1"})
+
+
+@pytest.mark.parametrize(("key", "count"), [(None, 0), ("k1", 2)])
+def test_a_one_phase_commit_with_a_key_also_inserts_a_unique_one(
+    key: str | None, count: int
+) -> None:
+    with mock.patch.object(Branch, "claim") as claim:
+        Transaction(True, key=key).run()
+    assert len({call.args for call in claim.call_args_list}) == count
