@@ -292,3 +292,28 @@ async def test_aligned_renewals_are_sent_together_and_never_late(world: World) -
         assert times[-4:] == pytest.approx(
             [sent_at[0][-4] + n * TTL_S / 3 for n in range(4)], abs=0.02
         )
+
+
+@simulate(seeds=1)
+async def test_renewals_that_are_not_aligned_follow_their_own_grants(world: World) -> None:
+    core = scripted_core()
+    delays: list[float] = []
+    granted_at: list[float] = []
+    core.keep_alive.side_effect = lambda id: delays.append(clock.now() - granted_at[id]) or True
+    for id in range(2):
+        granted_at.append(clock.now())
+        Renewal(core, id, TTL_S, clock.now(), mock.Mock())
+        await asyncio.sleep(TTL_S / 4)
+    await asyncio.sleep(TTL_S / 8)
+    assert delays == pytest.approx([TTL_S / 3] * 2, abs=0.1)
+
+
+@simulate(seeds=1)
+async def test_a_rejected_renewal_ends_even_a_lease_that_outlasts_outages(world: World) -> None:
+    core = scripted_core()
+    core.keep_alive.return_value = False
+    on_expiry = mock.Mock()
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), on_expiry, outlasts_outages=True)
+    await asyncio.sleep(TTL_S / 2)
+    on_expiry.assert_called_once()
+    assert renewal.remaining_s < 0
