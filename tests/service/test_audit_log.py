@@ -143,7 +143,7 @@ def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
     async def scenario(world: World) -> None:
         log = AuditLog("orders", "n1")
         for number in range(3000):
-            origin = Origin(token=f"{number}", address=f"10.0.0.{number % 200}")
+            origin = Origin(token_id=f"{number}", address=f"10.0.0.{number % 200}")
             log.login_refused(LoginPort.CLIENT, origin, "unknown token")
         await asyncio.sleep(2 * audit_log.WINDOW_S)
 

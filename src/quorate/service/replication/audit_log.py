@@ -78,12 +78,12 @@ class Origin(NamedTuple):
 
     Attributes:
         user: The authenticated user.
-        token: The id of the token that was presented.
+        token_id: The id of the token that was presented.
         address: The IP address of the client.
     """
 
     user: str = ""
-    token: str = ""
+    token_id: str = ""
     address: str = ""
 
 
@@ -116,7 +116,8 @@ class AuditLog:
 
     def record(self, event: AuditEvent, origin: Origin = NO_CLIENT, **details: object) -> None:
         """Write an event. This is not rate-limited, so it must require a permission."""
-        who = {name: value or None for name, value in origin._asdict().items()}
+        user, token, address = (value or None for value in origin)
+        who = {"user": user, "token": token, "address": address}
         log.info("%s", audit_line(event, cluster=self._cluster, node=self._node, **who | details))
 
     def record_change(self, change: AuditedChange, origin: Origin, slot: int) -> None:

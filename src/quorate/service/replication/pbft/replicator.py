@@ -179,7 +179,8 @@ class PbftReplicator(Replicator):
 
     def _log_failed_login(self, client: NodeId) -> None:
         origin = self._origin(client)
-        reason = f"unknown or expired token (id {origin.token})" if origin.token else "no token"
+        id = origin.token_id
+        reason = f"unknown or expired token (id {id})" if id else "no token"
         text = f"rejected a login from {origin.address}: {reason}"
         self.events.warn(messages.EventKind.LOGIN, text)
         self.audit.login_refused(LoginPort.PEER, origin, reason)

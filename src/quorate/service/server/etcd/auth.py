@@ -95,7 +95,7 @@ class Logins:
     ) -> GrpcError:
         """Log a failed login, and return the error for its caller."""
         if not reason and principal.token_hash:
-            reason = f"unknown or expired token (id {principal.origin().token})"
+            reason = f"unknown or expired token (id {principal.origin().token_id})"
         elif not reason:
             reason = f"the client certificate names an unknown user: {principal.common_name!r}"
         principal = msgspec.structs.replace(principal, address=caller.address)
