@@ -175,8 +175,9 @@ def test_certificates_are_renewed_without_a_restart(
     assert run(["cert", "renew", "--days", "10", "--dir", str(cluster.directory)]) == 0
     wait_until(lambda: days_left() == [10] * 3)
     monkeypatch.setenv("QUORATE", cluster.connection_string)
-    assert run(["doctor"]) == 1
-    assert "the certificate of n1 expires" in capsys.readouterr().out
+    capsys.readouterr()
+    assert run(["doctor", "--json"]) == 1
+    assert capsys.readouterr().out.count('"certificate_expiry"') == 3
 
 
 def test_a_new_member_gets_a_certificate(
