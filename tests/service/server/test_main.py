@@ -73,7 +73,9 @@ def test_a_replica_serves_although_the_disk_of_its_output_is_full(
         def write(self, _: str) -> int:
             raise OSError(errno.ENOSPC, "No space left on device")
 
-    async def serve_at_once(_: Config, __: None, ready: Callable[[], None], *___: object) -> None:
+    async def serve_at_once(
+        _: Config, __: None, ready: Callable[[], None], *___: object, **options: object
+    ) -> None:
         ready()
         served.append(True)
 

@@ -20,7 +20,7 @@ from quorate.service.server.native import NativeConnection
 
 
 def fake_handler() -> Any:
-    handler = mock.Mock(cluster="c", node="n1", leads=True)
+    handler = mock.Mock(cluster="c", node="n1", leads=True, generation=0)
     handler.leader_address.return_value = ""
     return handler
 
