@@ -158,3 +158,23 @@ async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd)
         item = await client.get(keys.state)
         assert item is not None
         assert decode_state(item.value).failures == 0
+
+
+@run
+async def test_a_change_that_is_no_longer_needed_ends_without_any_answer(etcd: Etcd) -> None:
+    async with connect(etcd.url) as client:
+        keys = await new_job(client)
+        store = store_of(client)
+        commit = store.commit
+        commits: list[Any] = []
+
+        async def delay_first_and_answer_none(*arguments: Any) -> bool:
+            commits.append(arguments)
+            assert len(commits) <= 2
+            if len(commits) > 1:
+                await commit(*arguments)
+            raise quorate.OutcomeUnknown("no response")
+
+        with mock.patch.object(store, "commit", delay_first_and_answer_none):
+            await keys.update(lambda state: commits or count_failure(state))
+        assert not await commit(*commits[0])

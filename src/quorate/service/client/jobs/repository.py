@@ -73,6 +73,7 @@ class JobRepository:
         """
         # The values of writes that got no response, each with the result of its `change`.
         unresolved_writes: dict[bytes, T] = {}
+        unresolved_revision = None  # the mod_revision on which the latest of them depends
         while True:
             try:
                 item = await self._store.get(self.state, math.inf)
@@ -85,10 +86,11 @@ class JobRepository:
                 records = state.new_records
                 value, writes = self._encode(state)
                 # Normally an unchanged state needs no write. But if an earlier write timed out, it
-                # may still be in flight, and its condition (the key's mod_revision) still holds.
+                # may still be in flight, and its condition (the key's mod_revision) may still hold.
                 # Rewriting the same value bumps the revision, so the late write fails instead of
-                # starting an attempt that nobody executes.
-                if value == item.value and not unresolved_writes:
+                # starting an attempt that nobody executes. Once the revision has changed, for any
+                # reason, no late write can succeed.
+                if value == item.value and item.mod_revision != unresolved_revision:
                     return result
                 try:
                     # The state and its new records are one transaction, conditional on the revision
@@ -101,6 +103,7 @@ class JobRepository:
                 except OutcomeUnknown:
                     if value != item.value:
                         unresolved_writes[value] = result
+                        unresolved_revision = item.mod_revision
             except (Unavailable, Overloaded) as error:
                 if not error.retryable:
                     raise
