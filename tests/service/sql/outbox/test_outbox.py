@@ -17,7 +17,7 @@ import pytest
 
 from quorate import AsyncClient, Client, UsageError
 from quorate.service.sql.connection import adapt, resolve
-from quorate.service.sql.outbox.table import NEVER, MessageTable
+from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
 from quorate.sql import (
     Outbox,
     OutboxMessage,
@@ -280,3 +280,13 @@ def test_mistakes_are_explained() -> None:
 
 def test_an_effect_without_a_committed_message_is_detected() -> None:
     assert broken_promises([], ["rolled back"]) == {Promise.NOTHING_INVENTED}
+
+
+def test_a_claimed_message_holds_back_only_its_own_key() -> None:
+    with closing(sqlite3.connect(":memory:")) as connection:
+        create_outbox(connection)
+        connection.execute("BEGIN")
+        first, _, other = (OUTBOX.send(connection, {}, key=key) for key in "aab")
+        sql = adapt(connection)
+        sql.run(MessageTable(sql, OUTBOX.name).claim([first], Claim.SHARED))
+        assert due_ids(connection) == [other]
