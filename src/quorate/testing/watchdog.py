@@ -34,6 +34,8 @@ def watched(queue: EventQueue) -> Iterator[None]:
     seen = {int(number): (queue.trail, 0.0) for number in timers}
 
     def check(number: int, frame: FrameType | None) -> None:
+        while frame is not None and frame.f_globals is globals():
+            frame = frame.f_back  # this signal has interrupted the handler of the other one
         host = queue.current
         spent_s = time.process_time()
         (trail, before_s) = seen[number]
