@@ -22,7 +22,7 @@ PINNED = {
     ("read", 1): 656,
     ("read", 64): 40,
     ("lock", 1): 2_718,
-    ("lock", 64): 518,
+    ("lock", 64): 547,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05

@@ -115,6 +115,8 @@ def test_before_the_login_a_request_is_denied_without_being_decoded_or_kept(
                 assert client.connection.buffered_bytes < 100
         decoder.decode.assert_not_called()
         await replica.answer(client)  # type: ignore[arg-type]
+        while len(client.received) < 2 and not client.closed:  # the second may be denied later
+            await replica.write(replica.root, messages.NoOp())
         await replica.write(replica.root, messages.NoOp())
         expected = messages.ErrorResponse.of(request_, Unauthenticated(""))
         denials = [msgspec.structs.replace(it, message="") for it in client.received]
