@@ -69,13 +69,15 @@ class Rounds:
         return rows
 
 
+Programs = Annotated[
+    Path, typer.Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
+]
+Seconds = Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")]
+Times = Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")]
+
+
 def etcd_api_command(
-    etcd: Annotated[
-        Path, typer.Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
-    ],
-    seconds: Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")] = 1.5,
-    times: Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")] = 3,
-    json: terminal.Json = False,
+    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: terminal.Json = False
 ) -> int:
     """Measure etcd's API on three local replicas, and what it costs native clients."""
     rounds = Rounds(times, seconds)
@@ -93,12 +95,7 @@ def etcd_api_command(
 
 
 def etcd_watch_command(
-    etcd: Annotated[
-        Path, typer.Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
-    ],
-    seconds: Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")] = 1.5,
-    times: Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")] = 3,
-    json: terminal.Json = False,
+    etcd: Programs, seconds: Seconds = 1.5, times: Times = 3, json: terminal.Json = False
 ) -> int:
     """Measure the cost of creating a watch through etcd's API, on three local replicas."""
     rounds = Rounds(times, seconds, ("watch",))
