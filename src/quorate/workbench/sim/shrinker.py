@@ -98,7 +98,7 @@ def shrink(trace: Trace, progress: Progress | None = None, steps_max: int = 0) -
         world = build_world(header.protocol, header.world, settings, header.mutant)
         return with_adversaries(world, header.adversaries)
 
-    return _Search(build, trace, numbers, progress, steps_max).run()
+    return shrink_in(build, trace, numbers, progress, steps_max)
 
 
 def shrink_in(
@@ -106,12 +106,13 @@ def shrink_in(
     trace: Trace,
     numbers: Mapping[str, int] = {},
     progress: Progress | None = None,
+    steps_max: int = 0,
 ) -> Shrunk:
     """The same for any world: `build` makes it, given new values for some of its `numbers`.
 
     `numbers`: the settings with which the trace was made.
     """
-    return _Search(build, trace, numbers, progress).run()
+    return _Search(build, trace, numbers, progress, steps_max).run()
 
 
 class _OutOfSteps(Exception):
@@ -125,7 +126,7 @@ class _Search:
         trace: Trace,
         numbers: Mapping[str, int],
         progress: Progress | None,
-        steps_max: int = 0,
+        steps_max: int,
     ) -> None:
         name = trace.header.violated
         if name is None:
