@@ -22,6 +22,8 @@ def test_commands_use_the_namespace_of_the_option_or_the_environment(
 
     monkeypatch.setenv("QUORATE", str(tmp_path / "store"))
     output("put", "colour", "green", "--namespace", "billing")
+    assert output("get", "col", "--prefix", "--namespace", "billing") == "colour\tgreen"
+    assert output("get", "colour", "--count", "--namespace", "billing") == "1"
     monkeypatch.setenv("QUORATE_NAMESPACE", "billing")
     assert output("get", "colour") == "green"
     assert output("get", "billing/colour", "--namespace", "") == "green"

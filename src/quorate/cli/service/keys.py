@@ -91,7 +91,11 @@ def get_command(
     if prefix or count:
         end = "" if prefix else f"{key}\0"
         range_command(
-            key, end, prefix, revision, count, endpoints=endpoints, timeout=timeout, json=json
+            *(key, end, prefix, revision, count),
+            endpoints=endpoints,
+            namespace=namespace,
+            timeout=timeout,
+            json=json,
         )
         return 0
     with connect(endpoints, timeout, namespace) as client:
