@@ -125,7 +125,7 @@ groups:
           description: "At the limit, idle ones are closed. Share clients, or raise the limit."
 
       - alert: QuorateRefusedLogins
-        expr: rate(quorate_auth_refused_logins_total[5m]) > 0.1
+        expr: rate(quorate_auth_rejected_logins_total[5m]) > 0.1
         for: 10m
         labels:
           severity: warning
@@ -167,4 +167,4 @@ groups:
           severity: warning
         annotations:
           summary: "The relays of {{ $labels.job }} no longer retry some messages"
-          description: "They hold back their keys. Requeue or discard them."
+          description: "They hold back their keys. Retry or discard them."

@@ -95,10 +95,10 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Retry messages that have failed.",
             ["quorate outbox retry mail --dead --database env:DATABASE_URL"],
         ),
-        "outbox drop": Command(
-            f"{SERVICE}.outbox:drop_command",
+        "outbox discard": Command(
+            f"{SERVICE}.outbox:discard_command",
             "Delete messages without delivering them.",
-            ["quorate outbox drop mail reminder-7 --database env:DATABASE_URL"],
+            ["quorate outbox discard mail reminder-7 --database env:DATABASE_URL"],
         ),
         "tx list": Command(
             f"{SERVICE}.transactions:list_command",
@@ -177,7 +177,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",
-            "Diagnose problems of a cluster, its jobs or a database.",
+            "Diagnose problems of a store, its jobs or a database.",
             [
                 "quorate doctor --endpoints host1,host2,host3",
                 "quorate doctor postgresql://app@db1/orders",
@@ -219,7 +219,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "member add": Command(
             f"{SERVICE}.members:add_command",
-            "Add a node to a cluster.",
+            "Add a member to a cluster.",
             ["quorate member add n4 --peer host4:7101 --client host4:7001 --like n1.toml"],
         ),
         "member remove": Command(
@@ -513,7 +513,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
 """The commands by name, in the sections of `quorate --help`."""
 
 GROUPS = {
-    "outbox": "List, retry and drop the messages of an outbox.",
+    "outbox": "List, retry and discard the messages of an outbox.",
     "tx": "Inspect and resolve transactions across databases.",
     "member": "Manage the members of a cluster.",
     "cert": "Issue, renew and revoke certificates.",

@@ -144,7 +144,7 @@ STATUS_CONDITIONS: tuple[HealthCondition[Status], ...] = (
     HealthCondition(
         "outbox_dead_messages",
         _dead_messages,
-        "they hold back their keys; requeue or discard them with `quorate outbox`",
+        "they hold back their keys; retry or discard them with `quorate outbox`",
     ),
 )
 """The conditions that show in the records that recovery and outbox relays publish."""

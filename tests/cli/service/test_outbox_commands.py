@@ -55,7 +55,7 @@ def listed(quorate: Quorate, *options: str) -> list[dict[str, Any]]:
 
 
 @pytest.mark.parametrize("ids", ["sqlite3", "psycopg", "pymysql"], indirect=True)
-def test_messages_are_listed_retried_and_dropped(quorate: Quorate, ids: dict[str, str]) -> None:
+def test_messages_are_listed_retried_and_discarded(quorate: Quorate, ids: dict[str, str]) -> None:
     states = ["dead", "waiting", "waiting", "scheduled", "repeating"]
     assert [(it["id"], it["state"]) for it in listed(quorate)] == list(
         zip(ids.values(), states, strict=True)
@@ -66,8 +66,8 @@ def test_messages_are_listed_retried_and_dropped(quorate: Quorate, ids: dict[str
     waiting = listed(quorate, "--state", "waiting")
     assert [(it["due"], it["failures"]) for it in waiting] == [(None, 0), (None, 1), (None, 0)]
 
-    assert quorate("outbox", "drop", "other", *ids.values())[0] == NOT_FOUND
-    code, out, _ = quorate("outbox", "drop", "mail", *list(ids.values())[:4], HOSTILE, "--json")
+    assert quorate("outbox", "discard", "other", *ids.values())[0] == NOT_FOUND
+    code, out, _ = quorate("outbox", "discard", "mail", *list(ids.values())[:4], HOSTILE, "--json")
     results = [it["result"] for it in json.loads(out)]
     assert code == 0
     assert [result == results[0] for result in results] == [True, True, False, True, True]
@@ -80,7 +80,7 @@ def test_a_time_of_a_cancelled_message_is_not_retried(
     with closing(connect(os.environ["QUORATE_OUTBOX_DATABASE"])) as database, database:
         database.execute("UPDATE quorate_outbox SET repeat_name = ?", [HOSTILE])
     assert quorate("outbox", "retry", "mail", ids["failed"])[0] == 0
-    assert quorate("outbox", "drop", "mail", HOSTILE)[0] == 0
+    assert quorate("outbox", "discard", "mail", HOSTILE)[0] == 0
     assert quorate("outbox", "retry", "mail", ids["dead"])[0] == NOT_FOUND
 
 
@@ -116,14 +116,14 @@ def test_a_failed_commit_is_reported_as_unknown(quorate: Quorate) -> None:
     with mock.patch.object(
         relay_connection.RelayConnection, "transaction", lambda self: LostResponse(self)
     ):
-        assert quorate("outbox", "drop", "mail", "--dead")[0] == UNKNOWN
+        assert quorate("outbox", "discard", "mail", "--dead")[0] == UNKNOWN
 
 
 def test_mistakes_are_explained(quorate: Quorate, tmp_path: Path) -> None:
     (tmp_path / "empty").touch()
     for arguments, expected, hint in [
         (["list", "mail"], BAD_ARGUMENTS, "--database"),
-        (["drop", "mail", "--database", "sqlite://"], BAD_ARGUMENTS, "--dead"),
+        (["discard", "mail", "--database", "sqlite://"], BAD_ARGUMENTS, "--dead"),
         (["list", "mail", "--database", "shop.db"], BAD_ARGUMENTS, "postgresql://"),
         (["list", "mail", "--database", f"sqlite:///{tmp_path}/typo"], BAD_ARGUMENTS, "typo"),
         (

@@ -100,7 +100,7 @@ def test_doctor_names_what_to_change(
     database.sql("CREATE TABLE old (n INT) ENGINE = MyISAM")
     code, output, _ = quorate("doctor", "env:LEDGER", "--json")
     assert code == 1
-    assert "ENGINE = InnoDB" in json.loads(output)[0]["advice"]
+    assert "ENGINE = InnoDB" in json.loads(output)[0]["remedy"]
     assert "outbox" in quorate("doctor", "sqlite:///shop.db")[1]
     assert quorate("doctor", "env:NO_SUCH_VARIABLE")[0] == BAD_ARGUMENTS
 

@@ -36,7 +36,7 @@ def blocking(
     assert_type(outbox.cancel(database, "sync-7"), bool)
     assert_type(outbox.scheduled(database), list[quorate.sql.OutboxMessage])
     assert_type(outbox.dead(database), list[quorate.sql.OutboxMessage])
-    assert_type(outbox.requeue(database, id) or outbox.discard(database, id), bool)
+    assert_type(outbox.retry(database, id) or outbox.discard(database, id), bool)
     assert_type(quorate.sql.prune_inbox(database, older_than=timedelta(days=30)), int)
     assert_type(quorate.sql.prune_outbox(database, older_than=3600), int)
 
@@ -55,7 +55,7 @@ async def asynchronous(
     assert_type(await outbox.cancel(database, "sync-7"), bool)
     assert_type(await outbox.scheduled(database), list[quorate.sql.OutboxMessage])
     assert_type(await outbox.dead(database, limit=10), list[quorate.sql.OutboxMessage])
-    assert_type(await outbox.requeue(database, id) or await outbox.discard(database, id), bool)
+    assert_type(await outbox.retry(database, id) or await outbox.discard(database, id), bool)
     assert_type(await quorate.sql.prune_inbox(database, older_than=3600), int)
     assert_type(await quorate.sql.prune_outbox(database, older_than=3600), int)
 

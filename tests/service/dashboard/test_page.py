@@ -86,7 +86,7 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         assert started.acquire(timeout=HANG_S)
 
         row = page.locator("[data-job=report]")
-        row.get_by_role("button", name="Run now").click()
+        row.get_by_role("button", name="Trigger").click()
         row.get_by_role("button", name="report").click()
         expect(page.locator(".details")).to_contain_text(f"ValueError: {HOSTILE}")
         expect(page.locator(".details .badge")).to_have_text(["failed"])
@@ -117,7 +117,7 @@ def test_hostile_names_are_shown_as_text(
         expect(page.locator("#keys td code")).to_have_text(
             [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
         )
-        expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holds"])
+        expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
         assert page.locator("main img, main script").count() == 0
         with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
             page.evaluate("document.body.innerHTML = '<b>'")

@@ -49,7 +49,7 @@ def test_metrics_follow_what_clients_do_and_reveal_none_of_it(tmp_path: Path) ->
             async with AsyncClient(stranger, timeout=60) as refused:
                 with pytest.raises(Unauthenticated):
                     await refused.get("hidden/1")
-            assert (await replica.metrics())["quorate_auth_refused_logins_total"] >= 1
+            assert (await replica.metrics())["quorate_auth_rejected_logins_total"] >= 1
             for for_admin in (False, True):
                 kinds = {event.kind for event in replica.server.report(for_admin).events}
                 assert (EventKind.LOGIN in kinds) == for_admin

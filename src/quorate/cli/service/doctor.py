@@ -85,7 +85,7 @@ def _check_database(url: str, json: bool) -> int:
     elif findings:
         _print_findings(findings)
     else:
-        terminal.say("✓ This database can take part in atomic commit.")
+        terminal.say("✓ This database can take part in two-phase commit.")
     return 1 if findings else 0
 
 
@@ -93,4 +93,4 @@ def _print_findings(findings: Sequence[Finding]) -> None:
     for finding in findings:
         mark = "!" if finding.is_warning else "✗"
         print(terminal.wrapped(f"{mark} {finding.problem}", "  "))
-        print(terminal.wrapped(f"  → {finding.advice}", "    "))
+        print(terminal.wrapped(f"  → {finding.remedy}", "    "))

@@ -44,7 +44,7 @@ def jobs_command(
             "`manage.py quorate_worker` or client.start()."
         )
         return
-    terminal.table(("job", "schedule", "state", "next", "last run"), map(_job_row, jobs))
+    terminal.table(("job", "schedule", "state", "next run", "last run"), map(_job_row, jobs))
     for job in jobs:
         if job.last_run and job.last_run.outcome is not RunOutcome.DONE:
             print("\n" + terminal.wrapped(f"{job.name}: {job.last_run.reason}", "  "))
@@ -74,7 +74,7 @@ def show_command(
         "schedule": _schedule(job),
         "state": _state(job),
         "since": _time(job.running_since, job.tz),
-        "next": _time(job.next_time, job.tz),
+        "next run": _time(job.next_time, job.tz),
         "workers": str(job.workers),
     }
     for label, fact in facts.items():
@@ -213,7 +213,7 @@ def _ago(time: datetime) -> str:
 
 
 def _duration(seconds: float) -> str:
-    for unit, size_s in (("d", 86_400), ("h", 3600), ("min", 60)):
+    for unit, size_s in (("d", 86_400), ("h", 3600), ("m", 60)):
         if seconds >= 2 * size_s:
             return f"{seconds // size_s:.0f}{unit}"
     return f"{max(seconds, 0):.1f}s"

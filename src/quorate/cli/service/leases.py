@@ -34,7 +34,7 @@ def list_command(
     if json:
         terminal.print_json([asdict(it) | {"first_key": _first_key(it)} for it in leases])
     else:
-        terminal.table(("id", "user", "ttl", "left", "keys", "first key"), map(_row, leases))
+        terminal.table(("id", "user", "ttl", "remaining", "keys", "first key"), map(_row, leases))
 
 
 def revoke_command(

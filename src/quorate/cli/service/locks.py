@@ -59,7 +59,7 @@ def lock_command(
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
 ) -> int:
-    """Run a command while holding a lock that only one process in the cluster can hold at a time.
+    """Run a command while holding a lock that only one process can hold at a time.
 
     The command receives the lock's fencing token in the environment variable QUORATE_FENCING_TOKEN.
     The token increases with each holder, so a database can reject late writes from former holders.
@@ -79,7 +79,7 @@ def lock_command(
 def locks_command(
     to_break: Annotated[
         str | None,
-        typer.Option("--break", metavar="NAME", help="Revoke this lock from its holder."),
+        typer.Option("--break", metavar="NAME", help="Break this lock: take it from its holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
@@ -89,7 +89,7 @@ def locks_command(
     """List the processes that hold or are waiting for a lock, in queue order.
 
     `since` is when a process requested the lock, by its own clock. A semaphore can have several
-    holders. A client of etcd's API is listed with its IP address.
+    holders. `token` is the fencing token. A client of etcd's API is listed with its IP address.
 
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running: this is safe only with fencing. Exits with 1 if the lock was not held.
@@ -110,7 +110,7 @@ def _break(client: Client, name: str, json: bool) -> int:
     if json:
         terminal.print_json({"lock": name, "broken": was_held})
     elif was_held:
-        print(f"Lock {name!r} was revoked from its holder.")
+        print(f"Lock {name!r} was broken.")
     return 0 if was_held else fail(f"lock {name!r} is not held", 1)
 
 

@@ -65,7 +65,7 @@ def add_command(
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
 ) -> int:
-    """Add a node. It can be started before or after this, and votes once it has caught up."""
+    """Add a member. It can be started before or after this, and votes once it has caught up."""
     from quorate.service.admin.cluster_init import checked_name
     from quorate.service.admin.member_change_files import authority_beside, create_config_file
 

@@ -1,4 +1,4 @@
-"""`quorate outbox`: list, retry and drop the messages of an outbox, directly in its database."""
+"""`quorate outbox`: list, retry and discard the messages of an outbox, directly in its database."""
 
 from __future__ import annotations
 
@@ -121,7 +121,7 @@ def retry_command(
         if row is None:
             return _Change(id, False, f"is not the id of a failed message in outbox {outbox!r}")
         if row.message.name is not None and not await scheduled.is_repeating(row.message.name):
-            return _Change(id, False, "is a time of a cancelled message, and can only be dropped")
+            return _Change(id, False, "is a time of a cancelled message, and can only be discarded")
         if await messages.requeue(id) or await messages.end_backoff(id):
             return _Change(id, True, "will be retried")
         return _Change(id, False, "is already due, or waits for an earlier message of its key")
@@ -129,7 +129,7 @@ def retry_command(
     return _change(database, outbox, ids, retry, dead=dead, json=json)
 
 
-def drop_command(
+def discard_command(
     outbox: Name,
     ids: Annotated[
         list[str] | None,
@@ -142,21 +142,21 @@ def drop_command(
     """Delete messages in any state. Later messages with their keys can then be delivered.
 
     This cannot be undone. To cancel a repeating message, give its name: an id belongs to one of its
-    times, and once that time has come, dropping the id leaves the later times. The exit code is 1
-    if some message is not found; the others are still dropped.
+    times, and once that time has come, discarding the id leaves the later times. The exit code is
+    1 if some message is not found; the others are still discarded.
     """
 
-    async def drop(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
+    async def discard(id: str, messages: MessageTable, scheduled: ScheduledTable) -> _Change:
         # In the order in which a message passes through the states, so that none slips by.
         if await scheduled.drop(id) or await scheduled.cancel(id):
-            return _Change(id, True, "dropped")
+            return _Change(id, True, "discarded")
         if await messages.drop(id, is_claimed=False):
-            return _Change(id, True, "dropped")
+            return _Change(id, True, "discarded")
         if await messages.drop(id, is_claimed=True):
-            return _Change(id, True, "dropped, but a relay had taken it up and may deliver it")
+            return _Change(id, True, "discarded, but a relay had taken it up and may deliver it")
         return _Change(id, False, f"is not the id or name of a message in outbox {outbox!r}")
 
-    return _change(database, outbox, ids, drop, dead=dead, json=json)
+    return _change(database, outbox, ids, discard, dead=dead, json=json)
 
 
 async def _read(

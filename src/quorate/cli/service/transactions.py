@@ -23,7 +23,7 @@ from quorate.service.sql.status import InDoubtStatus, decode_statuses
 from quorate.service.sql.two_phase.coordinator import Coordinator
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
-from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
+from quorate.service.sql.two_phase.recovery import PreparedBranch
 
 CANNOT_RESOLVE = 1
 
@@ -39,8 +39,9 @@ def list_command(
 ) -> None:
     """List the prepared transactions that hold locks in databases. This changes nothing.
 
-    With --database, the command queries the databases, and shows the decision for each branch. The
-    list includes commits that are in progress. MySQL and MariaDB do not report a branch's age.
+    With --database, the command queries the databases, and shows the outcome of each branch, which
+    is unknown until it is decided. The list includes commits that are in progress. MySQL and
+    MariaDB do not report a branch's age.
 
     Without --database, it shows what recovery in running programs last reported to the store.
     """
@@ -155,8 +156,8 @@ def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
 
 
 def _print_branches(branches: Sequence[PreparedBranch]) -> None:
-    rows = [(each.id, each.database, _age(each.age), _decision(each)) for each in branches]
-    terminal.table(("transaction", "database", "age", "decision"), rows)
+    rows = [(each.id, each.database, _age(each.age), _outcome(each)) for each in branches]
+    terminal.table(("transaction", "database", "age", "outcome"), rows)
     if any(branch.foreign for branch in branches):
         print()
         terminal.say(
@@ -165,10 +166,8 @@ def _print_branches(branches: Sequence[PreparedBranch]) -> None:
         )
 
 
-def _decision(branch: PreparedBranch) -> str:
-    if branch.foreign:
-        return "foreign"
-    return "none" if branch.outcome is Outcome.UNKNOWN else branch.outcome.value
+def _outcome(branch: PreparedBranch) -> str:
+    return "foreign" if branch.foreign else branch.outcome.value
 
 
 def _age(seconds: float) -> str:

@@ -59,7 +59,7 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
-    """The latest reports of outboxes, and of databases that take part in atomic commits."""
+    """The latest reports of outboxes, and of databases that take part in two-phase commits."""
     return await read_statuses(store_of(client))
 
 

@@ -135,7 +135,7 @@ class ReplicaCollector(Collector):
             statistics.read_latency,
         )
         yield _counter(
-            "auth_refused_logins_total",
+            "auth_rejected_logins_total",
             "Requests rejected for a missing or invalid credential.",
             self._events.count(EventKind.LOGIN),
         )

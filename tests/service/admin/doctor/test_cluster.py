@@ -131,7 +131,7 @@ def test_if_most_disks_were_lost_the_network_is_not_blamed() -> None:
     last = msgspec.structs.replace(HEALTHY, node="n3", role="joining")
     (finding,) = diagnose([ReplicaStatus(report.node, report) for report in (*lost, last)])
     assert_is(finding, FindingCode.DISKS_LOST, "n1, n2")
-    assert "--survivor" in finding.advice
+    assert "--survivor" in finding.remedy
 
 
 def test_a_byzantine_cluster_needs_more_than_a_majority() -> None:
@@ -188,14 +188,14 @@ def test_a_restored_disk_waits_for_a_replica_that_knows_more() -> None:
         [ReplicaStatus("a:1", HEALTHY), ReplicaStatus("b:1", old), ReplicaStatus("c:1")]
     )
     assert_is(first, FindingCode.STALE_DISK, "n2")
-    assert "n3" in first.advice
+    assert "n3" in first.remedy
 
 
 def test_a_new_cluster_waits_for_all_replicas() -> None:
     new = msgspec.structs.replace(HEALTHY, role="joining", leader="", members={})
     first, _ = diagnose([ReplicaStatus("a:1", new), ReplicaStatus("b:1")])
     assert_is(first, FindingCode.NOT_BOOTSTRAPPED, "n1")
-    assert "n1" in first.advice
+    assert "n1" in first.remedy
 
 
 def test_a_replica_with_two_addresses_counts_once() -> None:

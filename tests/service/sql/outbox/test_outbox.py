@@ -67,7 +67,7 @@ def test_messages_and_inbox_ids_belong_to_the_transaction(
         await receive(connection)
         raise ZeroDivisionError
 
-    async def bury_and_requeue(connection: Any) -> None:
+    async def bury_and_retry(connection: Any) -> None:
         table = MessageTable(adapt(connection), OUTBOX.name)
         [message] = await table.due(10)
         assert message[:3] == (id, AWKWARD, {"note": AWKWARD})
@@ -75,8 +75,8 @@ def test_messages_and_inbox_ids_belong_to_the_transaction(
         assert await resolve(OUTBOX.dead(connection)) == [
             message._replace(failures=1, error=AWKWARD)
         ]
-        assert not await resolve(Outbox("Orders").requeue(connection, id))
-        assert await resolve(OUTBOX.requeue(connection, id))
+        assert not await resolve(Outbox("Orders").retry(connection, id))
+        assert await resolve(OUTBOX.retry(connection, id))
         assert (await table.status()).backlog == 1
 
     async def prune(connection: Any) -> None:
@@ -93,7 +93,7 @@ def test_messages_and_inbox_ids_belong_to_the_transaction(
             run(call, begin=False)
     id = run(send)
     assert [run(receive), run(receive)] == [True, False]
-    run(bury_and_requeue)
+    run(bury_and_retry)
     run(prune)
 
 

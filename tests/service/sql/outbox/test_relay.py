@@ -87,7 +87,7 @@ def test_seeds_detect_a_missing_guard(name: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("mend", "then"), [(OUTBOX.requeue, ["bad", "next"]), (OUTBOX.discard, ["next"])]
+    ("mend", "then"), [(OUTBOX.retry, ["bad", "next"]), (OUTBOX.discard, ["next"])]
 )
 def test_a_failing_message_backs_off_dies_and_holds_back_only_its_key(
     mend: Any, then: list[str]

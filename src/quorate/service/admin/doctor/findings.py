@@ -61,7 +61,7 @@ class FindingCode(enum.StrEnum):
     COMPACTION_BEHIND = enum.auto()
     # Problems of jobs and databases.
     JOBS_UNAVAILABLE = enum.auto()
-    JOB_OVERDUE = enum.auto()
+    RUN_OVERDUE = enum.auto()
     JOB_WITHOUT_WORKER = enum.auto()
     JOB_FAILING = enum.auto()
     JOB_NAME_CLASH = enum.auto()
@@ -77,13 +77,13 @@ class Finding(msgspec.Struct, frozen=True, omit_defaults=True):
     Attributes:
         code: The kind of problem.
         problem: What is wrong, for people.
-        advice: How to fix it, for people.
+        remedy: How to fix it, for people.
         is_warning: Whether the store works as it should, so that the exit code stays 0.
     """
 
     code: FindingCode
     problem: str
-    advice: str
+    remedy: str
     is_warning: bool = False
 
 

@@ -56,7 +56,7 @@ def diagnose_jobs(jobs: Iterable[JobStatus], namespace: str = "") -> Iterator[Fi
 def _hanging(job: JobStatus, argument: str) -> Finding:
     assert job.holder is not None
     return Finding(
-        FindingCode.JOB_OVERDUE,
+        FindingCode.RUN_OVERDUE,
         f"job {job.name!r} seems to hang: it has been running in {job.holder.host}:"
         f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and is blocking later "
         "runs",

@@ -57,7 +57,7 @@ export class Jobs extends Panel {
     return html(
       "div",
       { class: "buttons" },
-      !isStopped && button("Run now", "trigger-job", `Asked for a run of ${name}.`),
+      !isStopped && button("Trigger", "trigger-job", `Triggered ${name}.`),
       paused ? button("Resume", "resume-job", `Resumed ${name}.`) : button("Pause", "pause-job", `Paused ${name}.`),
     );
   }

@@ -33,8 +33,8 @@ function lockItem({ name, holders, waiters }) {
     html(
       "ol",
       {},
-      holders.map((entry) => contender(entry, badge("holds", "good"))),
-      waiters.slice(0, WAITERS_SHOWN).map((entry) => contender(entry, badge("waits"))),
+      holders.map((entry) => contender(entry, badge("holding", "good"))),
+      waiters.slice(0, WAITERS_SHOWN).map((entry) => contender(entry, badge("waiting"))),
       others > 0 && html("li", {}, note(`and ${format.count(others)} more`)),
     ),
   );

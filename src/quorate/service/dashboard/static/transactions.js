@@ -1,4 +1,4 @@
-// The backlog of each outbox, and the branches of atomic commits that are in doubt.
+// The backlog of each outbox, and the branches of two-phase commits that are in doubt.
 
 import { html } from "./dom.js";
 import * as format from "./format.js";
@@ -34,7 +34,7 @@ function outbox({ name, backlog, oldest, dead }) {
   const isLate = oldest && format.age(oldest) > LATE_S;
   const problems = [dead > 0 && badge(`${format.count(dead)} dead`, "bad"), isLate && badge("late", "warn")];
   const advice = dead > 0
-    ? ["List them with ", code("outbox.dead"), ", then requeue or discard them."]
+    ? ["List them with ", code("quorate outbox list"), ", then retry or discard them."]
     : isLate && "Check the job of this name, and its log.";
   const cells = [
     [html("b", {}, name), note("outbox")],

@@ -100,7 +100,7 @@ def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
     Args:
         connection: Any connection that `fence` accepts.
         older_than: Seconds for which an id is kept. This must exceed the longest possible delay of
-            a duplicate, which includes the time until someone requeues a dead message.
+            a duplicate, which includes the time until someone retries a dead message.
 
     Returns:
         The number of deleted ids. If the connection is asynchronous, a coroutine that must be

@@ -22,7 +22,7 @@ class OutboxMessage(NamedTuple):
         key: The ordering key that was passed to `send`, or None.
         payload: The value that was sent, decoded from JSON.
         created: When the message was sent, by the sender's clock.
-        failures: How many deliveries have failed since it was sent or requeued.
+        failures: How many deliveries have failed since it was sent, or since `Outbox.retry`.
         error: A description of the most recent failure, or None.
         outbox: The name of the outbox.
         headers: The headers that were passed to `send`.

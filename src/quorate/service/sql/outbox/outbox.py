@@ -276,7 +276,7 @@ class Outbox:
                 its own thread or task. Messages with the same key are delivered one at a time.
             attempts: The number of failed deliveries after which a message is dead. A delivery
                 fails if the handler raises, or if it kills the process. A dead message stays in the
-                outbox, and blocks later messages with its key, until you call `requeue` or
+                outbox, and blocks later messages with its key, until you call `retry` or
                 `discard`.
             backoff: The maximum delay in seconds before the first retry. The delay then doubles, up
                 to five minutes.
@@ -362,12 +362,12 @@ class Outbox:
         return _run(sql, lambda: MessageTable(sql, self.name).dead(limit))
 
     @overload
-    def requeue(self, connection: Blocking, id: str) -> bool: ...
+    def retry(self, connection: Blocking, id: str) -> bool: ...
     @overload
-    def requeue(self, connection: Asynchronous, id: str) -> Awaited[bool]: ...
+    def retry(self, connection: Asynchronous, id: str) -> Awaited[bool]: ...
     @overload
-    def requeue(self, connection: Any, id: str) -> Any: ...
-    def requeue(self, connection: Any, id: str) -> Any:
+    def retry(self, connection: Any, id: str) -> Any: ...
+    def retry(self, connection: Any, id: str) -> Any:
         """Retry a dead message with a fresh count of attempts. It keeps its id and its order.
 
         If it is a time of a cancelled repeating message, the relay deletes it instead.

@@ -267,7 +267,7 @@ class Relay:
             remedy = "check the handler and the receiver"
         elif status.dead:
             cause = f"{status.dead} message(s) are dead after their last attempt"
-            remedy = "list them with `quorate outbox list` or Outbox.dead(), and retry or drop them"
+            remedy = "list them with `quorate outbox list` or Outbox.dead(); retry or discard them"
         else:
             return self._deliveries.recover()
         self._deliveries.report(HealthReason.DELIVERY_FAILING, cause, remedy)
