@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.service.addresses import address
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Config, Protocol, Replica, load_config, save_config
 from quorate.service.location import locate, resolve, split_endpoints
@@ -187,7 +187,7 @@ def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
     tmp_path: Path, protocol: Protocol, kind: type[StoreTarget]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
-    assert type(store_of(AsyncClient(tmp_path / "cluster.toml")).target) is kind
+    assert type(core_of(AsyncClient(tmp_path / "cluster.toml")).target) is kind
     public = (tmp_path / "cluster.toml").read_text()
     assert all(load_config(path).secret not in public for path in paths)
 

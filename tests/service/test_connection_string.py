@@ -9,7 +9,7 @@ import pytest
 from quorate import AsyncClient
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.connection_string import ConnectionString
 
 TEXT = f"quorate://s3cret@127.0.0.1:1,[::1]:2/orders?ca=sha256:{'a' * 64}"
@@ -20,8 +20,8 @@ def test_only_reveal_shows_the_token() -> None:
     assert (parsed.cluster, parsed.credentials.token) == ("orders", "s3cret")
     assert parsed.reveal() == TEXT
     client = pickle.loads(pickle.dumps(AsyncClient(TEXT)))
-    assert store_of(client).location() == parsed
-    shown = f"{parsed} {parsed!r} {parsed.credentials} {client!r} {store_of(client).name}"
+    assert core_of(client).location() == parsed
+    shown = f"{parsed} {parsed!r} {parsed.credentials} {client!r} {core_of(client).name}"
     assert "s3cret" not in shown
 
 

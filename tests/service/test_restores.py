@@ -12,7 +12,7 @@ import pytest
 from quorate.service.api.messages import (
     MemberAction,
 )
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
@@ -97,13 +97,13 @@ def test_one_replica_restored_from_a_backup_does_not_change_the_store_when_it_le
             host.disk.restore()
             host.restart()
             await client.get("key")
-            store = store_of(client).store_id
+            store = core_of(client).store_id
             await asyncio.sleep(10)
             await change(MemberAction.LEAD, "n1")
             await until("n1", lambda it: it.leads)
             await client.put("key", "latest")
             await client.get("key")
-            assert store_of(client).store_id == store
+            assert core_of(client).store_id == store
 
     simulate(scenario, seeds=2)
 

@@ -150,7 +150,7 @@ async def test_a_relayed_connection_is_checked_and_ended(
 
 async def leader_of(root: AsyncClient) -> str:
     await root.info()
-    return root._store._bind().connections.link.hello.node  # type: ignore[union-attr]
+    return root._core._bind().connections.link.hello.node  # type: ignore[union-attr]
 
 
 @pytest.mark.slow
@@ -183,7 +183,7 @@ async def test_under_faults_a_token_works_from_its_creation_to_its_revocation(wo
                     asyncio.create_task(write_until_refused(shop, f"shop/{n}")) for n in range(2)
                 ]
                 await asyncio.sleep(random.uniform(0, 0.3))
-                revoked = await root._store.write(RevokeToken(token.id))
+                revoked = await root._core.write(RevokeToken(token.id))
                 await root.put("shop/secret", "v")
                 await asyncio.wait_for(asyncio.gather(watching, *writers), 60)
             assert watching.result() <= revoked.revision

@@ -14,7 +14,12 @@ from typing import Any
 
 from quorate._util.fork import PerProcess, this_process
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, live_async_clients, runner_of, store_of
+from quorate.service.client.async_client import (
+    AsyncClient,
+    core_of,
+    live_async_clients,
+    scheduler_of,
+)
 from quorate.service.client.core import TEST_STORE_VARIABLE
 from quorate.service.client.recipes.mirror import restart_mirrors
 from quorate.service.client.rpc.folder_launcher import module_command
@@ -84,7 +89,7 @@ def _switch(variables: Mapping[str, str | None]) -> None:
         else:
             os.environ[name] = value
     for async_client in asynchronous:
-        store_of(async_client).reset()
+        core_of(async_client).reset()
     for client in blocking:
         loop_of(client).reopen()
     restart_mirrors(eagerly=TEST_STORE_VARIABLE in os.environ)
@@ -94,10 +99,10 @@ def _disconnect(client: AsyncClient) -> None:
     """Stop the jobs of a client and close it, on its own event loop if that can be waited for."""
 
     async def close() -> None:
-        await runner_of(client).stop(0)
+        await scheduler_of(client).stop(0)
         await client.close()
 
-    loop, own_loop = store_of(client).loop, asyncio._get_running_loop()
+    loop, own_loop = core_of(client).loop, asyncio._get_running_loop()
     if loop is None or loop.is_closed() or loop is own_loop:
         return
     if loop.is_running():

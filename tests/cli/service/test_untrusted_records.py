@@ -15,7 +15,7 @@ import pytest
 from cli.runner import Quorate
 from quorate import AsyncClient, LocalCluster
 from quorate.service.api.messages import Put
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.dashboard.views import VIEWS
 
 TEXT = "\x1b[2J\x9b\x07\r\u202e[/bold]"
@@ -82,7 +82,7 @@ def hostile_puts() -> Iterator[Put]:
 def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     async def fill(where: str) -> None:
         async with AsyncClient(where, timeout=60) as client:
-            await asyncio.gather(*map(store_of(client).write, hostile_puts()))
+            await asyncio.gather(*map(core_of(client).write, hostile_puts()))
 
     with LocalCluster(Path(tmp_path_factory.mktemp("hostile"), "cluster"), 1, 0) as cluster:
         asyncio.run(fill(cluster.endpoints[0]))

@@ -9,7 +9,7 @@ from typing import Any
 
 from quorate import AsyncClient
 from quorate.service.api.messages import Hello
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.connection import Receiver
 from quorate.service.client.rpc.leader import Connector
 
@@ -62,5 +62,5 @@ class ScriptedClient(AsyncClient):
     def __init__(self, timeout: float = 60) -> None:
         super().__init__(["nowhere:1"], timeout=timeout)
         connector = ScriptedConnector()
-        store_of(self).target.connector = lambda: connector  # type: ignore[attr-defined]
+        core_of(self).target.connector = lambda: connector  # type: ignore[attr-defined]
         self.next_replica = connector.next_replica

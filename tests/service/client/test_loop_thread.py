@@ -112,7 +112,7 @@ try:
     client.get("a")
 except quorate.Unavailable:
     pass
-keeper = client._async._store._transport.connections
+keeper = client._async._core._transport.connections
 while not keeper.wanted._waiters:  # it has given up looking for a leader
     time.sleep(0.01)
 """

@@ -26,7 +26,7 @@ from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft import size_limits
 from quorate.service.api.pbft.credentials import Responses, agreed_clock, replica_group
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.config import Members, load_config, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.replication.pbft.ticker import time_of_day_ms
@@ -120,7 +120,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
         async with replicas(tmp_path) as cluster, patient(cluster) as one:
             assert await one.put("k", "v") == 1
             put = asyncio.ensure_future(one.put("k", "w"))
-            quorum = store_of(one)._transport.connections.link
+            quorum = core_of(one)._transport.connections.link
             assert quorum is not None
             while not quorum.is_busy:
                 await asyncio.sleep(0)
@@ -355,7 +355,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
 
 def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, port=0, protocol="pbft").client() as client:
-        assert isinstance(store_of(client._async).target, PbftCluster)
+        assert isinstance(core_of(client._async).target, PbftCluster)
 
 
 def test_a_client_that_can_never_connect_says_why_at_once(

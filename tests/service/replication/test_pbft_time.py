@@ -195,7 +195,7 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
         world.host("n1").clocks.jump(-HOUR_S)
         for name in silent:
             world.host(name).pause()
-        clock = WallClock(client._store)
+        clock = WallClock(client._core)
         await clock.synchronize()
         assert clock.now() == time.time()
         if len(silent) <= 1:  # the others still correct this host

@@ -10,7 +10,7 @@ import msgspec
 import pytest
 
 from quorate import AsyncClient
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.sql.status import (
     RECHECK_S,
     InDoubtStatus,
@@ -27,7 +27,7 @@ from service.monitored import monitored_replica
 def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, ["n1"])) as client:
-            store = store_of(client)
+            store = core_of(client)
             survivor, calm = StatusPublisher(store), InDoubtStatus("ledger")
             await survivor.publish(calm)
             revision = (await client.info()).revision
@@ -76,7 +76,7 @@ def test_the_metrics_add_the_records_up_and_reveal_no_names(tmp_path: Path) -> N
             AsyncClient(replica.connection_string, timeout=60) as client,
         ):
             for status in statuses:
-                await StatusPublisher(store_of(client)).publish(status)
+                await StatusPublisher(core_of(client)).publish(status)
             return await replica.metrics()
 
     metrics = asyncio.run(scrape())

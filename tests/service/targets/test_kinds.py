@@ -11,7 +11,7 @@ import pytest
 from quorate import AsyncClient, Unsupported
 from quorate.cli.service.doctor import doctor_command
 from quorate.cli.service.status import status_command
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.targets.base import StatusTable, StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
@@ -75,7 +75,7 @@ def test_a_new_kind_needs_only_an_entry_in_the_table(
     monkeypatch.setitem(URL_SCHEMES, "new://", NewKind)
     url = "new://host/database"
     client = pickle.loads(pickle.dumps(AsyncClient(url)))
-    assert asyncio.run(store_of(client).target.clocks(1)) == []
+    assert asyncio.run(core_of(client).target.clocks(1)) == []
     with pytest.raises(Connected):
         asyncio.run(client.get("key"))
     assert status_command(url) == 0

@@ -17,7 +17,7 @@ from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
-from quorate.service.client.async_client import AsyncClient, runner_of
+from quorate.service.client.async_client import AsyncClient, scheduler_of
 from quorate.service.client.jobs.shutdown import GRACE_S
 from quorate.service.client.namespaces import NAMESPACE_VARIABLE, checked_namespace
 from quorate.service.client.sync_client import Client, async_client_of
@@ -56,7 +56,7 @@ def worker_command(
             f"--namespace {namespace!r} conflicts with the namespace {client.namespace!r} of "
             f"{target}; remove one of the two settings"
         )
-    if runner_of(async_client_of(client)).is_empty:
+    if scheduler_of(async_client_of(client)).is_empty:
         raise UsageError(
             f"no jobs found in {target}; register one with its singleton(), cron() or every() "
             "decorator, or specify the module that does"

@@ -17,7 +17,7 @@ from quorate.contrib.django import client
 from quorate.contrib.django.models import Job
 from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.sync_client import async_client_of
 
 ACTIONS = {"trigger": "Triggered", "pause": "Paused", "resume": "Resumed"}
@@ -74,7 +74,7 @@ class JobAdmin(admin.ModelAdmin):
         try:
             data = read()
         except QuorateError as error:
-            store = store_of(async_client_of(client)).describe()  # without any credential
+            store = core_of(async_client_of(client)).describe()  # without any credential
             data = {"jobs": [], "store": store, "store_error": str(error)}
             status = HTTPStatus.SERVICE_UNAVAILABLE
         context = {

@@ -14,7 +14,7 @@ from django.utils.module_loading import autodiscover_modules
 
 from quorate.contrib.django.conf import store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
-from quorate.service.client.async_client import runner_of
+from quorate.service.client.async_client import scheduler_of
 from quorate.service.client.sync_client import async_client_of
 
 
@@ -47,7 +47,7 @@ class QuorateConfig(AppConfig):
         from quorate.contrib.django import client
 
         hold_locks_until_commit()
-        runner_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
+        scheduler_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         autodiscover_modules("jobs")
 
 

@@ -143,38 +143,38 @@ class AsyncClient:
         namespace: str | None = None,
         timeout: Duration = 5.0,
     ) -> None:
-        self._store = ClientCore(endpoints, timeout, namespace)
-        self._updater = Updater(self._store)
-        self._runner = Scheduler(self._store)
+        self._core = ClientCore(endpoints, timeout, namespace)
+        self._updater = Updater(self._core)
+        self._scheduler = Scheduler(self._core)
         live_async_clients.add(self)
 
     def __repr__(self) -> str:
-        return f"<{type(self).__name__} {self._store.describe()}>"
+        return f"<{type(self).__name__} {self._core.describe()}>"
 
     def __reduce__(self) -> tuple[Callable[[Any], Self], tuple[Any]]:
         construct = functools.partial(
-            type(self), namespace=self.namespace, timeout=self._store.timeout
+            type(self), namespace=self.namespace, timeout=self._core.timeout
         )
-        return construct, (self._store.location(),)
+        return construct, (self._core.location(),)
 
     @property
     def namespace(self) -> str:
         """The namespace of the client's keys, locks, groups and jobs; "" if it has none."""
-        return self._store.namespace
+        return self._core.namespace
 
     async def __aenter__(self) -> Self:
-        await self._store.__aenter__()
+        await self._core.__aenter__()
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        await self._store.__aexit__()
+        await self._core.__aexit__()
 
     async def close(self) -> None:
         """Close the connection.
 
         Pending and later calls fail, until the client is reopened with `async with`.
         """
-        await self._store.close()
+        await self._core.close()
 
     def health(self) -> Health:
         """Return the current problems of this client's background work in this process.
@@ -194,7 +194,7 @@ class AsyncClient:
             >>> for problem in health.problems:
             ...     print(problem.reason, problem.cause, problem.remedy)
         """
-        return self._store.health.snapshot()
+        return self._core.health.snapshot()
 
     # Keys.
 
@@ -234,12 +234,12 @@ class AsyncClient:
             >>> await client.put("colour", "red", ttl=60) > revision
             True
         """
-        raw_key = writable_key(self._store, key)
+        raw_key = writable_key(self._core, key)
         if ttl is None and lease is None and store_id is None:  # the usual case saves two calls
             command = messages.Put(raw_key, as_bytes(value, "value"))
-            return (await self._store.write(command, timeout)).revision
+            return (await self._core.write(command, timeout)).revision
         command = put_command(raw_key, value, ttl, lease)
-        return (await self._store.write(in_store(command, store_id), timeout)).revision
+        return (await self._core.write(in_store(command, store_id), timeout)).revision
 
     async def get(
         self, key: str | bytes, *, revision: int | None = None, timeout: Duration | None = None
@@ -270,10 +270,10 @@ class AsyncClient:
             None
         """
         if revision is not None:
-            page = await self._store.page(Key(key).get(revision=revision), timeout)
+            page = await self._core.page(Key(key).get(revision=revision), timeout)
             return page.items[0] if page.items else None
         request = messages.Get(as_bytes(key))
-        found = await self._store.read(request, timeout)
+        found = await self._core.read(request, timeout)
         return None if found is None else Item(request.key, *found)
 
     async def delete(
@@ -302,8 +302,8 @@ class AsyncClient:
             >>> await client.delete("colour")
             0
         """
-        command = messages.Delete(writable_key(self._store, key))
-        result = await self._store.write(in_store(command, store_id), timeout)
+        command = messages.Delete(writable_key(self._core, key))
+        result = await self._core.write(in_store(command, store_id), timeout)
         return result.revision if result.deleted else 0
 
     async def swap(
@@ -338,8 +338,8 @@ class AsyncClient:
             >>> (await client.swap("colour", "red")).value
             b'green'
         """
-        command = put_command(writable_key(self._store, key), value, ttl, lease, previous=True)
-        result = _complete(await self._store.write(in_store(command, store_id), timeout))
+        command = put_command(writable_key(self._core, key), value, ttl, lease, previous=True)
+        result = _complete(await self._core.write(in_store(command, store_id), timeout))
         return result.previous[0] if result.previous else None
 
     async def pop(
@@ -366,8 +366,8 @@ class AsyncClient:
             >>> print(await client.pop("jobs/1"))
             None
         """
-        command = messages.Delete(writable_key(self._store, key), previous=True)
-        result = _complete(await self._store.write(in_store(command, store_id), timeout))
+        command = messages.Delete(writable_key(self._core, key), previous=True)
+        result = _complete(await self._core.write(in_store(command, store_id), timeout))
         return result.previous[0] if result.previous else None
 
     async def compare_and_set(
@@ -401,8 +401,8 @@ class AsyncClient:
             >>> bool(await client.compare_and_set("owner", None, "bob"))
             False
         """
-        result = await self._store.compare_and_set(
-            writable_key(self._store, key),
+        result = await self._core.compare_and_set(
+            writable_key(self._core, key),
             None if expected is None else as_bytes(expected, "expected"),
             as_bytes(value, "value"),
             timeout,
@@ -451,7 +451,7 @@ class AsyncClient:
         """
         keys = KeyRange(start, end, prefix=prefix)
         query = keys.get(limit=limit, reverse=reverse, revision=revision)
-        return await read_range(self._store, query, timeout)
+        return await read_range(self._core, query, timeout)
 
     async def count(
         self,
@@ -484,7 +484,7 @@ class AsyncClient:
             1
         """
         query = KeyRange(start, end, prefix=prefix).count(revision=revision)
-        return (await self._store.page(query, timeout)).count
+        return (await self._core.page(query, timeout)).count
 
     async def delete_range(
         self,
@@ -528,7 +528,7 @@ class AsyncClient:
         if prefix is None and not (start or end):
             raise InvalidType('prefix, start or end is required; to delete all keys, use prefix=""')
         command = KeyRange(start, end, prefix=prefix).delete(limit=limit)
-        return (await self._store.write(in_store(command, store_id), timeout)).deleted
+        return (await self._core.write(in_store(command, store_id), timeout)).deleted
 
     # Transactions and leases.
 
@@ -576,8 +576,8 @@ class AsyncClient:
         command = nested_txn(*conditions, then=then, otherwise=otherwise)
         for part in messages.parts_of(command):
             if isinstance(part, messages.Put):
-                writable_key(self._store, part.key)
-        return _complete(await self._store.write(in_store(command, store_id), timeout))
+                writable_key(self._core, part.key)
+        return _complete(await self._core.write(in_store(command, store_id), timeout))
 
     def lease(self, ttl: Duration, *, id: int | None = None) -> AsyncLease:
         """Return a lease, which lets up to 10,000 keys expire together.
@@ -598,14 +598,14 @@ class AsyncClient:
             ...     print(await lease.time_to_live() <= 10)
             True
         """
-        return AsyncLease(self._store, ttl, id)
+        return AsyncLease(self._core, ttl, id)
 
     # The store as a whole.
 
     @property
     def users(self) -> AsyncUsers:
         """The users, roles and tokens of the cluster."""
-        return AsyncUsers(self._store)
+        return AsyncUsers(self._core)
 
     async def info(self, *, timeout: Duration | None = None) -> StoreInfo:
         """Read the id, revision, size and limits of the store.
@@ -625,7 +625,7 @@ class AsyncClient:
             >>> info.keys, info.revision == revision
             (1, True)
         """
-        return msgspec.convert(await self._store.read(messages.Info(), timeout), StoreInfo)
+        return msgspec.convert(await self._core.read(messages.Info(), timeout), StoreInfo)
 
     async def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
         """Discard the history before a revision. This also happens when the history is full.
@@ -645,7 +645,7 @@ class AsyncClient:
             >>> (await client.info()).compacted == revision
             True
         """
-        await self._store.write(messages.Compact(as_int(revision, "revision")), timeout)
+        await self._core.write(messages.Compact(as_int(revision, "revision")), timeout)
 
     async def set_limits(
         self,
@@ -680,7 +680,7 @@ class AsyncClient:
             optional_int(history_changes, "history_changes"),
             optional_int(history_bytes, "history_bytes"),
         )
-        await self._store.write(command, timeout)
+        await self._core.write(command, timeout)
 
     # Read-modify-write.
 
@@ -754,7 +754,7 @@ class AsyncClient:
 
         @functools.wraps(function)
         async def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            return await run_atomically(self._store, lambda t: function(t, *args, **kwargs))
+            return await run_atomically(self._core, lambda t: function(t, *args, **kwargs))
 
         return call
 
@@ -787,7 +787,7 @@ class AsyncClient:
         """
         if not isinstance(error, OutcomeUnknown):
             raise InvalidType(f"error must be an OutcomeUnknown, got {type(error).__name__}")
-        return await outcome_of(error, self._store.timeout_s(timeout))
+        return await outcome_of(error, self._core.timeout_s(timeout))
 
     # Watches and mirrors.
 
@@ -846,7 +846,7 @@ class AsyncClient:
         """
         if since is not None and as_int(since, "since") < 0:
             raise InvalidValue(f"since must be at least 0, got {since}")
-        store = self._store
+        core = self._core
         spec = WatchSpec(
             *key_range(start, end, prefix),
             since=messages.NO_REVISION
@@ -858,11 +858,11 @@ class AsyncClient:
         )
 
         def begin() -> WatchBuffer:
-            watch = store.begin_watch(spec)
-            watch.deadline = asyncio.get_running_loop().time() + store.timeout
+            watch = core.begin_watch(spec)
+            watch.deadline = asyncio.get_running_loop().time() + core.timeout
             return watch
 
-        return AsyncChangeStream(begin, store.end_watch)
+        return AsyncChangeStream(begin, core.end_watch)
 
     async def mirror(
         self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
@@ -895,7 +895,7 @@ class AsyncClient:
             Settings(colour='red', workers=8)
         """
         raw_prefix = as_bytes(prefix, "prefix")
-        return await open_mirror(self._store, raw_prefix, kind, optional_seconds(timeout))
+        return await open_mirror(self._core, raw_prefix, kind, optional_seconds(timeout))
 
     # Locks and groups.
 
@@ -926,7 +926,7 @@ class AsyncClient:
             ...     print(lock.held)
             True
         """
-        return AsyncLock(self, LockSpec(self._store, name, ttl, wait))
+        return AsyncLock(self, LockSpec(self._core, name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -955,7 +955,7 @@ class AsyncClient:
             ...     print([entry.holds for entry in await client.locks()])
             [True, True]
         """
-        return AsyncLock(self, LockSpec(self._store, name, ttl, wait, permits))
+        return AsyncLock(self, LockSpec(self._core, name, ttl, wait, permits))
 
     async def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
@@ -974,7 +974,7 @@ class AsyncClient:
             ...     print([(entry.lock, entry.holds) for entry in await client.locks()])
             [('invoices', True)]
         """
-        return await list_queues(self._store, optional_seconds(timeout))
+        return await list_queues(self._core, optional_seconds(timeout))
 
     async def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Forcibly release a lock, or all permits of a semaphore.
@@ -999,7 +999,7 @@ class AsyncClient:
             >>> await client.break_lock("invoices")
             False
         """
-        return await evict_holders(self._store, name, optional_seconds(timeout))
+        return await evict_holders(self._core, name, optional_seconds(timeout))
 
     def join_group(
         self, group: str, info: Any, *, ttl: Duration = 10.0
@@ -1027,7 +1027,7 @@ class AsyncClient:
             [{'url': 'http://host1:8000'}]
         """
         encode_json(info, "info")  # fail here, and not only when the block is entered
-        return membership(self._store, group, info, milliseconds_to_live(ttl) / 1000)
+        return membership(self._core, group, info, milliseconds_to_live(ttl) / 1000)
 
     async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
@@ -1246,7 +1246,7 @@ class AsyncClient:
         if on_failure is not None:
             require_callable(on_failure, "on_failure")
         ttl_s = seconds(ttl, "ttl")
-        return self._runner.decorator(
+        return self._scheduler.decorator(
             as_str(name, "name"), definition, ttl_s, on_failure, run_at_start
         )
 
@@ -1273,12 +1273,12 @@ class AsyncClient:
             >>> client.add_hook(announce)
         """
         require_callable(hook, "hook")
-        self._runner.hooks.add(hook)
+        self._scheduler.hooks.add(hook)
 
     @property
     def jobs(self) -> AsyncJobs:
         """The controls to list, trigger, pause and resume the jobs of all processes."""
-        return AsyncJobs(self._store)
+        return AsyncJobs(self._core)
 
     async def run(self, *, grace: Duration = GRACE_S) -> None:
         """Run this client's jobs until SIGTERM, Ctrl-C or cancellation.
@@ -1309,8 +1309,8 @@ class AsyncClient:
             this process sends the mail
         """
         require_asyncio()
-        lifecycle = GracefulShutdown(self._runner, grace)
-        await lifecycle.run_until_signal()
+        shutdown = GracefulShutdown(self._scheduler, grace)
+        await shutdown.run_until_signal()
 
     @contextlib.asynccontextmanager
     async def lifespan(
@@ -1331,20 +1331,20 @@ class AsyncClient:
             ...     print("serving requests")
             serving requests
         """
-        lifecycle = GracefulShutdown(self._runner, grace)
+        shutdown = GracefulShutdown(self._scheduler, grace)
         try:
             async with self:
-                running = asyncio.create_task(lifecycle.run())
+                running = asyncio.create_task(shutdown.run())
                 try:
                     yield
                 finally:
-                    lifecycle.stop()
+                    shutdown.stop()
                     with contextlib.suppress(Unavailable):  # the block has closed the client
                         await running
         finally:
             # The client belongs to the application's module, and outlives one lifespan: a test may
             # send requests without a lifespan after another test has run one.
-            self._store.closed = False
+            self._core.closed = False
 
 
 def _max_delay_s(max_delay: Duration | None, catch_up: int, ttl: Duration) -> float | None:
@@ -1361,11 +1361,11 @@ def _complete(result: WriteResult) -> WriteResult:
     return result
 
 
-def store_of(client: AsyncClient) -> ClientCore:
+def core_of(client: AsyncClient) -> ClientCore:
     """Return a client's core, for the other parts of Quorate that build on it."""
-    return client._store
+    return client._core
 
 
-def runner_of(client: AsyncClient) -> Scheduler:
+def scheduler_of(client: AsyncClient) -> Scheduler:
     """Return the scheduler of a client's jobs, for the blocking client."""
-    return client._runner
+    return client._scheduler

@@ -40,8 +40,8 @@ class AsyncLease:
         0
     """
 
-    def __init__(self, store: ClientCore, ttl: Duration, id: int | None) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore, ttl: Duration, id: int | None) -> None:
+        self._core = core
         self._ttl_ms = milliseconds_to_live(ttl)
         self._id = 0 if id is None else as_int64(id, "id")
         self._is_revoked = False
@@ -70,7 +70,7 @@ class AsyncLease:
         """
         if self._id:
             raise UsageError(f"lease {self._id} has already been granted; create a new lease")
-        self._id = (await self._store.write(messages.Grant(self._ttl_ms), timeout)).lease
+        self._id = (await self._core.write(messages.Grant(self._ttl_ms), timeout)).lease
         return self._id
 
     async def keep_alive(self, *, timeout: Duration | None = None) -> None:
@@ -82,7 +82,7 @@ class AsyncLease:
         Raises:
             LeaseExpired: If the lease has expired or was revoked.
         """
-        result = await self._store.write(messages.KeepAlive(self._granted_id()), timeout)
+        result = await self._core.write(messages.KeepAlive(self._granted_id()), timeout)
         if not result.succeeded:
             raise error_for(Code.LEASE_EXPIRED)
 
@@ -100,7 +100,7 @@ class AsyncLease:
             OutcomeUnknown: If the request was sent, but no response arrived in time.
             UsageError: If the lease has not been granted.
         """
-        result = await self._store.write(messages.TimeToLive(self._granted_id()), timeout)
+        result = await self._core.write(messages.TimeToLive(self._granted_id()), timeout)
         return result.ttl_ms / 1000 if result.succeeded else None
 
     async def revoke(self, *, timeout: Duration | None = None) -> bool:
@@ -119,7 +119,7 @@ class AsyncLease:
         """
         command = messages.Revoke(self._granted_id())
         self._is_revoked = True
-        return (await self._store.write(command, timeout)).succeeded
+        return (await self._core.write(command, timeout)).succeeded
 
     async def __aenter__(self) -> Self:
         if self._renewal.get() is not None:
@@ -130,7 +130,7 @@ class AsyncLease:
         else:
             await self.grant()
         renewal = Renewal(
-            self._store,
+            self._core,
             self._id,
             self._ttl_ms / 1000,
             sent_at,
@@ -138,7 +138,7 @@ class AsyncLease:
             outlasts_outages=True,
             subject=f"lease {self._id}",
         )
-        self._health = self._store.health.indicator(f"lease {self._id}")
+        self._health = self._core.health.indicator(f"lease {self._id}")
         self._renewal.set(renewal)
         return self
 

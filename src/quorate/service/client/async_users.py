@@ -53,8 +53,8 @@ class AsyncUsers:
     for a folder. Each call uses the client's timeout, and can fail like any other read or write.
     """
 
-    def __init__(self, store: ClientCore) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
 
     async def whoami(self) -> Identity:
         """Return the user as whom this client is authenticated.
@@ -62,7 +62,7 @@ class AsyncUsers:
         Returns:
             The user and its permissions.
         """
-        return msgspec.convert(await self._store.read(messages.WhoAmI()), Identity)
+        return msgspec.convert(await self._core.read(messages.WhoAmI()), Identity)
 
     # Roles.
 
@@ -98,7 +98,7 @@ class AsyncUsers:
             write=(*keys, *_each(write, "write", as_bytes)),
             lock=(*everything, *_each(lock, "lock", as_str)),
         )
-        await self._store.write(messages.SetRole(role))
+        await self._core.write(messages.SetRole(role))
 
     async def set_quota(self, role: str, quota_bytes: int | None) -> None:
         """Set how much memory each user with a role may use. `set_role` does not change this.
@@ -114,7 +114,7 @@ class AsyncUsers:
             InvalidArgument: If the role does not exist or is `admin`, or the quota is negative.
         """
         size = optional_int(quota_bytes, "quota_bytes")
-        await self._store.write(messages.SetQuota(as_str(role, "role"), size))
+        await self._core.write(messages.SetQuota(as_str(role, "role"), size))
 
     async def remove_role(self, name: str) -> bool:
         """Remove a role, and revoke it from its users.
@@ -125,7 +125,7 @@ class AsyncUsers:
         Returns:
             Whether the role existed.
         """
-        return (await self._store.write(messages.RemoveRole(as_str(name, "name")))).succeeded
+        return (await self._core.write(messages.RemoveRole(as_str(name, "name")))).succeeded
 
     async def roles(self) -> builtins.list[Role]:
         """List the roles.
@@ -149,7 +149,7 @@ class AsyncUsers:
                 `Code.LAST_ADMINISTRATOR`, if no administrator would keep a permanent token.
         """
         user = User(as_str(name, "name"), _each(roles, "roles", as_str))
-        await self._store.write(messages.SetUser(user))
+        await self._core.write(messages.SetUser(user))
 
     async def remove(self, name: str) -> bool:
         """Remove a user and its tokens, and close its connections.
@@ -163,7 +163,7 @@ class AsyncUsers:
         Returns:
             Whether the user existed.
         """
-        return (await self._store.write(messages.RemoveUser(as_str(name, "name")))).succeeded
+        return (await self._core.write(messages.RemoveUser(as_str(name, "name")))).succeeded
 
     async def list(self) -> builtins.list[User]:
         """List the users.
@@ -185,7 +185,7 @@ class AsyncUsers:
         found: builtins.list[Usage] = []
         while True:
             query = messages.ListUsage(found[-1].user if found else None)
-            page = msgspec.convert(await self._store.read(query), builtins.list[Usage])
+            page = msgspec.convert(await self._core.read(query), builtins.list[Usage])
             found += page
             if len(page) < messages.LISTED_PAGE_MAX:
                 return found
@@ -203,7 +203,7 @@ class AsyncUsers:
         found: builtins.list[LeaseInfo] = []
         while True:
             query = messages.DescribeLeases(owner, found[-1].id if found else None)
-            page = msgspec.convert(await self._store.read(query), builtins.list[LeaseInfo])
+            page = msgspec.convert(await self._core.read(query), builtins.list[LeaseInfo])
             found += page
             if len(page) < messages.LISTED_PAGE_MAX:
                 return found
@@ -224,7 +224,7 @@ class AsyncUsers:
             InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
         """
         command = messages.ForceRevoke(as_int64(id, "id"), guest=not force)
-        return (await self._store.write(command)).succeeded
+        return (await self._core.write(command)).succeeded
 
     # Tokens.
 
@@ -244,7 +244,7 @@ class AsyncUsers:
         secret = new_token()
         token_hash = hash_token(secret)
         expires = None if ttl is None else time.time() + seconds(ttl, "ttl")
-        await self._store.write(messages.AddToken(token_hash, as_str(user, "user"), expires))
+        await self._core.write(messages.AddToken(token_hash, as_str(user, "user"), expires))
         return NewToken(token_id(token_hash), secret)
 
     async def revoke_token(self, id: str) -> bool:
@@ -256,7 +256,7 @@ class AsyncUsers:
         Returns:
             Whether the token existed.
         """
-        return (await self._store.write(messages.RevokeToken(as_str(id, "id")))).succeeded
+        return (await self._core.write(messages.RevokeToken(as_str(id, "id")))).succeeded
 
     async def tokens(self) -> builtins.list[Token]:
         """List the tokens, including expired ones.
@@ -267,7 +267,7 @@ class AsyncUsers:
         return (await self._directory()).tokens
 
     async def _directory(self) -> Directory:
-        return msgspec.convert(await self._store.read(messages.ListUsers()), Directory)
+        return msgspec.convert(await self._core.read(messages.ListUsers()), Directory)
 
 
 def _each(values: Iterable[Any], name: str, convert: Callable[[Any, str], T]) -> tuple[T, ...]:

@@ -13,7 +13,7 @@ from quorate._util import exit_hooks
 from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
-from quorate.service.client.async_client import AsyncClient, runner_of, store_of
+from quorate.service.client.async_client import AsyncClient, core_of, scheduler_of
 from quorate.service.client.jobs import reloaders
 from quorate.service.client.jobs.shutdown import GracefulShutdown
 from quorate.service.client.jobs.signals import StopSignals
@@ -23,7 +23,7 @@ log = logging.getLogger("quorate")
 
 
 class _BackgroundRun(NamedTuple):
-    lifecycle: GracefulShutdown
+    shutdown: GracefulShutdown
     call: LoopFuture[None]
 
 
@@ -37,16 +37,16 @@ class BackgroundJobs:
 
     def start(self, grace: Duration) -> None:
         """Start the jobs, unless they are already running in this process."""
-        self._start(GracefulShutdown(runner_of(self._client), grace), blocks_main_thread=False)
+        self._start(GracefulShutdown(scheduler_of(self._client), grace), blocks_main_thread=False)
 
-    def _start(self, lifecycle: GracefulShutdown, *, blocks_main_thread: bool) -> _BackgroundRun:
-        self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
+    def _start(self, shutdown: GracefulShutdown, *, blocks_main_thread: bool) -> _BackgroundRun:
+        self._loop.call(core_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if (running := self._running()) is not None:
                 return running
             may_reload = not blocks_main_thread and reloaders.may_become_watcher()
-            work = _run_unless_watcher(lifecycle) if may_reload else lifecycle.run()
-            running = _BackgroundRun(lifecycle, self._loop.submit(work))
+            work = _run_unless_watcher(shutdown) if may_reload else shutdown.run()
+            running = _BackgroundRun(shutdown, self._loop.submit(work))
             self._started.set(running)
         exit_hooks.register(self._stop_at_exit)
         self._loop.call(asyncio.sleep(0))  # from here on, a late decorator gets its error
@@ -58,18 +58,18 @@ class BackgroundJobs:
             raise UsageError("this client's jobs are already running; call either start() or run()")
         # If `run` has a thread of its own, the main thread may still go on to start a reloader.
         is_main = threading.current_thread() is threading.main_thread()
-        lifecycle = GracefulShutdown(runner_of(self._client), grace)
+        shutdown = GracefulShutdown(scheduler_of(self._client), grace)
         loop = self._loop.start()
 
         def interrupt() -> None:
             with contextlib.suppress(RuntimeError):  # the client was closed
-                loop.call_soon_threadsafe(lifecycle.interrupt)
+                loop.call_soon_threadsafe(shutdown.interrupt)
 
         # Handle signals before the first job can start. On a busy machine, a job may hold its lock
         # before this thread runs again, and a SIGTERM would then kill it without a grace period.
         with StopSignals(interrupt):
             try:
-                self._start(lifecycle, blocks_main_thread=is_main).call.result()
+                self._start(shutdown, blocks_main_thread=is_main).call.result()
             finally:  # the program's own signal handler may have raised
                 self.stop()
 
@@ -77,12 +77,12 @@ class BackgroundJobs:
         """Shut the jobs down, and wait for that. An interruption ends the grace period."""
         running = self._running()
         if running is not None and not self._loop.is_current and not sys.is_finalizing():
-            lifecycle, call = running
-            call.call_soon(lifecycle.stop)
+            shutdown, call = running
+            call.call_soon(shutdown.stop)
             try:
                 call.wait()
             except BaseException:
-                call.call_soon(lifecycle.interrupt)
+                call.call_soon(shutdown.interrupt)
                 call.wait()
                 raise
         exit_hooks.unregister(self._stop_at_exit)
@@ -96,14 +96,14 @@ class BackgroundJobs:
         return None if running is None or running.call.has_ended else running
 
 
-async def _run_unless_watcher(lifecycle: GracefulShutdown) -> None:
+async def _run_unless_watcher(shutdown: GracefulShutdown) -> None:
     """Run the jobs, but leave them to the child if this process turns out to run a reloader."""
 
     async def stop_in_watcher() -> None:
         while not reloaders.is_watcher():
             await asyncio.sleep(reloaders.POLL_S)
         log.info("not starting jobs in the autoreloader process; they run in the server")
-        lifecycle.stop()
+        shutdown.stop()
 
     # Wait before the first run, because a thread that has started cannot be stopped by force. The
     # check goes on after that, for a program that takes longer to reach its reloader.
@@ -111,6 +111,6 @@ async def _run_unless_watcher(lifecycle: GracefulShutdown) -> None:
     try:
         await asyncio.wait({detection}, timeout=reloaders.STARTUP_S)
         if not detection.done():
-            await lifecycle.run()
+            await shutdown.run()
     finally:
         detection.cancel()

@@ -20,7 +20,7 @@ from quorate._util.fork import PerProcess, this_process
 from quorate._util.threads import Event, native_mutex, new_thread_loop
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 
 T = TypeVar("T")
 
@@ -188,7 +188,7 @@ class LoopThread:
         with self.mutex:
             if self._closed:
                 self._thread.discard()
-                store_of(self._client).closed = self._closed = False
+                core_of(self._client).closed = self._closed = False
 
     def _live_thread(self) -> _StartedThread | None:
         return None if sys.is_finalizing() else self._thread.get()

@@ -18,7 +18,7 @@ from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, require_callable
-from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
+from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, core_of
 from quorate.service.client.background_jobs import BackgroundJobs
 from quorate.service.client.health.problems import Health
 from quorate.service.client.jobs.shutdown import GRACE_S
@@ -114,7 +114,7 @@ class Client:
         live_clients.add(self)
 
     def __repr__(self) -> str:
-        description = store_of(self._async).describe(closed=self._loop.is_closed)
+        description = core_of(self._async).describe(closed=self._loop.is_closed)
         return f"<{type(self).__name__} {description}>"
 
     def __getstate__(self) -> AsyncClient:
@@ -173,7 +173,7 @@ class Client:
 
         @functools.wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            store = store_of(self._async)
+            store = core_of(self._async)
             return call_atomically(self._loop, store, lambda t: function(t, *args, **kwargs))
 
         return call
@@ -915,7 +915,7 @@ class Client:
         call = self._loop.call
         raw_prefix = as_bytes(prefix, "prefix")
         timeout_s = optional_seconds(timeout)
-        return call(open_mirror(store_of(self._async), raw_prefix, kind, timeout_s, call))
+        return call(open_mirror(core_of(self._async), raw_prefix, kind, timeout_s, call))
 
     def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in a `with` block.
@@ -945,7 +945,7 @@ class Client:
             True
         """
         # Custom body: a blocking lock belongs to a thread, and not to a task.
-        return Lock(self, self._loop, LockSpec(store_of(self._async), name, ttl, wait))
+        return Lock(self, self._loop, LockSpec(core_of(self._async), name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -975,7 +975,7 @@ class Client:
             [True, True]
         """
         # Custom body: as for `lock`.
-        return Lock(self, self._loop, LockSpec(store_of(self._async), name, ttl, wait, permits))
+        return Lock(self, self._loop, LockSpec(core_of(self._async), name, ttl, wait, permits))
 
     def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorate.service.api.messages import Latency, MemberRole, Report
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
 from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
 from quorate.service.location import Where
@@ -26,7 +26,7 @@ class ClusterView:
 
     def __init__(self, where: Where, client: AsyncClient) -> None:
         self._where = where
-        self._timeout_s = store_of(client).timeout
+        self._timeout_s = core_of(client).timeout
         self._names: dict[str, str] = {}
         self._status: dict[str, Any] = {}
         self._status_expires = -math.inf

@@ -14,7 +14,7 @@ from urllib.parse import quote, unquote_to_bytes
 from quorate._util.escaping import LAYOUT, escaped_bytes
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
@@ -41,7 +41,7 @@ async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
 async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     """The jobs with their latest runs. `may_control` only greys out buttons: replicas decide."""
     me = await client.users.whoami()
-    histories = await JobControl(store_of(client), None).histories(RUNS_SHOWN)
+    histories = await JobControl(core_of(client), None).histories(RUNS_SHOWN)
 
     def may_control(job: str) -> bool:
         return me.admin or qualified_name(client.namespace, job).startswith(me.lock)
@@ -60,7 +60,7 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
     """The latest reports of outboxes, and of databases that take part in two-phase commits."""
-    return await read_statuses(store_of(client))
+    return await read_statuses(core_of(client))
 
 
 async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:

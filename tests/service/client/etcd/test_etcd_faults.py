@@ -13,7 +13,7 @@ import pytest
 
 import quorate
 from quorate.service.api.messages import RaiseTokens
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.etcd.member_connection import ResponseStream
 from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.etcd.schema import Method
@@ -23,7 +23,7 @@ from waiting import HANG_S, eventually
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:
-    backend: Any = store_of(client)._transport
+    backend: Any = core_of(client)._transport
     endpoint = backend._keys.channel._connections[-1].endpoint
     return next(member for member in etcd.members if member.endpoint == endpoint)
 
@@ -48,7 +48,7 @@ async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() 
             await anext(changes)
             follower = next(each for each in etcd.members if each is not etcd.leader())
             with mock.patch("quorate.service.targets.etcd.STATUS_TIMEOUT_S", HANG_S):
-                target = store_of(connect(etcd.url_for(members=[follower]))).target
+                target = core_of(connect(etcd.url_for(members=[follower]))).target
                 assert (await target.status()).is_available  # as through a proxy
             async with writer.lock("a", ttl=600) as lock:
                 silent = member_of(watcher, etcd)
@@ -107,7 +107,7 @@ async def test_tokens_rise_and_watches_notice_when_etcd_is_restored_or_rebuilt()
 async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etcd: Etcd) -> None:
     async with connect(etcd.url) as old, connect(etcd.url) as new:
         tokens = [await next_token(old)]
-        await store_of(new).write(RaiseTokens(tokens[0] + 10**12))
+        await core_of(new).write(RaiseTokens(tokens[0] + 10**12))
         tokens += [tokens[0] + 10**12, await next_token(new), await next_token(old)]
         assert tokens == sorted(set(tokens))
 

@@ -15,7 +15,7 @@ from hyperframe.frame import RstStreamFrame
 
 import quorate
 from quorate.service.api import messages
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.etcd import watch_stream
 from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.client.rpc import watch
@@ -225,7 +225,7 @@ async def test_watches_are_created_one_at_a_time(grpc_proxy: GrpcProxy) -> None:
 async def test_a_rejection_is_not_in_doubt(grpc_proxy: GrpcProxy) -> None:
     async with connect(grpc_proxy.url) as client:
         with pytest.raises(quorate.InvalidArgument):
-            await store_of(client).write(messages.Put(b"missing", b"", keep_lease=True))
+            await core_of(client).write(messages.Put(b"missing", b"", keep_lease=True))
 
 
 @run
@@ -253,8 +253,8 @@ async def test_a_watch_through_the_proxy_has_exactly_its_range(
     async with connect(grpc_proxy.url) as client:
         highest = b"k" + b"\xff" * (messages.KEY_BYTES_MAX - 1)
         with (
-            store_of(client).watching(b"k", b"k\0") as one,
-            store_of(client).watching(b"k", b"l") as many,
+            core_of(client).watching(b"k", b"k\0") as one,
+            core_of(client).watching(b"k", b"l") as many,
         ):
             await asyncio.gather(one.next(), many.next())
             for key in (b"l", b"k\0", highest, b"k"):

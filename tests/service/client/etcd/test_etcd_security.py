@@ -13,7 +13,7 @@ import pytest
 import quorate
 from quorate.service.addresses import redact
 from quorate.service.admin.certificates import Authority
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.etcd_url import EtcdUrl
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, run
@@ -33,8 +33,8 @@ def test_a_url_has_default_ports_and_hides_its_password(tmp_path: Path) -> None:
     assert url.endpoints == ("host1:2379", "[::1]:2379", "host3:1")
     assert (url.user, url.password) == ("me", "s3cr@t/%")
     (tmp_path / "url").write_text(text + "\n")
-    service = store_of(pickle.loads(pickle.dumps(quorate.AsyncClient(text))))
-    assert service.target.url == store_of(quorate.AsyncClient(tmp_path / "url")).target.url == url
+    service = core_of(pickle.loads(pickle.dumps(quorate.AsyncClient(text))))
+    assert service.target.url == core_of(quorate.AsyncClient(tmp_path / "url")).target.url == url
     assert "s3cr" not in f"{url} {url!r} {service.name} {redact(text)}"
 
 
@@ -116,7 +116,7 @@ async def test_keys_and_watches_need_no_right_below_quorate(secured: Etcd) -> No
 async def test_a_token_that_etcd_has_forgotten_is_replaced(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:secret")) as client:
         await client.put("plain/t", "1")
-        backend: Any = store_of(client)._transport
+        backend: Any = core_of(client)._transport
         login = backend._keys.channel._login
         for call in (lambda: client.put("plain/t", "2"), lambda: anext(client.watch("plain/t"))):
             old = login.token

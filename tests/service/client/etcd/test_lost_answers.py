@@ -10,7 +10,7 @@ import pytest
 
 import quorate
 from quorate.service.api.errors import outcome_of
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.jobs.repository import JobRepository, decode_state
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import JobKind, RunOutcome
@@ -71,12 +71,12 @@ async def test_a_contender_joins_a_queue_once_and_keeps_its_place(etcd: Etcd) ->
 async def test_a_contender_that_gives_up_leaves_no_key_behind(etcd: Etcd) -> None:
     async with quorate.AsyncClient(etcd.url, timeout=60) as client:
         await client.get("connected")
-        store_of(client).timeout = 1
+        core_of(client).timeout = 1
         with losing_answers(puts(b"locks/"), 10**6) as lost:
             while not lost:
                 with pytest.raises(quorate.Unavailable):
                     await client.lock("a", ttl=3600).acquire()
-        store_of(client).timeout = 60
+        core_of(client).timeout = 60
 
         async def is_free() -> bool:
             return not await client.locks()
@@ -119,7 +119,7 @@ async def test_jobs_run_once_although_no_write_of_their_state_is_answered(etcd: 
 
 
 async def new_job(client: quorate.AsyncClient) -> JobRepository:
-    keys = JobRepository(store_of(client), "job")
+    keys = JobRepository(core_of(client), "job")
     await keys.create(JobState("job", Definition(JobKind.SINGLETON), 1, 0.0, 0.0))
     return keys
 
@@ -142,7 +142,7 @@ async def test_a_change_to_a_job_is_recognized_after_its_answer_was_lost(etcd: E
 async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
-        store = store_of(client)
+        store = core_of(client)
         commit = store.commit
         delayed: list[Any] = []
 
@@ -164,7 +164,7 @@ async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd)
 async def test_a_change_that_is_no_longer_needed_ends_without_any_answer(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
-        store = store_of(client)
+        store = core_of(client)
         commit = store.commit
         commits: list[Any] = []
 

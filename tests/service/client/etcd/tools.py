@@ -10,7 +10,7 @@ from typing import Any, ParamSpec
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.etcd.member_connection import GrpcConnection, ResponseStream
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
@@ -84,4 +84,4 @@ def editing_responses(method: Method, edit: Callable[[Any], None]) -> Iterator[N
 
 def transport_of(client: AsyncClient) -> Any:
     """The `EtcdTransport` of a client that has made a call."""
-    return store_of(client)._transport
+    return core_of(client)._transport

@@ -57,10 +57,10 @@ class Office:
                 if self._work is not None:
                     await self._work(run)
 
-            running = asyncio.create_task(client._runner.run())
+            running = asyncio.create_task(client._scheduler.run())
             while host not in self._stops:
                 await asyncio.sleep(0.25)
-            await client._runner.stop(self._stops[host])
+            await client._scheduler.stop(self._stops[host])
             await running
 
 

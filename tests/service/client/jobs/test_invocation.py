@@ -87,7 +87,7 @@ def test_a_function_that_was_told_to_stop_is_not_done(folder: Path, asks: bool) 
     async def body() -> JobStatus:
         async with triggered(client, name):
             await asyncio.to_thread(entered.wait, 60)
-            await client._runner.stop(0)
+            await client._scheduler.stop(0)
             assert (await status_when(client, name, lambda status: not status.workers)).holder
             may_end.set()
             return await status_when(client, name, lambda status: not status.holder)

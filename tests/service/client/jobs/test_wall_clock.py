@@ -8,14 +8,14 @@ from unittest import mock
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import wall_clock
 from quorate.service.client.jobs.wall_clock import WallClock
 
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
-    clock = WallClock(store_of(AsyncClient(["host1", "host2", "host3"])))
+    clock = WallClock(core_of(AsyncClient(["host1", "host2", "host3"])))
     report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
     for answer in (report, Unavailable("it is busy")):
         status = mock.AsyncMock(side_effect=[answer] * 3)

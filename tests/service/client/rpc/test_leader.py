@@ -12,7 +12,7 @@ import pytest
 from quorate import IncompatibleVersion
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import VERSION, Hello, encode
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import connect
@@ -192,4 +192,4 @@ async def test_a_timeout_names_the_addresses_until_one_of_them_responds(world: W
             await client.get("a")
         start_replicas(world)
         await client.get("a")
-        assert store_of(client).timeout_message == TIMED_OUT
+        assert core_of(client).timeout_message == TIMED_OUT

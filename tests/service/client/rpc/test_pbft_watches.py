@@ -12,7 +12,7 @@ from quorate.protocols.pbft import group_of
 from quorate.service.api import messages
 from quorate.service.api.items import Change
 from quorate.service.api.pbft.watch_messages import PUSH_BYTES, Push, Subscribe
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.pbft import quorum_connection, watches
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.testing import World
@@ -28,7 +28,7 @@ def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
 
 
 def link_of(client: AsyncClient) -> quorum_connection.QuorumConnection:
-    current = store_of(client)._transport.connections.link
+    current = core_of(client)._transport.connections.link
     assert isinstance(current, quorum_connection.QuorumConnection)
     return current
 
@@ -94,7 +94,7 @@ def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None
 
 async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
     """Only the liar and one correct replica are quick to reach the client."""
-    store = store_of(client)
+    store = core_of(client)
     watch = store.begin_watch(WatchSpec(b"k", b"l"))
     await watch.next()
     for name in ("n3", "n4"):

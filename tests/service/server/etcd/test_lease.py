@@ -43,7 +43,7 @@ async def test_a_lease_lasts_while_it_is_renewed(etcd: Etcd) -> None:
 @simulated()
 async def test_a_chosen_id_neither_revives_a_native_lease_nor_is_given_out(etcd: Etcd) -> None:
     async with etcd.native() as client:
-        write = client._store.write
+        write = client._core.write
         ended = (await write(messages.Grant(9_000))).lease
         await write(messages.Revoke(ended))
         await etcd.grant(ID=ended)

@@ -84,7 +84,7 @@ async def test_only_the_holder_has_a_token_and_it_follows_the_store_id(etcd: Etc
     call.cancel()
     before = await read_token(etcd.call, held)
     async with etcd.native() as client:
-        await client._store.write(messages.RaiseTokens(before.token + 10**12))
+        await client._core.write(messages.RaiseTokens(before.token + 10**12))
     after = await read_token(etcd.call, held)
     assert after.token > before.token + 10**12
     assert after.lineage == before.lineage

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
 from quorate import AsyncClient
-from quorate.service.client.async_client import store_of
+from quorate.service.client.async_client import core_of
 from quorate.service.sql.status import read_statuses
 from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox
 from quorate.testing import World, run_seed, start_service
@@ -48,7 +48,7 @@ class Shop:
 
     async def statuses(self) -> Any:
         async with AsyncClient(self.endpoints) as client:
-            return await read_statuses(store_of(client))
+            return await read_statuses(core_of(client))
 
 
 @contextlib.contextmanager

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import RequestFailed
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
 from quorate.service.client.jobs.status import JobStatus, RunOutcome, job_argument
 from quorate.service.conditions import STATUS_CONDITIONS
@@ -22,7 +22,7 @@ async def examine_jobs(where: Where, namespace: str | None = None) -> list[Findi
     try:
         async with AsyncClient(where, namespace=namespace) as client:
             jobs = await client.jobs.list()
-            statuses = await read_statuses(store_of(client))
+            statuses = await read_statuses(core_of(client))
             return [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
     except RequestFailed as error:
         problem = f"the jobs could not be checked: {error}"

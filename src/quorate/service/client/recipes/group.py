@@ -24,37 +24,37 @@ def group_prefix(group: str) -> bytes:
 
 
 def membership(
-    store: ClientCore, group: str, info: Any, ttl_s: float
+    core: ClientCore, group: str, info: Any, ttl_s: float
 ) -> contextlib.AbstractAsyncContextManager[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
-    return presence(store, group_prefix(group), info, ttl_s, f"group {group!r}")
+    return presence(core, group_prefix(group), info, ttl_s, f"group {group!r}")
 
 
 @contextlib.asynccontextmanager
 async def presence(
-    store: ClientCore, prefix: bytes, info: Any, ttl_s: float, subject: str
+    core: ClientCore, prefix: bytes, info: Any, ttl_s: float, subject: str
 ) -> AsyncIterator[None]:
     """Maintain a leased key under `prefix`, and create a new one whenever its lease expires.
 
     Failures to do so are reported as health problems of `subject`.
     """
     value = msgspec.json.encode(info)
-    lease = await _join(store, prefix, value, ttl_s, subject)
-    health = store.health.indicator(subject)
+    lease = await _join(core, prefix, value, ttl_s, subject)
+    health = core.health.indicator(subject)
 
     async def keep_rejoining() -> None:
         nonlocal lease
         while True:
             await lease.expired.wait()
-            if not (store.is_connected or store.closed or health.reason):
-                health.report_error(Unavailable(store.timeout_message), UNLISTED)
+            if not (core.is_connected or core.closed or health.reason):
+                health.report_error(Unavailable(core.timeout_message), UNLISTED)
             # The client treats a lease as expired before the store does. Revoke the old lease
             # first, or this process would be listed twice until the store expires it.
             await lease.end()
             try:
-                lease = await _join(store, prefix, value, ttl_s, subject)
+                lease = await _join(core, prefix, value, ttl_s, subject)
             except ServiceError as error:
-                if not store.closed:
+                if not core.closed:
                     health.report_error(error, UNLISTED)
                 if isinstance(error, ACCESS_ERRORS):
                     return
@@ -75,9 +75,9 @@ async def presence(
 
 
 async def _join(
-    store: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
+    core: ClientCore, prefix: bytes, value: bytes, ttl_s: float, subject: str
 ) -> LeasedKey:
-    lease = LeasedKey(store, ttl_s, subject)
+    lease = LeasedKey(core, ttl_s, subject)
     try:
         await lease.begin(prefix, value)
     except BaseException:

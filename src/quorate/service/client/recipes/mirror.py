@@ -113,7 +113,7 @@ def restart_mirrors(*, eagerly: bool) -> None:
 
 
 async def open_mirror(
-    store: ClientCore,
+    core: ClientCore,
     prefix: bytes,
     kind: type[T],
     timeout: float | None,
@@ -124,8 +124,8 @@ async def open_mirror(
     A blocking client passes the function that runs a coroutine on its event loop. With that, the
     mirror resumes in a forked child.
     """
-    follower = _Follower(store, Decoder(prefix, kind), keep_alive=run_blocking)
-    async with store.unavailable_after(timeout):
+    follower = _Follower(core, Decoder(prefix, kind), keep_alive=run_blocking)
+    async with core.unavailable_after(timeout):
         await follower.start()
     return Mirror(follower, run_blocking)
 
@@ -213,14 +213,14 @@ class _Follower(Generic[T]):
 
     value: T
 
-    def __init__(self, store: ClientCore, decoder: Decoder[T], keep_alive: object) -> None:
+    def __init__(self, core: ClientCore, decoder: Decoder[T], keep_alive: object) -> None:
         self.confirmed_at = clock.now()
-        self._store = store
+        self._core = core
         self._decoder = decoder
         self._keep_alive = keep_alive  # a blocking client ends when it is garbage-collected
         subject = f"mirror {decoder.prefix.decode(errors='replace')!r}"
-        self._connection = store.health.indicator(subject)
-        self._decoding = store.health.indicator(subject)
+        self._connection = core.health.indicator(subject)
+        self._decoding = core.health.indicator(subject)
         self._is_decodable = True
         self._tasks: list[asyncio.Task[None]] = []
 
@@ -235,7 +235,7 @@ class _Follower(Generic[T]):
             await self.confirm()
             self.value = self._build_first()
         except BaseException:
-            self._store.end_watch(self._watch)
+            self._core.end_watch(self._watch)
             self._close_indicators()
             raise
         self._start_tasks()
@@ -251,7 +251,7 @@ class _Follower(Generic[T]):
 
     def _remedy(self) -> str:
         # Without the namespace, the command would succeed, but would write another key.
-        option = f" --namespace {self._store.namespace}" if self._store.namespace else ""
+        option = f" --namespace {self._core.namespace}" if self._core.namespace else ""
         return f"write a valid value with `quorate put KEY VALUE{option}`"
 
     async def restart(self) -> None:
@@ -288,7 +288,7 @@ class _Follower(Generic[T]):
     def _begin_watch(self) -> None:
         prefix = self._decoder.prefix
         self._loop = asyncio.get_running_loop()
-        self._watch = self._store.begin_watch(WatchSpec(prefix, prefix_end(prefix)))
+        self._watch = self._core.begin_watch(WatchSpec(prefix, prefix_end(prefix)))
 
     def _start_tasks(self) -> None:
         following = self._loop.create_task(self._follow())
@@ -299,7 +299,7 @@ class _Follower(Generic[T]):
 
     def _stop(self) -> None:
         if self._tasks:
-            self._store.end_watch(self._watch)
+            self._core.end_watch(self._watch)
         while self._tasks:
             self._tasks.pop().cancel()
         self._close_indicators()
@@ -316,7 +316,7 @@ class _Follower(Generic[T]):
         except ACCESS_ERRORS as error:
             self._connection.report_error(error, "no longer updated")
         except ServiceError as error:
-            if self._store.closed:
+            if self._core.closed:
                 self._close_indicators()
             else:
                 self._connection.report_error(error, "no longer updated")
@@ -325,13 +325,13 @@ class _Follower(Generic[T]):
         while True:
             await asyncio.sleep(CONFIRM_S)
             if not self._is_decodable:
-                self._store.health.review()  # logs a reminder when one is due
+                self._core.health.review()  # logs a reminder when one is due
             effect = "may be out of date"
-            alarm = self._connection.start_alarm(effect, lambda: self._store.timeout_message)
+            alarm = self._connection.start_alarm(effect, lambda: self._core.timeout_message)
             try:
                 await self.confirm()
             except RequestFailed as error:
-                if not self._store.closed:
+                if not self._core.closed:
                     self._connection.report_error(error, effect)
             else:
                 self._connection.recover()
@@ -343,7 +343,7 @@ class _Follower(Generic[T]):
         # The age counts from when the request is sent. A response that was delayed by 30 s proves
         # only that the value was current 30 s ago, and `age` must never understate staleness.
         sent_at = clock.now()
-        await self._store.catch_up(self._watch)
+        await self._core.catch_up(self._watch)
         if self._watch.changes:
             await self._catch_up()
         # An operator mistypes one setting, and later turns payments off. The watch is current, but

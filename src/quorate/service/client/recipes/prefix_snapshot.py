@@ -8,23 +8,23 @@ from quorate.service.api.values import prefix_end
 from quorate.service.client.core import ClientCore
 
 
-async def snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> Change:
+async def snapshot(core: ClientCore, prefix: bytes, timeout: float | None) -> Change:
     """All keys with a prefix, at one revision."""
-    with store.watching(prefix, prefix_end(prefix)) as watch:
-        async with store.unavailable_after(timeout):
+    with core.watching(prefix, prefix_end(prefix)) as watch:
+        async with core.unavailable_after(timeout):
             return await watch.next()
 
 
-async def visible_snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> Change:
+async def visible_snapshot(core: ClientCore, prefix: bytes, timeout: float | None) -> Change:
     """The keys with a prefix that the client's user has permission to read.
 
     If the user may read only parts of the prefix, the parts can be from different revisions.
     """
     try:
-        return await snapshot(store, prefix, timeout)
+        return await snapshot(core, prefix, timeout)
     except PermissionDenied:
-        prefixes = await store.readable_below(prefix, timeout)
-    parts = [await snapshot(store, each, timeout) for each in prefixes]
+        prefixes = await core.readable_below(prefix, timeout)
+    parts = [await snapshot(core, each, timeout) for each in prefixes]
     events = {event.key: event for part in parts for event in part.events}
     revision = max((part.revision for part in parts), default=0)
-    return Change(revision, tuple(events[key] for key in sorted(events)), True, store.store_id)
+    return Change(revision, tuple(events[key] for key in sorted(events)), True, core.store_id)

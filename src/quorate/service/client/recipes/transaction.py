@@ -117,8 +117,8 @@ class AsyncTransaction:
 class _Attempt:
     """The read set and the write set of one try at a transaction."""
 
-    def __init__(self, store: ClientCore, send: Sender) -> None:
-        self.store = store
+    def __init__(self, core: ClientCore, send: Sender) -> None:
+        self.core = core
         self.has_ended = False
         self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
         self.writes: dict[bytes, bytes | None] = {}  # None deletes
@@ -127,13 +127,13 @@ class _Attempt:
         self._store_id = 0
         self._send = send
 
-    def is_open_on(self, store: ClientCore) -> bool:
-        return self.store is store and not self.has_ended
+    def is_open_on(self, core: ClientCore) -> bool:
+        return self.core is core and not self.has_ended
 
     async def read(self, key: bytes) -> bytes | None:
         if key not in self.writes and key not in self._values:
-            item = await self._send(self.store.get(key))
-            self._store_id = self._store_id or self.store.store_id
+            item = await self._send(self.core.get(key))
+            self._store_id = self._store_id or self.core.store_id
             if key not in self._values:  # another task may have read it concurrently
                 self._values[key] = None if item is None else item.value
                 self.revisions[key] = 0 if item is None else item.mod_revision
@@ -164,7 +164,7 @@ class _Attempt:
         self.has_ended = True
         modified = {key for key, revision in self.revisions.items() if revision} - self.deleted
         try:
-            commit = self.store.commit(self.revisions, writes, self._store_id, modified)
+            commit = self.core.commit(self.revisions, writes, self._store_id, modified)
             return bool(await self._send(commit))
         except OutcomeUnknown as error:
             if writes:
@@ -173,18 +173,18 @@ class _Attempt:
 
 
 async def run_atomically(
-    store: ClientCore,
+    core: ClientCore,
     function: Callable[[AsyncTransaction], Awaitable[T]],
     send: Sender = lambda request: request,
 ) -> T:
     """Call a function until no key that it reads changes while it runs. Returns its result."""
     for outer, turn in _enclosing.get():
-        if outer.is_open_on(store):
+        if outer.is_open_on(core):
             async with turn:
                 if not outer.has_ended:  # it may have ended during the wait
                     return await outer.call(function)
     while True:
-        attempt = _Attempt(store, send)
+        attempt = _Attempt(core, send)
         try:
             result = await attempt.call(function)
         except ServiceError:
@@ -199,7 +199,7 @@ async def run_atomically(
             attempt.has_ended = True  # also for tasks that the function has left running
 
 
-def writable_key(store: ClientCore, key: str | bytes) -> bytes:
+def writable_key(core: ClientCore, key: str | bytes) -> bytes:
     """The key of a write outside of transactions, as bytes.
 
     Raises UsageError within an atomic function that has read the key: the write would make the
@@ -207,7 +207,7 @@ def writable_key(store: ClientCore, key: str | bytes) -> bytes:
     """
     raw = as_bytes(key)
     for attempt, _ in _enclosing.get():
-        if attempt.is_open_on(store) and raw in attempt.revisions:
+        if attempt.is_open_on(core) and raw in attempt.revisions:
             advice = "must be modified through that transaction, as in t.put(…)"
             raise UsageError(
                 f"key {key!r:.99} was read by an enclosing atomic function, and {advice}"
@@ -223,8 +223,8 @@ class Updater:
     about n²/2 writes to the log.
     """
 
-    def __init__(self, store: ClientCore) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
         self._queues = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
 
     async def update(
@@ -236,15 +236,15 @@ class Updater:
         send: Sender = lambda request: request,
     ) -> T:
         """Replace a value by what `function` returns for it, and return the new value."""
-        store = self._store
-        raw_key = writable_key(store, key)
+        core = self._core
+        raw_key = writable_key(core, key)
         require_callable(function, "function")
 
         async def attempt() -> tuple[T, bool]:
-            item = await send(store.get(raw_key, timeout))
+            item = await send(core.get(raw_key, timeout))
             old = None if item is None else item.value
             value, new = apply_update(old, function, default)
-            result = await send(store.compare_and_set(writable_key(store, key), old, new, timeout))
+            result = await send(core.compare_and_set(writable_key(core, key), old, new, timeout))
             return value, result.succeeded
 
         value, succeeded = await attempt()
@@ -272,7 +272,7 @@ class Updater:
         """
         lock = self._queues.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(self._store.timeout_s(timeout)):
+            async with asyncio.timeout(self._core.timeout_s(timeout)):
                 await place.enter_async_context(lock)
 
 

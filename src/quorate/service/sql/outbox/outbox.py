@@ -293,7 +293,7 @@ class Outbox:
             UsageError: If the client's jobs are already running, or the URL's driver is missing.
         """
         # Imported here, so that programs that only send start faster.
-        from quorate.service.client.async_client import runner_of, store_of
+        from quorate.service.client.async_client import core_of, scheduler_of
         from quorate.service.client.jobs.name_clash import module_of
         from quorate.service.client.jobs.signature import accepts
         from quorate.service.client.sync_client import async_client_of
@@ -329,7 +329,7 @@ class Outbox:
             )
 
             async def relay(run: SingletonRun) -> None:
-                await Relay(spec, run, runner_of(owner).hooks).serve(store_of(owner))
+                await Relay(spec, run, scheduler_of(owner).hooks).serve(core_of(owner))
 
             relay.__module__ = module_of(function)  # so that two programs' relays can be told apart
             owner.singleton(self.name, ttl=ttl)(relay)

@@ -14,7 +14,7 @@ from quorate._util.fork import PerProcess
 from quorate.errors import InvalidType, InvalidValue, UsageError
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.sync_client import Client, async_client_of, loop_of
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.sources import Source
@@ -114,7 +114,7 @@ class Coordinator:
         key_retention: Duration = timedelta(days=7),
         recover: bool = True,
     ) -> None:
-        store = store_of(async_client_of(client))
+        store = core_of(async_client_of(client))
         if not store.target.has_sessions:
             raise Unsupported(
                 f"two-phase commit is not supported on {store.name}, which cannot deduplicate "
@@ -375,7 +375,7 @@ class Coordinator:
             repeat(f"maintenance of {database.name}", maintenance_s, maintenance)
         collector = GarbageCollector(services.decisions, services.databases, self._retention_s)
         repeat("garbage collection", self._retention_s / 4, collector.collect)
-        publisher = StatusPublisher(store_of(async_client_of(self._client)))
+        publisher = StatusPublisher(core_of(async_client_of(self._client)))
         publish = functools.partial(self._publish, publisher, services.recovery)
         repeat("status publishing", self._recovery_delay_s, publish)
 
@@ -404,7 +404,7 @@ def reset_coordinators() -> None:
 
 def _blocking_twin(client: AsyncClient) -> Client:
     """Return a separate client, so that recovery continues while the event loop is busy."""
-    store = store_of(client)
+    store = core_of(client)
     return Client(store.location(), namespace=store.namespace, timeout=store.timeout)
 
 
