@@ -13,6 +13,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -157,6 +158,21 @@ def test_a_client_is_usable_after_its_lifespan(
         return revision
 
     assert asyncio.run(put_after_lifespan()) == 1
+
+
+@pytest.fixture
+def _quorate_processes() -> mock.Mock:
+    """Replaces the processes behind `quorate_cluster`."""
+    return mock.Mock(endpoints=["127.0.0.1:1"])
+
+
+def test_a_cluster_replaces_a_temporary_store_that_no_fixture_created(
+    request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setenv("QUORATE_TEST_STORE", str(tmp_path))  # as `isolate_unittests` does
+    cluster = request.getfixturevalue("quorate_cluster")
+    with quorate.Client(cluster.endpoints) as client:
+        assert cluster.endpoints[0] in repr(client)
 
 
 APP = """

@@ -6,6 +6,7 @@ pytest imports this module at each start, so all else is imported only when a te
 from __future__ import annotations
 
 import contextlib
+import os
 from collections.abc import Generator, Iterator
 from typing import TYPE_CHECKING
 
@@ -60,14 +61,18 @@ def quorate_cluster(
     """A cluster of three processes on this machine, without any data; see `FaultyCluster`.
 
     Tests share the processes. Any that an earlier test has killed are restarted. With
-    pytest-xdist, each worker has its own cluster. If the test also uses `quorate_store`, every
-    client connects to this cluster instead of the temporary store.
+    pytest-xdist, each worker has its own cluster. If clients are redirected to a temporary store,
+    as with `quorate_store`, every client connects to this cluster instead.
     """
+    from quorate.service.client.core import TEST_STORE_VARIABLE
     from quorate.testing.isolation import redirect_clients
 
     with contextlib.ExitStack() as stack:
         if "quorate_store" in request.fixturenames:
             request.getfixturevalue("quorate_store")
+        # `isolate_unittests` and the Django app redirect clients too. A client that was given the
+        # cluster's endpoints would use their store, and the test would pass whatever it partitions.
+        if TEST_STORE_VARIABLE in os.environ:
             stack.enter_context(redirect_clients(",".join(_quorate_processes.endpoints)))
         _quorate_processes.start()
         _quorate_processes.clear()
