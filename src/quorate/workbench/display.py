@@ -25,8 +25,6 @@ ProtocolName = Annotated[
     str, typer.Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")
 ]
 
-ProtocolOrFile = Annotated[str, typer.Argument(metavar="PROTOCOL", help=PROTOCOL_HELP)]
-
 Settings = Annotated[
     list[str], typer.Option("--set", metavar="NAME=VALUE", help="Change a setting; repeatable.")
 ]

@@ -161,7 +161,36 @@ def test_a_search_of_infinitely_many_states_is_cut_short(tmp_path: Path) -> None
     endless = Exhaustive(name="all", summary="", states_max=1_234)  # ballots keep growing
     grade = endless.grade(write_solution(tmp_path, "paxos"))
     assert grade.mark is Mark.CUT_SHORT
-    assert "1,234" in grade.detail
+    assert "1234" in grade.detail
+
+
+@pytest.mark.parametrize(
+    ("fields", "mark", "named"),
+    [
+        ("network=Network.MULTISET", Mark.CUT_SHORT, "copies"),
+        ("within=lambda view: not view.actors['n1'].ticks", Mark.PASSED, "within"),
+    ],
+)
+def test_a_grade_names_what_limited_its_search(
+    fields: str, mark: Mark, named: str, tmp_path: Path
+) -> None:
+    file = tmp_path / SOLUTION
+    file.write_text(
+        "from quorate.workbench import Actor, Message, Network, World\n"
+        "class Ping(Message, frozen=True): pass\n"
+        "class Pinger(Actor):\n"
+        "    ticks: int = 0\n"
+        "    def on_start(self, ctx, recovered): ctx.set_timer('ping', 1000)\n"
+        "    def on_timer(self, ctx, timer):\n"
+        "        self.ticks = 1\n"
+        "        ctx.send('n2', Ping())\n"
+        "        ctx.set_timer('ping', 1000)\n"
+        "def world():\n"
+        f"    return World(processes=(Pinger('n1'), Actor('n2')), properties=(), {fields})\n"
+    )
+    grade = Exhaustive(name="all", summary="").grade(str(file))
+    assert grade.mark is mark
+    assert named in grade.detail
 
 
 def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import paxos, swapped, two_phase_commit
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Example
-from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY, WORDS_ALONE
+from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY
 
 
 @pytest.mark.nightly(
@@ -105,6 +105,16 @@ def test_names_are_unique_and_all_named_protocols_exist() -> None:
     known = [claim.name for claim in claims()]
     assert len({*known, *names()}) == len(known) + len(names())
     assert {name for claim in claims() for name in claim.protocols} <= set(names())
+
+
+WORDS_ALONE = {
+    "The Players",  # terms, which the glossary explains
+    "General Asynchronous Consensus: Paxos",
+    "Paxos? Simple? Really?",
+    "Paxos Really Made Simple",
+    "Byzantine Consensus",
+}
+"""Headings without a statement that a run could show, or that only repeat others."""
 
 
 def test_every_heading_has_a_claim_or_an_explanation() -> None:

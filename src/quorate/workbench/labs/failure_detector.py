@@ -11,7 +11,6 @@ from quorate.kernel import (
     NodeId,
     Output,
     Process,
-    Property,
     Threshold,
     View,
     World,
@@ -20,9 +19,8 @@ from quorate.kernel import (
     runner_of,
 )
 from quorate.properties import detection
-from quorate.workbench.explanation.statement import documentation_of
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped
+from quorate.workbench.labs.harness import Stopped, with_view
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, MessageCost, Simulated
@@ -147,14 +145,9 @@ class Application(detection.Detector):
         return self.quiet_ticks
 
 
-def _as_reported(prop: Property) -> Property:
-    """Let a property see only the applications, and so only what the detectors have reported."""
-
-    def holds(view: View) -> bool:
-        return prop.holds(View({each.me: each for each in view.roles(Application)}, view.emitted))
-
-    holds.__doc__ = documentation_of(prop)  # the sentence that explains a violation
-    return msgspec.structs.replace(prop, holds=holds)
+def _as_reported(view: View) -> View:
+    """Keep only the applications, and so only what the detectors have reported."""
+    return View({each.me: each for each in view.roles(Application)}, view.emitted)
 
 
 def world(roles: Roles, down: str = "") -> World:
@@ -168,7 +161,10 @@ def world(roles: Roles, down: str = "") -> World:
         nodes.append(Stopped(me) if name == down else Process(name, (application, detector)))
     return World(
         processes=tuple(nodes),
-        properties=tuple(map(_as_reported, (detection.completeness, detection.eventual_accuracy))),
+        properties=(
+            with_view(detection.completeness, _as_reported),
+            with_view(detection.eventual_accuracy, _as_reported),
+        ),
         crashes=1,
     )
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 import msgspec
@@ -54,9 +54,18 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
     given = tuple(inputs)
     kinds = tuple({type(output) for _, output in given})
 
-    def holds(view: View) -> bool:
+    def replace_inputs(view: View) -> View:
         others = (each for each in view.emitted if not isinstance(each[1], kinds))
-        return prop.holds(View(view.actors, (*given, *others)))
+        return View(view.actors, (*given, *others))
+
+    return with_view(prop, replace_inputs)
+
+
+def with_view(prop: Property, change: Callable[[View], View]) -> Property:
+    """Return a property that judges `change(view)` in place of each view."""
+
+    def holds(view: View) -> bool:
+        return prop.holds(change(view))
 
     holds.__doc__ = documentation_of(prop)  # the sentence that explains a violation
     return msgspec.structs.replace(prop, holds=holds)

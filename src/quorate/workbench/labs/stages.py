@@ -163,7 +163,7 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
 
     def grade(self, file: str) -> Grade:
         # Imported here because the checker needs numpy, which listing and starting labs do not.
-        from quorate.workbench.modelcheck import check
+        from quorate.workbench.modelcheck import Status, check
 
         # A solution that does nothing satisfies every invariant, and must not get credit for that.
         progress = Simulated(name=self.name, summary="", faults=no_faults, runs=1).grade(file)
@@ -186,10 +186,13 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
                     return violation(verdict.name, verdict.trace)
             states += result.distinct
             bounds |= dict.fromkeys(result.bounds)
-            if result.violation is not None:  # a Sometimes property, which has no counterexample
-                gaps.append(f"never got to {result.violation.name!r} within the bounds")
-            elif result.exit_code:
-                gaps.append(f"reached the limit of {self.states_max:,} states")
+            if result.cut:
+                bounds["up to the bound `within`"] = None
+            if result.stop_reason:
+                gaps.append(f"ended at {result.stop_reason}")
+            elif result.exit_code:  # a Sometimes property, which has no counterexample
+                name = next(v.name for v in result.verdicts if v.verdict is not Status.HOLDS)
+                gaps.append(f"never got to {name!r} within the bounds")
         if gaps:
             return Grade(
                 Mark.CUT_SHORT,

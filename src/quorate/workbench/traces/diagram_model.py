@@ -38,7 +38,7 @@ from quorate.kernel import (
 )
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.explanation import Explanation
-from quorate.workbench.traces.notation import Notation, Show
+from quorate.workbench.traces.notation import Notation, Show, Slots
 from quorate.workbench.traces.step_descriptions import (
     Link,
     arrival_of,
@@ -168,9 +168,14 @@ class SpaceTime(msgspec.Struct, frozen=True):
 
     def labels(self, message: Sent) -> tuple[str, str]:
         """Return the labels for an arrow: with the names of the fields, and a shorter one."""
-        return self.show(message.msg).removesuffix("()"), self.compact(message.msg).removesuffix(
-            "()"
-        )
+        named, compact = self.show(message.msg), self.compact(message.msg)
+        return named.removesuffix("()"), compact.removesuffix("()")
+
+    def logs_after(self, step: Step) -> list[Slots]:
+        """Return the logs of a step's node after that step; none without a notation."""
+        if self.notation is None:
+            return []
+        return [row for role in roles_of(step.after) for row in self.notation.logs(role)]
 
     @property
     def timed(self) -> bool:

@@ -16,7 +16,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Emit, Send, Start, core, roles_of, unwrapped
+from quorate.kernel import Emit, Send, Start, core, unwrapped
 from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.handler_source import handler_source
 from quorate.workbench.traces.step_descriptions import describe_effect
@@ -101,13 +101,7 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
             [each.name, each.file, each.first_line, texts["\n".join(each.lines)], each.ran]
             for each in handler_source(step.before, step.event)
         ]
-        notation = diagram.notation
-        logs = (
-            [row for role in roles_of(step.after) for row in notation.logs(role)]
-            if notation
-            else []
-        )
-        details[index] = {"source": source, "logs": logs}
+        details[index] = {"source": source, "logs": diagram.logs_after(step)}
     return details
 
 

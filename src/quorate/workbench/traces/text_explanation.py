@@ -5,7 +5,6 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterable, Iterator
 
-from quorate.kernel import roles_of
 from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.explanation import Fact
 from quorate.workbench.traces.handler_source import Listing, handler_source
@@ -58,9 +57,7 @@ def step_text(diagram: SpaceTime, index: int, width: int) -> str:
     lines = _wrap(f"Step {index + 1}: {step.title}", width, "    ")
     for text in (*step.changes, *step.done, *step.lost):
         lines += _wrap(f"  {text}", width, "    ")
-    notation = diagram.notation
-    logs = [row for role in roles_of(step.after) for row in notation.logs(role)] if notation else []
-    if logs:
+    if logs := diagram.logs_after(step):
         lines += ["", *_logs(logs, width)]
     return "\n".join((*lines, *_source(handler_source(step.before, step.event), index, width)))
 

@@ -112,12 +112,3 @@ SHOWN_BY = {
     "Practical BFT": "accept-commit-reply",
 }
 """Headings whose content is covered by a claim under another heading, with that claim."""
-
-WORDS_ALONE = {
-    "The Players",  # terms, which the glossary explains
-    "General Asynchronous Consensus: Paxos",
-    "Paxos? Simple? Really?",
-    "Paxos Really Made Simple",
-    "Byzantine Consensus",
-}
-"""Headings without a statement that a run could show, or that only repeat others."""
