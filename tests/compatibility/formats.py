@@ -35,7 +35,7 @@ from quorate.service.client.recipes.lock_queue import Holder
 from quorate.service.config import Clocks, Members, Replica
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.auth import Principal
-from quorate.service.server.replica import backend_class, initial_state
+from quorate.service.server.replica import initial_state, replicator_class
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.service.sql.two_phase import decision_log
 from quorate.service.sql.two_phase.ids import TransactionId, key_id
@@ -104,7 +104,7 @@ def client_frames(union: Any) -> Format:
 def _peer_frames(members: Members, *of_clients: type) -> Format:
     """The bodies of frames between nodes. Those of PBFT have real signatures and MACs."""
     config = members.of(SENDER, KEYS[SENDER])
-    handled = *messages_of((initial_state(config),)), *backend_class(config).host_messages
+    handled = *messages_of((initial_state(config),)), *replicator_class(config).host_messages
     kinds = tuple(kind for kind in (*handled, *of_clients) if kind.__name__ not in NEVER_SENT)
 
     def reject(reason: str) -> None:

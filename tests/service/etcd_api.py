@@ -85,7 +85,7 @@ class Etcd:
 
     @property
     def leader(self) -> str:
-        return self.servers[self.node].backend.status().leader
+        return self.servers[self.node].replicator.status().leader
 
     def as_caller(self, **fields: Any) -> Etcd:
         return Etcd(self.world, self.servers, self.node, self.api, CallCredentials(**fields))
@@ -146,7 +146,7 @@ def run(body: Body, *, leads: bool = False, has_users: bool = False, seed: int =
 
     async def within(world: World, name: str) -> None:
         server = servers[name]
-        api = EtcdApi(server.handler, server.backend, None)
+        api = EtcdApi(server.handler, server.replicator, None)
         await body(
             Etcd(world, servers, name, api, CallCredentials(ROOT_TOKEN if has_users else ""))
         )
@@ -156,7 +156,7 @@ def run(body: Body, *, leads: bool = False, has_users: bool = False, seed: int =
         for name in NAMES:
             world.host(name).run(serve, world, name)
         while len(servers) < len(NAMES) or any(
-            server.backend.unready_reason() for server in servers.values()
+            server.replicator.unready_reason() for server in servers.values()
         ):
             await asyncio.sleep(0.1)
         name = next(name for name in NAMES if servers[name].handler.leads == leads)

@@ -73,16 +73,16 @@ def config_of(*names: str, directory: Path = Path()) -> Config:
     return msgspec.structs.replace(config, directory=str(directory))
 
 
-def paxos_backend(config: Config, **state: Any) -> tuple[PaxosReplicator, FakeNode]:
-    """A backend whose protocol stays in its initial state, except for these fields."""
+def paxos_replicator(config: Config, **state: Any) -> tuple[PaxosReplicator, FakeNode]:
+    """A replicator whose protocol stays in its initial state, except for these fields."""
     node = FakeNode(msgspec.structs.replace(PaxosReplicator.initial_state(config), **state))
     return PaxosReplicator(config, lambda _: cast("Any", node)), node
 
 
 def paxos_leader(directory: Path, **state: Any) -> tuple[PaxosReplicator, FakeNode]:
-    """A backend that leads. The test plays the protocol, by calling `on_output`."""
+    """A replicator that leads. The test plays the protocol, by calling `on_output`."""
     leads = multi_paxos.ReplicaState.LEADER
-    return paxos_backend(config_of(directory=directory), state=leads, leader="n1", **state)
+    return paxos_replicator(config_of(directory=directory), state=leads, leader="n1", **state)
 
 
 def first_write(*commands: messages.Command, session: int = 1) -> messages.Write:

@@ -19,20 +19,22 @@ from quorate.service.api.users import Role, User
 from quorate.service.config import Auth
 from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler
-from service.fakes import FakeClient, config_of, first_write, paxos_backend
+from service.fakes import FakeClient, config_of, first_write, paxos_replicator
 
 ROOT = Principal.of(token="the token of root")
 
 
 class SecuredReplica:
-    """A handler in front of a backend that leads, unless it is told otherwise."""
+    """A handler in front of a replicator that leads, unless it is told otherwise."""
 
     def __init__(self, directory: Path, root: Principal = ROOT, *, leads: bool = True) -> None:
         config = replace(config_of("n2", directory=directory), auth=Auth(root.token_hash))
         state = {"state": multi_paxos.ReplicaState.LEADER} if leads else {}
-        self.backend, self.node = paxos_backend(config, leader="n1" if leads else "n2", **state)
-        self.machine = self.backend.machine
-        self.handler = Handler(self.backend, mock.Mock())
+        self.replicator, self.node = paxos_replicator(
+            config, leader="n1" if leads else "n2", **state
+        )
+        self.machine = self.replicator.machine
+        self.handler = Handler(self.replicator, mock.Mock())
         self.root = root
         self.log: list[bytes] = []
         self._sessions = itertools.count(1)
@@ -57,13 +59,13 @@ class SecuredReplica:
                     self.decide(message.value)
                 elif isinstance(message, multi_paxos.ReadIndex):
                     ready = multi_paxos.ReadIndexReady(tag=message.tag, slot=self.machine.slot)
-                    self.backend.on_output("n1", ready)
+                    self.replicator.on_output("n1", ready)
         return client.received[0] if client.received else None
 
     def decide(self, value: bytes) -> None:
         """Apply the next entry of the log."""
         self.log.append(value)
-        self.backend.on_output("n1", Decided(len(self.log), value))
+        self.replicator.on_output("n1", Decided(len(self.log), value))
 
     async def ask(self, principal: Principal, request: messages.Request) -> Any:
         """The first answer to a request."""

@@ -288,7 +288,7 @@ async def _strike(world: World, plan: Plan, cluster: SimulatedCluster) -> None:
 
 def _check_no_theft(cluster: SimulatedCluster, plan: Plan) -> None:
     correct = next(name for name in NAMES if name != plan.seat)
-    if cluster.backend(correct).machine.keyspace.get(operations.STOLEN) is not None:
+    if cluster.replicator(correct).machine.keyspace.get(operations.STOLEN) is not None:
         raise Violated("credentials", f"{plan.seat} has written in the name of a client")
 
 

@@ -130,7 +130,7 @@ async def scenario(world: World, protocol: str, load: Load, for_s: float = STARV
     times = [began_s, *outcome.successes, world.now]
     outcome.outage_s = max(later - earlier for earlier, later in pairwise(times))
     if cluster:
-        outcome.views = max(int(cluster.backend(name).status().ballot) for name in names)
+        outcome.views = max(int(cluster.replicator(name).status().ballot) for name in names)
     return outcome
 
 

@@ -75,11 +75,11 @@ class SimulatedCluster:
         replicas = self.members.replicas | {name: replica}
         self.members = signed_by(self._operator_key, replace(self.members, replicas=replicas))
 
-    def backend(self, name: str) -> PbftReplicator:
-        """The backend of a replica."""
-        backend = self.servers[name].backend
-        assert isinstance(backend, PbftReplicator)
-        return backend
+    def replicator(self, name: str) -> PbftReplicator:
+        """The replicator of a replica."""
+        replicator = self.servers[name].replicator
+        assert isinstance(replicator, PbftReplicator)
+        return replicator
 
     async def _serve(self, name: str) -> None:
         config = self.members.of(name, self._keys[name].hex())

@@ -82,7 +82,7 @@ def test_a_request_beyond_a_limit_is_not_ordered(padded: str) -> None:
             sealed = replace(sealed, receivers=(*NAMES[:3], "x" * 100))
         send_from_n4(cluster, Request(sealed))
         await asyncio.sleep(0.3)
-        assert cluster.backend("n1").machine.slot == (padded == "nothing")
+        assert cluster.replicator("n1").machine.slot == (padded == "nothing")
 
     with mock.patch.object(replica, "OPERATION_BYTES_MAX", 100):
         beside_cluster(work)
@@ -95,7 +95,7 @@ def test_only_signatures_keep_a_half_valid_request_from_deposing_the_primary(sig
         sealed = invented_request(cluster).sealed
         send_from_n4(cluster, Request(replace(sealed, receivers=("n1",), tags=sealed.tags[:1])))
         await user.put("key", "")
-        assert (cluster.backend("n2").status().leader == "n1") == signed
+        assert (cluster.replicator("n2").status().leader == "n1") == signed
 
     beside_cluster(work, signed=signed)
 
@@ -111,7 +111,7 @@ def test_watches_that_begin_in_the_future_need_rights_and_are_few() -> None:
                 probe._transport.send("n1", HOST, HOST, Subscribe(1, number, watch))
             probe._transport.flush()
             await asyncio.sleep(0.1)
-            return len(cluster.backend("n1").feeds._feeds[probe._name].early)
+            return len(cluster.replicator("n1").feeds._feeds[probe._name].early)
 
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = (await new_user(root)).secret

@@ -206,7 +206,7 @@ async def ordered_for_a_stranger(cluster: SimulatedCluster, root: AsyncClient) -
                     await probe.ask(
                         [messages.Query(0, [messages.Info()])], lambda it: len(it) > 2, 1
                     )
-    return cluster.backend("n1").machine.slot
+    return cluster.replicator("n1").machine.slot
 
 
 def test_strangers_get_few_requests_ordered() -> None:

@@ -116,10 +116,10 @@ def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path
 
 def lies(server: Server) -> None:
     """Make a server report black instead of green."""
-    backend = server.backend
-    assert isinstance(backend, PbftReplicator)
-    honest = backend.executor.execute
-    backend.executor.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
+    replicator = server.replicator
+    assert isinstance(replicator, PbftReplicator)
+    honest = replicator.executor.execute
+    replicator.executor.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
 
 
 def answers_late(server: Server) -> None:

@@ -90,7 +90,7 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(
                     world.host(node).disk.empty()
                 world.host(node).restart()
                 await steps.wait_until_back(60)
-                before = cluster.backend(node).machine.slot
+                before = cluster.replicator(node).machine.slot
                 assert await steps.pass_recovery_point(120) > before + 8
                 for value in (b"before", b"meanwhile"):
                     (event,) = (await anext(events)).events
@@ -131,7 +131,7 @@ def test_a_wiped_replica_joins_a_view_that_began_under_old_keys(nodes: str, sign
                 await recover(world, cluster, node, wiped=True)
                 await client.put("key", "")
                 await asyncio.sleep(1)
-                statuses = [cluster.backend(name).status() for name in NAMES]
+                statuses = [cluster.replicator(name).status() for name in NAMES]
                 assert len({(it.leader, it.ballot, it.decided) for it in statuses}) == 1, statuses
                 if node != "n2":  # only a primary that is wiped has to be replaced
                     assert statuses[0].ballot == "1"
@@ -222,8 +222,10 @@ def test_only_the_operator_can_replace_keys() -> None:
 @pytest.mark.usefixtures("small_window")
 def test_a_replica_with_another_state_is_not_reported_as_recovered() -> None:
     def misreports(server: Server) -> None:
-        digests = server.backend.checkpoint_digests
-        server.backend.checkpoint_digests = lambda: {"n4": dict.fromkeys(digests()["n4"], "other")}  # type: ignore[method-assign]
+        digests = server.replicator.checkpoint_digests
+        server.replicator.checkpoint_digests = lambda: {
+            "n4": dict.fromkeys(digests()["n4"], "other")
+        }  # type: ignore[method-assign]
 
     async def scenario(world: World) -> None:
         cluster = SimulatedCluster(world, {"n4": misreports}, root_token=new_token())
@@ -231,7 +233,7 @@ def test_a_replica_with_another_state_is_not_reported_as_recovered() -> None:
         steps = pbft_rekey.Rekeying("n4", cluster.members, cluster.connection().credentials)
         with pytest.raises(Unavailable, match="quorate doctor"):
             await steps.pass_recovery_point(0.5)
-        assert cluster.backend("n4").status().snapshot > 16
+        assert cluster.replicator("n4").status().snapshot > 16
 
     result_of(scenario)
 

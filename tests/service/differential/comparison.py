@@ -138,7 +138,7 @@ async def _start_replicas(stack: contextlib.AsyncExitStack) -> list[str]:
         await server.start()
         stack.push_async_callback(server.stop)
     async with asyncio.timeout(HANG_S):
-        while any(server.backend.unready_reason() for server in servers):
+        while any(server.replicator.unready_reason() for server in servers):
             await asyncio.sleep(0.05)
     return configs[0].etcd_urls()
 

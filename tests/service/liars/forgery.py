@@ -50,6 +50,6 @@ def rewrites(server: Server, rewrite: Callable[[NodeId, Any], Any]) -> None:
 
 
 def backend_of(server: Server) -> PbftReplicator:
-    """The backend of a replica of PBFT."""
-    assert isinstance(server.backend, PbftReplicator)
-    return server.backend
+    """The replicator of a replica of PBFT."""
+    assert isinstance(server.replicator, PbftReplicator)
+    return server.replicator

@@ -26,8 +26,8 @@ FAR_AHEAD = 1_000_000
 
 def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
     """Let `forge` replace the item of each key in the replies to reads that are not ordered."""
-    backend = backend_of(server)
-    honest = backend.reads.reply
+    replicator = backend_of(server)
+    honest = replicator.reads.reply
 
     def forged(query: messages.Query, answer: messages.ReadResponse) -> messages.ReadResponse:
         results = [
@@ -44,7 +44,7 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
         answers = msgspec.msgpack.decode(true.result, type=list[messages.ReadResponse])
         return replace(true, result=messages.encode_body(list(map(forged, queries, answers))))
 
-    backend.reads.reply = reply  # type: ignore[method-assign]
+    replicator.reads.reply = reply  # type: ignore[method-assign]
 
 
 def reads_stale(server: Server) -> None:

@@ -112,14 +112,14 @@ def _forged_tree(tree: InnerNode) -> InnerNode:
 
 def claims_a_false_state(server: Server) -> None:
     """Announces checkpoints in which each value is forged, and serves them to those who ask."""
-    backend = backend_of(server)
-    archive = backend.checkpoints._archive
+    replicator = backend_of(server)
+    archive = replicator.checkpoints._archive
     find = archive.find
     forged: dict[bytes, InnerNode] = {}
 
     def forge(message: Checkpoint | State, send: Send) -> None:
         seq = message.seq if isinstance(message, Checkpoint) else message.snapshot.seq
-        snapshot = backend.checkpoints._replica.checkpoints.get(seq)
+        snapshot = replicator.checkpoints._replica.checkpoints.get(seq)
         if snapshot is None or (tree := find(snapshot.service)) is None:
             return
         tree = _forged_tree(tree)
@@ -134,8 +134,8 @@ def claims_a_false_state(server: Server) -> None:
 
 def offers_a_false_backup(server: Server) -> None:
     """Names the digest of a store with forged values, at once, and serves that store."""
-    backend = backend_of(server)
-    checkpoints = backend.checkpoints
+    replicator = backend_of(server)
+    checkpoints = replicator.checkpoints
 
     def offer(client: NodeId) -> messages.SnapshotPart:
         part = checkpoints.offer_backup(client)
@@ -148,14 +148,14 @@ def offers_a_false_backup(server: Server) -> None:
         send(replace(reply, result=lies.get(reply.result, reply.result)))
 
     lies: dict[bytes, bytes] = {}
-    backend.executor._offer_backup = offer  # type: ignore[assignment]
+    replicator.executor._offer_backup = offer  # type: ignore[assignment]
     _forges(server, (Reply,), forge)
 
 
 def fetches_greedily(server: Server) -> None:
     """Asks for the items of its latest checkpoint again after each answer and each status."""
-    backend = backend_of(server)
-    checkpoints = backend.checkpoints
+    replicator = backend_of(server)
+    checkpoints = replicator.checkpoints
     on_message = checkpoints.on_message
 
     def ask(peer: NodeId) -> None:

@@ -121,7 +121,7 @@ def starves(server: Server) -> None:
     class Unfair(Clinging):
         def queue(self) -> list[Sealed]:
             queue = Clinging.queue(self)
-            if not (self.leads and server.backend.machine.revision and self.state.latest):
+            if not (self.leads and server.replicator.machine.revision and self.state.latest):
                 return queue
             starved = first.setdefault("client", self.state.latest[-1].client)
             return instead(queue, [it for it in queue if it.content.client != starved])

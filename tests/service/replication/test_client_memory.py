@@ -52,7 +52,7 @@ def test_the_requests_of_all_connections_of_a_user_share_its_quota(
 ) -> None:
     async def main() -> None:
         replica, alice, bob = await with_users(tmp_path)
-        memory = replica.backend.memory
+        memory = replica.replicator.memory
         request, code = REQUESTS[kind]
         clients = [replica.send(alice, request(id)) for id in range(100, 200)]
         assert errors_of(*clients) == {code}
@@ -78,7 +78,7 @@ def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> No
             await replica.ask(bob, m.Query(1, [m.Info()]))
         assert errors_of(client) == {Code.QUOTA_EXCEEDED}
         replica.handler.disconnected(client)
-        assert replica.backend.memory.by_user == {}
+        assert replica.replicator.memory.by_user == {}
 
     asyncio.run(main())
 

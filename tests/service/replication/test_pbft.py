@@ -39,7 +39,7 @@ from service.results import applied
 
 
 def backend_in(directory: Path) -> PbftReplicator:
-    """A backend that executes what the test gives it."""
+    """A replicator that executes what the test gives it."""
     config = load_config(prepare(directory, 4, 7001, "pbft", signed=False)[0])
     return PbftReplicator(config, lambda _: fake_node())
 
@@ -51,7 +51,7 @@ def patient(cluster: Replicas) -> AsyncClient:
 
 async def settled(cluster: Replicas, requests: int) -> None:
     """Wait until every replica has executed this number of requests."""
-    while any(server.backend.machine.slot < requests for server in cluster.servers.values()):
+    while any(server.replicator.machine.slot < requests for server in cluster.servers.values()):
         await asyncio.sleep(0.005)
 
 
@@ -60,13 +60,13 @@ def test_a_new_store_is_logged_once_and_not_when_its_log_is_replayed(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, age_ms: int, count: int
 ) -> None:
     caplog.set_level(logging.INFO, PbftReplicator.__module__)
-    backend = backend_in(tmp_path)
-    stamp = agreed_clock(backend.config).stamp(time_of_day_ms() - age_ms)
-    with mock.patch.object(backend, "status"), mock.patch.object(backend, "checkpoints"):
+    replicator = backend_in(tmp_path)
+    stamp = agreed_clock(replicator.config).stamp(time_of_day_ms() - age_ms)
+    with mock.patch.object(replicator, "status"), mock.patch.object(replicator, "checkpoints"):
         for seq in (1, 2):
-            backend.on_output("n1", Ordered(seq, seq, (), False, stamp))
-    assert backend.machine.store_id
-    assert [record.args for record in caplog.records].count((backend.config.cluster,)) == count
+            replicator.on_output("n1", Ordered(seq, seq, (), False, stamp))
+    assert replicator.machine.store_id
+    assert [record.args for record in caplog.records].count((replicator.config.cluster,)) == count
 
 
 @pytest.mark.parametrize("signed", [False, True])
@@ -175,14 +175,14 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
 
 def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -> None:
     """Another client would use up its numbers, and the owner's commands would have no effect."""
-    backend = backend_in(tmp_path)
+    replicator = backend_in(tmp_path)
     opened = messages.Write(7, 1, 1, 0, [messages.OpenSession()])
     put = messages.Write(7, 2, 1, 0, [messages.Put(b"k", b"v")])
 
     def told(
         client: str, write: messages.Write
     ) -> messages.Written | messages.ReadResponse | messages.ErrorResponse:
-        answer = backend.executor.execute(Operation(client, 1, messages.encode_body([write])))
+        answer = replicator.executor.execute(Operation(client, 1, messages.encode_body([write])))
         [message] = msgspec.msgpack.decode(answer, type=Responses)
         return message
 
@@ -196,7 +196,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
 
 
 def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
-    backend = backend_in(tmp_path)
+    replicator = backend_in(tmp_path)
     for op in (
         b"",
         b"x",
@@ -207,7 +207,7 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
         [told] = msgspec.msgpack.decode(
-            backend.executor.execute(Operation("c", 1, op)), type=Responses
+            replicator.executor.execute(Operation("c", 1, op)), type=Responses
         )
         assert told == messages.ErrorResponse(RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, mock.ANY)
 
@@ -218,9 +218,9 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
     def revision_after(nesting: int, frames: int, directory: Path) -> int:
         if frames:
             return revision_after(nesting, frames - 1, directory)
-        backend = backend_in(directory)
-        backend.executor.execute(Operation("c", 1, operations[nesting]))
-        return backend.machine.revision
+        replicator = backend_in(directory)
+        replicator.executor.execute(Operation("c", 1, operations[nesting]))
+        return replicator.machine.revision
 
     put = messages.Write(7, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")])
     operations = {}
@@ -233,7 +233,7 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
 
 
 def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
-    backend = backend_in(tmp_path)
+    replicator = backend_in(tmp_path)
     long = [messages.Put(bytes([65 + i]), bytes(size_limits.VALUE_BYTES_MAX)) for i in range(3)]
     asked = [
         messages.Write(7, 1, 1, 0, [messages.OpenSession(), *long]),
@@ -243,7 +243,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         messages.Query(7, [messages.Get(b"B")]),
         messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
-    told = backend.executor.execute(Operation("c", 1, messages.encode_body(asked)))
+    told = replicator.executor.execute(Operation("c", 1, messages.encode_body(asked)))
     first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Responses)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
     assert second == messages.ErrorResponse(
@@ -272,14 +272,14 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
             1,
         ),
     ]
-    assert len(backend.machine.keyspace) == 3
+    assert len(replicator.machine.keyspace) == 3
 
 
 def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
-    backend = backend_in(tmp_path)
+    replicator = backend_in(tmp_path)
     put = messages.Put(b"k", bytes(size_limits.VALUE_BYTES_MAX))
-    backend.executor.execute(
+    replicator.executor.execute(
         Operation(
             "c",
             1,
@@ -287,8 +287,8 @@ def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
         )
     )
     asked = [messages.Query(number, [messages.Range(b"", b"", 0)] * 1000) for number in range(100)]
-    with mock.patch.object(backend.machine, "read", side_effect=backend.machine.read) as read:
-        backend.executor.execute(Operation("c", 2, messages.encode_body(asked)))
+    with mock.patch.object(replicator.machine, "read", side_effect=replicator.machine.read) as read:
+        replicator.executor.execute(Operation("c", 2, messages.encode_body(asked)))
     assert 0 < read.call_count < 100
 
 

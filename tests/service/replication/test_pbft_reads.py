@@ -30,7 +30,7 @@ def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batc
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         revision = await client.put("k", "v")
         await asyncio.sleep(0.1)
-        machine = cluster.backend("n1").machine
+        machine = cluster.replicator("n1").machine
         before = machine.slot
         assert await value_of(client, "k") == b"v"
         items = await client.range("k")
@@ -38,7 +38,7 @@ def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batc
         assert (await client.info()).revision == revision
         await asyncio.sleep(0.1)
         assert machine.slot - before == batches
-        assert cluster.backend("n1").statistics.reads == 3
+        assert cluster.replicator("n1").statistics.reads == 3
 
     beside_cluster(work, fast_reads=fast_reads)
 
@@ -53,13 +53,13 @@ def test_most_reads_stay_unordered_while_others_write() -> None:
 
         writes, reads = 15, 0
         known = await client.put("k", "v")
-        before = cluster.backend("n1").machine.slot
+        before = cluster.replicator("n1").machine.slot
         writing = asyncio.create_task(write())
         while not writing.done():
             at_least = known
             assert (await client.range("k", "l")).revision >= at_least
             reads += 1
-        ordered = cluster.backend("n1").machine.slot - before - writes
+        ordered = cluster.replicator("n1").machine.slot - before - writes
         assert ordered < reads / 3
 
     beside_cluster(work)

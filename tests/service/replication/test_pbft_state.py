@@ -72,7 +72,7 @@ class Scene:
 
     def digest(self, name: str) -> bytes:
         """The digest of a replica's store, computed from its data."""
-        with self.cluster.backend(name).machine.snapshot() as snapshot:
+        with self.cluster.replicator(name).machine.snapshot() as snapshot:
             return state_tree.tree_of(*snapshot).digest
 
     async def restart(self, name: str) -> None:
@@ -82,15 +82,15 @@ class Scene:
 
     async def caught_up(self, name: str, other: str = "n3") -> None:
         """Wait until a replica has executed as much as another, and compare their stores."""
-        machine = self.cluster.backend(name).machine
+        machine = self.cluster.replicator(name).machine
         await eventually(
-            lambda: machine.slot >= self.cluster.backend(other).machine.slot, PATIENCE_S
+            lambda: machine.slot >= self.cluster.replicator(other).machine.slot, PATIENCE_S
         )
         if self.digest(name) != self.digest(other):
             raise Diverged(name)
 
     def fetched_bytes(self, name: str) -> int:
-        return self.cluster.backend(name).checkpoints.fetched_bytes
+        return self.cluster.replicator(name).checkpoints.fetched_bytes
 
 
 def play(script: Callable[[Scene], Awaitable[Any]], seed: int = 0, **liars: str) -> Any:
@@ -128,7 +128,7 @@ def test_a_replica_that_returns_fetches_only_what_differs() -> None:
         await scene.restart("n4")
         await scene.caught_up("n4")
         assert 0 < scene.fetched_bytes("n4") < KEYS * len(VALUE) / 10
-        texts = [event.text for event in scene.cluster.backend("n4").events.recent()]
+        texts = [event.text for event in scene.cluster.replicator("n4").events.recent()]
         assert any(f" {scene.fetched_bytes('n4')} " in text for text in texts)
         scene.world.host("n2").crash()  # from now on, nothing goes without n4
         await scene.pass_checkpoints()
@@ -143,16 +143,19 @@ def test_a_replica_with_an_empty_disk_catches_up_while_the_others_take_checkpoin
         scene.world.host("n4").crash()
         scene.world.host("n4").disk.empty()
         await scene.restart("n4")
-        backend = scene.cluster.backend("n4")
+        replicator = scene.cluster.replicator("n4")
         passed = set()
         async with asyncio.timeout(PATIENCE_S):
-            while backend.machine.slot < scene.replica("n3").state.seq - 1:
+            while replicator.machine.slot < scene.replica("n3").state.seq - 1:
                 await scene.client.put(f"k{len(passed)}", VALUE)
                 await asyncio.sleep(0.1)
-                if (progress := backend.snapshot_transfer()) is not None:
+                if (progress := replicator.snapshot_transfer()) is not None:
                     assert 0 < progress.copied_bytes <= progress.total_bytes
-                    assert backend.unready_reason()
-                    assert not len(backend.machine.keyspace) or len(backend.machine.keyspace) > KEYS
+                    assert replicator.unready_reason()
+                    assert (
+                        not len(replicator.machine.keyspace)
+                        or len(replicator.machine.keyspace) > KEYS
+                    )
                     passed.add(scene.replica("n3").stable_seq)
         assert len(passed) > 4, "the others have dropped the checkpoint that it began with"
         assert scene.fetched_bytes("n4") < 2 * KEYS * len(VALUE)
@@ -230,7 +233,7 @@ def test_a_replica_repairs_a_damaged_file_by_fetching_what_it_held() -> None:
         await scene.restart("n4")
         await scene.caught_up("n4")
         assert 0 < scene.fetched_bytes("n4") < KEYS * len(VALUE) / 10
-        assert scene.cluster.backend("n4").events.count(EventKind.DISK) == 1
+        assert scene.cluster.replicator("n4").events.count(EventKind.DISK) == 1
 
     play(script)
 
@@ -239,7 +242,7 @@ def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
     async def script(scene: Scene) -> None:
         await scene.fill()
         await scene.caught_up("n4")
-        keyspace = scene.cluster.backend("n4").machine.keyspace
+        keyspace = scene.cluster.replicator("n4").machine.keyspace
         keyspace.put(b"k1", b"planted")
         keyspace.commit()
         await scene.pass_checkpoints(1)
@@ -266,7 +269,7 @@ async def emptied(scene: Scene) -> None:
     scene.world.host("n4").crash()
     scene.world.host("n4").disk.empty()
     await scene.restart("n4")
-    machine = scene.cluster.backend("n4").machine
+    machine = scene.cluster.replicator("n4").machine
     await eventually(lambda: len(machine.keyspace), PATIENCE_S)
     if any(item[0] == FORGED for _, item in machine.keyspace.items()):
         raise Diverged("n4")
@@ -279,7 +282,7 @@ def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None
         await scene.fill(20, bytes(10_000))
         await scene.pass_checkpoints(1)
         await asyncio.sleep(1)
-        return scene.cluster.backend("n1").checkpoints.server.sent_bytes / 200_000
+        return scene.cluster.replicator("n1").checkpoints.server.sent_bytes / 200_000
 
     with (
         mock.patch.object(state_chunks, "BUDGET_BYTES_MIN", 0),

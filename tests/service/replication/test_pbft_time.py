@@ -65,14 +65,14 @@ def simulated(work: Work[T], liar: str = "", seed: int = 0) -> T:
 
 
 def views(cluster: SimulatedCluster) -> list[int]:
-    return [int(cluster.backend(name).status().ballot) for name in NAMES]
+    return [int(cluster.replicator(name).status().ballot) for name in NAMES]
 
 
 async def lifetime_s(world: World, cluster: SimulatedCluster, client: AsyncClient) -> float:
     """How long a key with a ttl lasts on n3, while no client sends anything."""
     sent_s = world.now
     await client.put("key", "value", ttl=TTL_S)
-    machine = cluster.backend("n3").machine
+    machine = cluster.replicator("n3").machine
     while machine.revision < 2 and world.now < sent_s + LATEST_S + 1:
         await asyncio.sleep(0.02)
     return world.now - sent_s
@@ -138,7 +138,7 @@ def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
         began_ms = 1000 * time.time() - EPOCH_MS
         await client.put("key", "value")
         await asyncio.sleep(0.5)
-        [store_id] = {cluster.backend(name).machine.store_id for name in NAMES}
+        [store_id] = {cluster.replicator(name).machine.store_id for name in NAMES}
         assert 0 <= (store_id >> RANDOM_BITS) - began_ms < (2000 if liar else 1000)  # a view change
 
     simulated(work, liar)
@@ -215,7 +215,7 @@ def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         assert await lifetime_s(world, cluster, client) == pytest.approx(TTL_S + MARGIN_S, abs=0.1)
         await asyncio.sleep(3)
-        assert [cluster.backend(name).machine.slot for name in NAMES] == [2] * 4
+        assert [cluster.replicator(name).machine.slot for name in NAMES] == [2] * 4
         assert views(cluster) == [0] * 4
 
     simulated(work)
@@ -231,7 +231,7 @@ def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
         world.host(name).clocks.jump(jump_s)
         assert TTL_S <= await lifetime_s(world, cluster, client) <= LATEST_S
         await asyncio.sleep(0.1)
-        assert cluster.backend(name).machine.revision == 2
+        assert cluster.replicator(name).machine.revision == 2
         assert views(cluster) == [view] * 4
         counted = {key for it in cluster.servers.values() for key in it.node.transport.counts}
         assert counted.isdisjoint(Rejection)
@@ -260,7 +260,7 @@ def test_leases_run_out_while_all_replicas_are_down() -> None:
         for name in NAMES:
             world.host(name).restart()
         await asyncio.sleep(3)
-        assert [len(cluster.backend(name).machine.leases) for name in NAMES] == [1] * 4
+        assert [len(cluster.replicator(name).machine.leases) for name in NAMES] == [1] * 4
         items = await client.range()
         assert ([item.key for item in items], items.store_id) == ([b"long"], store_id)
 
@@ -345,7 +345,7 @@ def test_a_key_with_a_ttl_ends_on_real_sockets_and_clocks(tmp_path: Path) -> Non
             asyncio.timeout(300),
         ):
             await client.put("key", "value", ttl=0.1)
-            while any(len(it.backend.machine.keyspace) for it in cluster.servers.values()):
+            while any(len(it.replicator.machine.keyspace) for it in cluster.servers.values()):
                 await asyncio.sleep(0.05)
             assert await client.get("key") is None
 

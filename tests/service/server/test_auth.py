@@ -116,7 +116,7 @@ async def whoami_names_only_the_asker(replica: SecuredReplica, alice: Principal)
 async def a_lagging_leader_does_not_refuse_a_new_token(
     replica: SecuredReplica, alice: Principal
 ) -> None:
-    successor = SecuredReplica(Path(replica.backend.config.directory))
+    successor = SecuredReplica(Path(replica.replicator.config.directory))
     client = successor.send(alice, INFO)
     for value in replica.log:  # what it has inherited
         successor.decide(value)
@@ -128,7 +128,7 @@ async def a_lagging_leader_does_not_refuse_a_new_token(
 async def a_follower_disconnects_and_sends_no_backup(
     replica: SecuredReplica, alice: Principal
 ) -> None:
-    follower = SecuredReplica(Path(replica.backend.config.directory), leads=False)
+    follower = SecuredReplica(Path(replica.replicator.config.directory), leads=False)
     assert (await follower.ask(alice, INFO)).code is Code.NOT_LEADER
     for value in replica.log:
         follower.decide(value)
@@ -145,7 +145,7 @@ async def a_follower_disconnects_and_sends_no_backup(
 async def roots_token_stays_revoked(replica: SecuredReplica, alice: Principal) -> None:
     await replica.write(ROOT, m.AddToken(Principal.of(token="another").token_hash, "root"))
     await replica.write(ROOT, m.RevokeToken(token_id(ROOT.token_hash)))
-    successor = SecuredReplica(Path(replica.backend.config.directory))
+    successor = SecuredReplica(Path(replica.replicator.config.directory))
     client = successor.send(ROOT, INFO)  # it has not heard of the token, and adopts it
     for value in replica.log:
         successor.decide(value)
@@ -158,7 +158,7 @@ async def a_restored_store_keeps_its_users_and_takes_a_new_root_token(
     replica: SecuredReplica, alice: Principal
 ) -> None:
     await replica.write(ROOT, m.SetUser(User("root")))  # no administrator is left
-    restored = SecuredReplica(Path(replica.backend.config.directory), Principal.of(token="new"))
+    restored = SecuredReplica(Path(replica.replicator.config.directory), Principal.of(token="new"))
     restored.machine.install(reloaded(replica.machine))
     restored.machine.detach_from_original(1)
     restored.machine.slot = 0

@@ -36,7 +36,7 @@ def test_installing_a_snapshot_drops_cached_permissions(tmp_path: Path) -> None:
             alice = await replica.add_user("alice", read=(b"",))
         assert isinstance(await lagging.ask(alice, READ), m.ReadResponse)
         await current.write(ROOT, m.SetRole(Role("alice")))
-        lagging.backend._install(current.machine)
+        lagging.replicator._install(current.machine)
         assert (await lagging.ask(alice, READ)).code is Code.PERMISSION_DENIED
 
     asyncio.run(main())

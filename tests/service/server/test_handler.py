@@ -20,8 +20,8 @@ from service.fakes import (
     FakeClient,
     config_of,
     first_write,
-    paxos_backend,
     paxos_leader,
+    paxos_replicator,
 )
 from service.results import applied
 
@@ -49,21 +49,21 @@ def answer(handler: Handler, request: messages.Request, principal: Principal = A
 
 def test_a_write_is_proposed_and_answered_once_it_is_decided(tmp_path: Path) -> None:
     async def body() -> None:
-        backend, node = paxos_leader(tmp_path)
+        replicator, node = paxos_leader(tmp_path)
         client = FakeClient()
-        Handler(backend, mock.Mock()).handle(ANONYMOUS, PUT, client)
+        Handler(replicator, mock.Mock()).handle(ANONYMOUS, PUT, client)
         await asyncio.sleep(0)
         assert client.received == []
-        backend.on_output("n1", Decided(1, *node.proposed()))
-        put = WriteResult(succeeded=True, revision=1, store_id=backend.machine.store_id)
+        replicator.on_output("n1", Decided(1, *node.proposed()))
+        put = WriteResult(succeeded=True, revision=1, store_id=replicator.machine.store_id)
         assert client.received == [messages.Written(1, 1, [*applied(0), put])]
 
     asyncio.run(body())
 
 
 def test_an_invalid_write_never_reaches_the_log(tmp_path: Path) -> None:
-    backend, node = paxos_leader(tmp_path)
-    refusal = answer(Handler(backend, mock.Mock()), first_write(messages.Put(b"", b"")))
+    replicator, node = paxos_leader(tmp_path)
+    refusal = answer(Handler(replicator, mock.Mock()), first_write(messages.Put(b"", b"")))
     assert (refusal.kind, refusal.id, refusal.count) == (RequestKind.WRITE, 1, 2)
     assert refusal.code is Code.INVALID_ARGUMENT
     assert node.submitted == []
@@ -71,18 +71,18 @@ def test_an_invalid_write_never_reaches_the_log(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("asked", REQUESTS, ids=lambda request: type(request).__name__)
 def test_a_follower_refers_clients_to_the_leader(asked: messages.Request) -> None:
-    backend, _ = paxos_backend(config_of("n2"), leader="n2")
-    refusal = answer(Handler(backend, mock.Mock()), asked)
+    replicator, _ = paxos_replicator(config_of("n2"), leader="n2")
+    refusal = answer(Handler(replicator, mock.Mock()), asked)
     assert (refusal.code, refusal.leader) == (Code.NOT_LEADER, "n2:2")
 
 
 def test_any_replica_reports_its_status() -> None:
-    backend, _ = paxos_backend(config_of("n2"), leader="n2")
+    replicator, _ = paxos_replicator(config_of("n2"), leader="n2")
     report = mock.Mock()
-    assert answer(Handler(backend, report), messages.Status()) is report.return_value
+    assert answer(Handler(replicator, report), messages.Status()) is report.return_value
 
 
 def test_an_address_that_cannot_be_parsed_is_an_invalid_argument(tmp_path: Path) -> None:
-    backend, _ = paxos_leader(tmp_path)
+    replicator, _ = paxos_leader(tmp_path)
     request = messages.Reconfigure(MemberAction.ADD, "n2", "n2:no", "n2:port")
-    assert answer(Handler(backend, mock.Mock()), request).code is Code.INVALID_ARGUMENT
+    assert answer(Handler(replicator, mock.Mock()), request).code is Code.INVALID_ARGUMENT

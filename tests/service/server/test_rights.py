@@ -162,7 +162,7 @@ async def refusal(replica: SecuredReplica, principal: Principal, case: Any) -> C
 
 async def populated(directory: Path) -> tuple[SecuredReplica, dict[str, Principal]]:
     replica = await SecuredReplica(directory).start()
-    replica.backend.reconfigure = mock.AsyncMock()  # type: ignore[method-assign]
+    replica.replicator.reconfigure = mock.AsyncMock()  # type: ignore[method-assign]
     users = {name: await replica.add_user(name, **role) for name, role in ROLES.items()}
     return replica, users | {"admin": ROOT}
 

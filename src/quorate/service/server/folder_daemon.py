@@ -218,7 +218,7 @@ async def serve(folder: Path, lock: int) -> None:
         if ended.done():
             return
         # Without a boot id, the next server could not tell how much of a lease has passed.
-        if server.connections or (server.backend.machine.leases and clock.boot_id() is None):
+        if server.connections or (server.replicator.machine.leases and clock.boot_id() is None):
             used_at = time.monotonic()
     await server.stop()
 

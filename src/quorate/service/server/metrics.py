@@ -43,9 +43,9 @@ class ReplicaCollector(Collector):
 
     def __init__(self, server: Server) -> None:
         self._server = server
-        self._backend = server.backend
-        self._statistics = server.backend.statistics
-        self._events = server.backend.events
+        self._replicator = server.replicator
+        self._statistics = server.replicator.statistics
+        self._events = server.replicator.events
 
     def collect(self) -> Iterator[Metric]:
         report = self._server.report()
@@ -96,7 +96,7 @@ class ReplicaCollector(Collector):
         view = GaugeMetricFamily(PREFIX + "pbft_view", "The current view number.")
         stable = GaugeMetricFamily(PREFIX + "pbft_stable_checkpoint", "The last stable checkpoint.")
         epoch = GaugeMetricFamily(PREFIX + "pbft_key_epoch", "The epoch of the accepted keys.")
-        if self._backend.config.protocol == "pbft":
+        if self._replicator.config.protocol == "pbft":
             view.add_metric([], int(report.ballot))
             stable.add_metric([], report.snapshot)
             epoch.add_metric([], report.epoch)
@@ -111,7 +111,7 @@ class ReplicaCollector(Collector):
         yield _gauge(
             "server_proposals_pending",
             "Write batches waiting to be decided.",
-            self._backend.pending_writes,
+            self._replicator.pending_writes,
         )
         yield _counter(
             "server_proposals_failed_total",
@@ -141,14 +141,14 @@ class ReplicaCollector(Collector):
         )
 
     def _store(self, report: Report) -> Iterator[Metric]:
-        machine = self._backend.machine
+        machine = self._replicator.machine
         yield _gauge(
             "store_size_bytes", "Memory for keys, leases and sessions.", machine.used_bytes
         )
         yield _gauge("store_quota_bytes", "The quota for the store's size.", machine.quota_bytes)
         yield _gauge("store_keys", "Keys, including those of locks and jobs.", report.keys)
         yield _gauge("store_leases", "Live leases.", len(machine.leases))
-        yield _gauge("store_watchers", "Open watches.", self._backend.watches)
+        yield _gauge("store_watchers", "Open watches.", self._replicator.watches)
         yield _gauge("store_revision", "The revision of the store.", report.revision)
         yield _gauge(
             "store_diverged", "Whether the stores of the replicas differ.", bool(report.warning)
@@ -156,8 +156,8 @@ class ReplicaCollector(Collector):
         yield from self._users()
 
     def _users(self) -> Iterator[Metric]:
-        machine = self._backend.machine
-        local_bytes = self._backend.memory.by_user
+        machine = self._replicator.machine
+        local_bytes = self._replicator.memory.by_user
         shares = [
             (machine.used_bytes_of(user) + local_bytes.get(user, 0)) / max(quota_bytes, 1)
             for user in machine.users.users
@@ -221,7 +221,7 @@ class ReplicaCollector(Collector):
         yield calls
 
     def _statuses(self) -> list[Status]:
-        items = self._backend.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
+        items = self._replicator.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
         return decode_statuses((key, value) for key, (value, *_) in items)
 
     def _transactions(self, statuses: Sequence[Status]) -> Iterator[Metric]:

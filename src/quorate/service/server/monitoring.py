@@ -50,7 +50,7 @@ def application(server: Server) -> web.Application:
         return web.Response(text="ok\n")
 
     async def readyz(request: web.Request) -> web.Response:
-        if reason := server.backend.unready_reason():
+        if reason := server.replicator.unready_reason():
             return web.Response(text=f"{reason}\n", status=503)
         return web.Response(text="ok\n")
 

@@ -51,7 +51,7 @@ Clients may use the rest."""
 FILES_MAX = 65_536
 
 
-def backend_class(config: Config) -> type[Replicator]:
+def replicator_class(config: Config) -> type[Replicator]:
     """The replicator for a cluster's protocol."""
     if config.protocol == "pbft":
         from quorate.service.replication.pbft.replicator import PbftReplicator  # it needs an extra
@@ -62,7 +62,7 @@ def backend_class(config: Config) -> type[Replicator]:
 
 def initial_state(config: Config) -> Actor:
     """The state of a replica with an empty disk."""
-    return backend_class(config).initial_state(config)
+    return replicator_class(config).initial_state(config)
 
 
 class Server:
@@ -95,13 +95,13 @@ class Server:
         self._reloading: list[asyncio.Task[None]] = []
         self._listener: asyncio.Server | None = None
 
-        security = backend_class(config).security(config)
+        security = replicator_class(config).security(config)
         files = raise_file_limit()
         spare_files = files - min(RESERVED_FILES, files // 2)
         clients = min(security.limits.clients, spare_files // 2)  # each needs a file descriptor
 
-        def make_node(backend: Replicator) -> Node:
-            actor = backend.initial_state(config)
+        def make_node(replicator: Replicator) -> Node:
+            actor = replicator.initial_state(config)
             return Node(
                 actor if wrap_actor is None else wrap_actor(actor),
                 directory=Path(config.directory),
@@ -115,19 +115,19 @@ class Server:
                 },
                 listen=config.peer_listener() if self._port else None,
                 secure=no_tls if self.tls is None else self.tls.secure_peer,
-                on_output=backend.on_output,
+                on_output=replicator.on_output,
                 on_stop=on_stop,
                 record=record,
-                host_messages=backend.host_messages,
-                on_message=backend.on_message,
-                on_sync=backend.on_sync,
-                clock_ms=backend.protocol_clock_ms,
+                host_messages=replicator.host_messages,
+                on_message=replicator.on_message,
+                on_sync=replicator.on_sync,
+                clock_ms=replicator.protocol_clock_ms,
             )
 
-        self.backend = backend_class(config)(config, make_node)
+        self.replicator = replicator_class(config)(config, make_node)
         if check_invariants:
-            self.backend.invariants = InvariantChecker(self.backend.machine)
-        self.node = self.backend.node
+            self.replicator.invariants = InvariantChecker(self.replicator.machine)
+        self.node = self.replicator.node
         if config.accepted_secrets:
             self.node.transport.set_secrets([each.encode() for each in config.secrets()])
         self.keys: ReplicaKeys | None = None
@@ -135,13 +135,13 @@ class Server:
             from quorate.service.server import pbft_keys
 
             self.keys = pbft_keys.ReplicaKeys(
-                config, self.node, self.backend.events, self.backend.audit, on_stop
+                config, self.node, self.replicator.events, self.replicator.audit, on_stop
             )
-        self.handler = Handler(self.backend, self.report)
+        self.handler = Handler(self.replicator, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - clients),
             config.limits.buffered_bytes,
-            self.backend.events,
+            self.replicator.events,
             self.node.transport.scheduler,
         )
         self.node.transport.on_failed_handshake = partial(self._log_failed_login, LoginPort.PEER)
@@ -152,7 +152,7 @@ class Server:
         self.etcd = None if config.etcd is None else self._etcd_listener()
 
     def _log_failed_login(self, port: LoginPort, address: str, reason: str) -> None:
-        log_failed_login(self.backend, port, Principal(address=address), reason)
+        log_failed_login(self.replicator, port, Principal(address=address), reason)
 
     def _audit_certificates(self) -> None:
         """Write the active certificates at the start, because they may have been replaced while
@@ -161,7 +161,7 @@ class Server:
         status = self.tls.status()
         if (status, self.tls.expires) != self._audited_certificates:
             self._audited_certificates = status, self.tls.expires
-            self.backend.audit.record(
+            self.replicator.audit.record(
                 AuditEvent.CERTIFICATES_LOADED,
                 certificate=status.certificate,
                 expires=self.tls.expires,
@@ -174,7 +174,7 @@ class Server:
         from quorate.service.server.etcd.api import EtcdApi
         from quorate.service.server.etcd.listener import EtcdListener
 
-        api = EtcdApi(self.handler, self.backend, self.tls)
+        api = EtcdApi(self.handler, self.replicator, self.tls)
         return EtcdListener(api, self.handler.knows, self.connections, self.tls)
 
     async def start(self) -> None:
@@ -186,7 +186,7 @@ class Server:
         try:
             if self.keys is not None:
                 self.keys.load()
-            self.backend.load()
+            self.replicator.load()
         finally:
             os.close(lock)
         await self.node.start()
@@ -195,7 +195,7 @@ class Server:
         ):
             log.warning(warning)
         try:
-            self.backend.start()
+            self.replicator.start()
             self._listener = await self._listen()
         except OSError as error:
             await self.node.stop()
@@ -209,7 +209,7 @@ class Server:
             self._reloading.append(asyncio.create_task(self.tls.keep_reloading()))
         if self._file is not None:
             reloader = ConfigReloader(
-                self._file, self.backend, self.node.transport, self.connections, self.tls
+                self._file, self.replicator, self.node.transport, self.connections, self.tls
             )
             self._reloading.append(asyncio.create_task(reloader.keep_reloading()))
         if self.etcd is not None and (etcd_address := self.config.etcd_listener()):
@@ -244,15 +244,15 @@ class Server:
         if self.etcd is not None:
             await self.etcd.stop()
         await self.handler.stop()
-        await self.backend.stop()
+        await self.replicator.stop()
         await self.node.stop()
-        self.backend.audit.flush()
+        self.replicator.audit.flush()
 
     def report(self, for_admin: bool = False) -> messages.Report:
         """The replica's status report. Failed logins are included only for administrators."""
-        statistics = self.backend.statistics
-        status = self.backend.status()
-        machine = self.backend.machine
+        statistics = self.replicator.statistics
+        status = self.replicator.status()
+        machine = self.replicator.machine
         transport = self.node.transport
         return messages.Report(
             node=self.config.node,
@@ -265,11 +265,11 @@ class Server:
             revision=machine.revision,
             keys=len(machine.keyspace),
             snapshot=status.snapshot,
-            endpoints=self.backend.endpoints(),
+            endpoints=self.replicator.endpoints(),
             sent=dict(transport.sent),
-            members=self.backend.members(),
-            warning=self.backend.warning or "",
-            peers=self.backend.peers(),
+            members=self.replicator.members(),
+            warning=self.replicator.warning or "",
+            peers=self.replicator.peers(),
             version=__version__,
             clock=time.time(),
             max_skew=self.config.clocks.max_skew if self.config.protocol == "pbft" else 0.0,
@@ -278,10 +278,10 @@ class Server:
             clients_max=self.connections.limit,
             linked=sorted(transport.peers & transport.linked),
             digest=machine.digest,
-            catching_up=self.backend.snapshot_transfer(),
-            checkpoints=self.backend.checkpoint_digests(),
+            catching_up=self.replicator.snapshot_transfer(),
+            checkpoints=self.replicator.checkpoint_digests(),
             epoch=0 if self.keys is None else self.keys.epoch,
-            scrub=self.backend.scrub_status(),
+            scrub=self.replicator.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
             credentials=self._credentials() if for_admin else None,
             used_bytes=machine.used_bytes,
@@ -292,7 +292,7 @@ class Server:
             read_latency=_latency(statistics.read_latency),
             events=[
                 event
-                for event in self.backend.events.recent()
+                for event in self.replicator.events.recent()
                 if for_admin or event.kind is not messages.EventKind.LOGIN
             ],
         )
@@ -300,7 +300,7 @@ class Server:
     def _credentials(self) -> messages.CredentialStatus:
         status = messages.CredentialStatus() if self.tls is None else self.tls.status()
         return msgspec.structs.replace(
-            status, secrets=self.backend.config.secret_ids(), generation=self.config.generation
+            status, secrets=self.replicator.config.secret_ids(), generation=self.config.generation
         )
 
 

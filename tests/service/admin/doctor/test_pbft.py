@@ -110,11 +110,11 @@ def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
         values = {(sample.name, *sample.labels.values()): sample.value for sample in samples}
         assert values["quorate_pbft_key_epoch",] == 1
         assert values["quorate_server_requests_total", "write"] >= 1
-        assert cluster.backend("n1").unready_reason() is None
+        assert cluster.replicator("n1").unready_reason() is None
         for name in ("n2", "n3"):
             world.host(name).crash()
         await asyncio.sleep(1)
-        assert "too few" in str(cluster.backend("n1").unready_reason())
+        assert "too few" in str(cluster.replicator("n1").unready_reason())
 
     assert run_seed(scenario, 0).error is None
 

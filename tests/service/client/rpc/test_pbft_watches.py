@@ -99,7 +99,7 @@ async def read_after_changes(world: World, cluster: SimulatedCluster, client: As
     await watch.next()
     for name in ("n3", "n4"):
         LIARS["delays_events"](cluster.servers[name])
-        cluster.backend(name).feeds.reset()
+        cluster.replicator(name).feeds.reset()
     await asyncio.sleep(2 * watches.CHECK_S)
     revision = await client.put("k", "v")
     await client.get("other", timeout=60)
@@ -153,7 +153,7 @@ def test_a_watch_survives_lost_links_restarts_and_idle_time(
             assert await next_of(stream) == (2, [(b"k", b"2")])
         await stream.aclose()
         await asyncio.sleep(0.1)
-        assert [cluster.backend(name).watches for name in NAMES] == [0] * 4
+        assert [cluster.replicator(name).watches for name in NAMES] == [0] * 4
 
     on_cluster(work)
 
@@ -171,7 +171,7 @@ def test_a_watch_ends_if_its_changes_are_compacted_while_it_is_cut_off() -> None
         world.host("client").isolate()
         await asyncio.sleep(0.1)
         for name in NAMES:
-            cluster.backend(name).feeds.reset()  # as if it had installed a state
+            cluster.replicator(name).feeds.reset()  # as if it had installed a state
         await world.host("writer").run(overwrite, cluster)
         world.host("client").heal()
         assert await next_of(lenient) == (2, [(b"k", b"2")])

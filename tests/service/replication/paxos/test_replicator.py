@@ -1,4 +1,4 @@
-"""The Paxos backend, with the test in the place of the protocol."""
+"""The Paxos replicator, with the test in the place of the protocol."""
 
 from __future__ import annotations
 
@@ -27,16 +27,18 @@ from service.fakes import (
     config_of,
     decided,
     first_write,
-    paxos_backend,
     paxos_leader,
+    paxos_replicator,
 )
 
 QUERY = messages.Query(1, [messages.Get(b"k")])
 PUT = messages.Put(b"k", b"v")
 
 
-def submit(backend: replicator.PaxosReplicator, client: FakeClient, write: messages.Write) -> None:
-    backend.write(client, write, messages.encode_body(write))
+def submit(
+    replicator: replicator.PaxosReplicator, client: FakeClient, write: messages.Write
+) -> None:
+    replicator.write(client, write, messages.encode_body(write))
 
 
 # Start and status.
@@ -45,7 +47,7 @@ def submit(backend: replicator.PaxosReplicator, client: FakeClient, write: messa
 def test_a_candidate_does_not_call_itself_the_leader() -> None:
     """Otherwise, clients would connect to it again."""
     named = [
-        paxos_backend(config_of("n2"), promised=Ballot(1, proposer))[0].leader_address()
+        paxos_replicator(config_of("n2"), promised=Ballot(1, proposer))[0].leader_address()
         for proposer in ("n1", "n2")
     ]
     assert named == ["", "n2:2"]
@@ -53,22 +55,22 @@ def test_a_candidate_does_not_call_itself_the_leader() -> None:
 
 def test_a_replica_whose_snapshot_is_gone_does_not_start(tmp_path: Path) -> None:
     """Otherwise, it could lead with no data to answer from."""
-    backend, node = paxos_leader(tmp_path)
+    replicator, node = paxos_leader(tmp_path)
     snapshot = msgspec.structs.replace(node.actor.snapshot, slot=7)
     node.actor = msgspec.structs.replace(node.actor, snapshot=snapshot)
     with pytest.raises(StorageError, match="member replace n1"):
-        backend.start()
+        replicator.start()
 
 
 def test_members_added_meanwhile_are_known_from_a_fetched_state(tmp_path: Path) -> None:
-    backend, _ = paxos_leader(tmp_path)
+    replicator, _ = paxos_leader(tmp_path)
     fetched = StateMachine()
     fetched.slot = 9
     members = Member("n1", "a disk"), Member("n4", "another disk", True, "h:3 h:4")
     fetched.members = value_of(reconfigurable_paxos.Members(2, members))
-    backend._install(fetched)
-    assert backend.endpoints() == {"n1": "n1:2", "n4": "h:4"}
-    assert backend.machine.slot == 9
+    replicator._install(fetched)
+    assert replicator.endpoints() == {"n1": "n1:2", "n4": "h:4"}
+    assert replicator.machine.slot == 9
 
 
 # Reads and watches.

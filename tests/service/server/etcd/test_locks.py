@@ -97,7 +97,7 @@ async def test_only_the_holder_has_a_token_and_it_follows_the_store_id(etcd: Etc
 async def test_places_survive_a_snapshot_but_not_a_restore(etcd: Etcd) -> None:
     await etcd.call(Method.LOCK, name=b"l", lease=await etcd.grant(ID=1))
     await etcd.call(Method.TXN, **go_lock(b"l", await etcd.grant(ID=2)))
-    original = etcd.servers[etcd.node].backend.machine
+    original = etcd.servers[etcd.node].replicator.machine
     with original.snapshot() as (header, chunks):
         copy = StateMachine.restored(header, chunks)
     assert len(copy.keyspace) == 3

@@ -54,7 +54,7 @@ async def test_the_compacted_revision_is_the_first_that_can_be_watched(etcd: Etc
     for _ in range(3):
         await etcd.put(b"a")
     await etcd.call(Method.COMPACT, revision=3)
-    machine = etcd.servers[etcd.leader].backend.machine
+    machine = etcd.servers[etcd.leader].replicator.machine
     assert reloaded(machine).keyspace.history.known_since == 2
     async with etcd.stream() as stream:
         await stream.create(key=b"a", start_revision=3, prev_kv=True)
@@ -163,8 +163,8 @@ async def test_a_new_watch_waits_for_a_leader_and_the_others_stay_open(etcd: Etc
 @pytest.mark.parametrize("failing", [messages.Query, messages.Watch])
 def test_a_new_watch_that_the_leader_rejects_ends_alone(failing: type) -> None:
     async def body(etcd: Etcd) -> None:
-        backend = etcd.servers[etcd.leader].backend
-        queue_read = backend._queue_read
+        replicator = etcd.servers[etcd.leader].replicator
+        queue_read = replicator._queue_read
 
         def reject(requester: object, read: object) -> None:
             if type(read) is failing:
@@ -175,7 +175,7 @@ def test_a_new_watch_that_the_leader_rejects_ends_alone(failing: type) -> None:
             await stream.create(key=b"a")
             await stream.create(key=b"unwanted")
             assert await stream.is_silent()
-            with mock.patch.object(backend, "_queue_read", reject):
+            with mock.patch.object(replicator, "_queue_read", reject):
                 response = await stream.create(key=b"b")
                 response = response if response.canceled else await stream.next()
                 assert EtcdError.QUOTA_EXCEEDED.text in response.cancel_reason
@@ -229,7 +229,7 @@ async def test_a_client_that_does_not_read_costs_little_and_misses_nothing(etcd:
             for _ in range(30):
                 await etcd.put(b"a", bytes(1000))
             assert take.call_count < 20  # of 90 changes
-            assert etcd.servers[etcd.node].backend.watches == 0
+            assert etcd.servers[etcd.node].replicator.watches == 0
             seen: dict[int, list[int]] = {0: [], 1: [], 2: []}
             while sum(map(len, seen.values())) < 90:
                 response = await stream.next()

@@ -54,19 +54,19 @@ class EtcdApi:
 
     Args:
         handler: The replica's request handler.
-        backend: The replicator, which knows the leader and the members.
+        replicator: Knows the leader and the members.
         tls: The replica's certificate, for connections to the leader.
     """
 
     version = VERSION
 
-    def __init__(self, handler: Handler, backend: Replicator, tls: ReplicaTls | None) -> None:
-        self._backend = backend
+    def __init__(self, handler: Handler, replicator: Replicator, tls: ReplicaTls | None) -> None:
+        self._replicator = replicator
         self._sessions = ProxySessions(
-            partial(LeaderProxy, handler=handler, backend=backend, tls=tls)
+            partial(LeaderProxy, handler=handler, replicator=replicator, tls=tls)
         )
-        self._logins = Logins(handler, backend, self._sessions)
-        self._cluster = ClusterService(backend)
+        self._logins = Logins(handler, replicator, self._sessions)
+        self._cluster = ClusterService(replicator)
         self._calls: dict[Method, Callable[[ProxySession, Any], Awaitable[Any]]] = {
             Method.RANGE: client_recipes.read_range,
             Method.PUT: kv.put,
@@ -133,14 +133,14 @@ class EtcdApi:
 
     async def is_healthy(self) -> bool:
         """Return whether this replica has a vote, knows a leader, and is not catching up."""
-        return self._backend.unready_reason() is None
+        return self._replicator.unready_reason() is None
 
     async def stop(self) -> None:
         """Close all sessions."""
         await self._sessions.stop()
 
     async def _leave_revision_zero(self, session: ProxySession) -> None:
-        if self._backend.machine.revision == 0:
+        if self._replicator.machine.revision == 0:
             await session.write(messages.LeaveRevisionZero())
 
     def _check_leader(self, caller: CallCredentials) -> None:

@@ -29,14 +29,14 @@ class Logins:
     This replica's copy of the users may be stale, so the leader still checks each request.
     """
 
-    def __init__(self, handler: Handler, backend: Replicator, sessions: ProxySessions) -> None:
+    def __init__(self, handler: Handler, replicator: Replicator, sessions: ProxySessions) -> None:
         self._handler = handler
-        self._backend = backend
+        self._replicator = replicator
         self._sessions = sessions
 
     async def principal_of(self, caller: CallCredentials) -> Principal:
         """Return the caller's principal. Raises GrpcError if the credentials are invalid."""
-        if self._backend.config.auth is None:
+        if self._replicator.config.auth is None:
             return ANONYMOUS
         if not (caller.token or caller.common_name):
             raise self._reject(ANONYMOUS, caller, EtcdError.NO_USER, "no credentials")
@@ -55,7 +55,7 @@ class Logins:
         The password is one of the user's tokens. The same token is returned for later calls, so it
         is valid on every replica until it expires or is revoked.
         """
-        if self._backend.config.auth is None:
+        if self._replicator.config.auth is None:
             raise EtcdError.AUTHENTICATION_OFF.error()
         principal = await self._admit(
             Principal.of(token=request.password), caller, EtcdError.LOGIN_FAILED
@@ -70,7 +70,7 @@ class Logins:
                 principal, caller, EtcdError.LOGIN_FAILED, "the token belongs to another user"
             )
         response = schema.AuthenticateResponse(token=request.password)
-        response.header.revision = self._backend.machine.revision
+        response.header.revision = self._replicator.machine.revision
         return response
 
     async def _admit(
@@ -85,7 +85,7 @@ class Logins:
                 self._reject(principal, caller, rejection)
                 raise
             if not self._handler.knows(principal):
-                if self._backend.unready_reason() is not None:
+                if self._replicator.unready_reason() is not None:
                     raise EtcdError.NO_LEADER.error()
                 raise self._reject(principal, caller, rejection)
         return principal
@@ -99,5 +99,5 @@ class Logins:
         elif not reason:
             reason = f"the client certificate names an unknown user: {principal.common_name!r}"
         principal = msgspec.structs.replace(principal, address=caller.address)
-        log_failed_login(self._backend, LoginPort.ETCD, principal, reason)
+        log_failed_login(self._replicator, LoginPort.ETCD, principal, reason)
         return rejection.error()

@@ -23,50 +23,50 @@ def number_of(name: str) -> int:
 class ClusterService:
     """Responds from this replica's local state, so it works even while there is no leader."""
 
-    def __init__(self, backend: Replicator) -> None:
-        self._backend = backend
-        self._cluster_id = number_of(backend.config.cluster)
-        self._member_id = number_of(backend.config.node)
-        self._scheme = "http" if backend.config.tls is None else "https"
+    def __init__(self, replicator: Replicator) -> None:
+        self._replicator = replicator
+        self._cluster_id = number_of(replicator.config.cluster)
+        self._member_id = number_of(replicator.config.node)
+        self._scheme = "http" if replicator.config.tls is None else "https"
 
     @property
     def has_leader(self) -> bool:
         """Whether this replica knows a leader."""
-        return bool(self._backend.status().leader)
+        return bool(self._replicator.status().leader)
 
     @property
     def _revision(self) -> int:
         # The leader's store has left revision 0 by now, but this one may lag.
-        return max(self._backend.machine.revision, 1)
+        return max(self._replicator.machine.revision, 1)
 
     def fill_header(self, header: schema.ResponseHeader) -> None:
         """Fill in every field of a response header except the revision."""
         header.cluster_id = self._cluster_id
         header.member_id = self._member_id
-        header.raft_term = self._backend.status().term
+        header.raft_term = self._replicator.status().term
 
     async def members(
         self, _: ProxySession, __: schema.MemberListRequest
     ) -> schema.MemberListResponse:
         """Handle MemberList."""
-        roles = self._backend.members()
-        endpoints = self._backend.endpoints()
+        roles = self._replicator.members()
+        endpoints = self._replicator.endpoints()
         members = [
             schema.Member(
                 ID=number_of(name),
                 name=name,
                 peerURLs=[f"{self._scheme}://{peer}"],
-                clientURLs=[self._backend.config.etcd_url(endpoints[name])],
+                clientURLs=[self._replicator.config.etcd_url(endpoints[name])],
                 isLearner=roles.get(name) is not MemberRole.VOTER,
             )
-            for name, peer in self._backend.peers().items()
+            for name, peer in self._replicator.peers().items()
         ]
         return schema.MemberListResponse(members=sorted(members, key=lambda member: member.ID))
 
     async def status(self, _: ProxySession, __: schema.StatusRequest) -> schema.StatusResponse:
         """Handle Status."""
-        machine = self._backend.machine
-        status = self._backend.status()
+        machine = self._replicator.machine
+        status = self._replicator.status()
         size_bytes = max(machine.used_bytes + machine.keyspace.history.size_bytes, 1)
         response = schema.StatusResponse(
             version=VERSION,
@@ -79,7 +79,8 @@ class ClusterService:
             raftAppliedIndex=machine.slot,
             raftTerm=status.term,
             errors=[] if status.leader else [EtcdError.NO_LEADER.text],
-            isLearner=self._backend.members().get(self._backend.config.node) is MemberRole.LEARNER,
+            isLearner=self._replicator.members().get(self._replicator.config.node)
+            is MemberRole.LEARNER,
             downgradeInfo=schema.DowngradeInfo(),
         )
         response.header.revision = self._revision
@@ -89,7 +90,7 @@ class ClusterService:
         """Handle Alarm. The only alarm is NOSPACE, which clears itself once space is freed."""
         if request.action != schema.AlarmAction.GET:
             raise GrpcError(StatusCode.UNIMPLEMENTED, "quorate: alarms can only be listed")
-        machine = self._backend.machine
+        machine = self._replicator.machine
         no_space = schema.AlarmMember(memberID=self._member_id, alarm=schema.AlarmType.NOSPACE)
         response = schema.AlarmResponse(
             alarms=[] if machine.has_room(reserved=False) else [no_space]

@@ -79,11 +79,11 @@ class LeaderProxy(Connector):
     """Connects one principal to the replica that this replica believes to be the leader."""
 
     def __init__(
-        self, principal: Principal, handler: Handler, backend: Replicator, tls: ReplicaTls | None
+        self, principal: Principal, handler: Handler, replicator: Replicator, tls: ReplicaTls | None
     ) -> None:
         self._principal = principal
         self._handler = handler
-        self._backend = backend
+        self._replicator = replicator
         self._tls = tls
         self._timeout_s = CONNECT_S
 
@@ -94,11 +94,11 @@ class LeaderProxy(Connector):
             return None
         # A replica that has just joined may hear from the leader before its log has the members.
         # Until then it has no peer address against which to verify the leader's certificate.
-        if self._tls is not None and not self._backend.peers():
+        if self._tls is not None and not self._replicator.peers():
             return None
         link = ReplicaConnection(
             receiver,
-            identity=self._principal.to_forwarded(self._backend.config.secret),
+            identity=self._principal.to_forwarded(self._replicator.config.secret),
             identity_address=self._principal.address,
         )
         is_usable = False
@@ -126,10 +126,10 @@ class LeaderProxy(Connector):
         """Wrap the link in TLS, if enabled. The leader must present its peer certificate."""
         if self._tls is None:
             return link
-        names = {endpoint: name for name, endpoint in self._backend.endpoints().items()}
-        host, _ = address(self._backend.peers()[names[leader]])
+        names = {endpoint: name for name, endpoint in self._replicator.endpoints().items()}
+        host, _ = address(self._replicator.peers()[names[leader]])
         return self._tls.secure_peer(link, host, self._warn)
 
     def _warn(self, why: str) -> None:
         text = f"cannot forward the calls of etcd clients to the leader: TLS failed on {why}"
-        self._backend.events.warn(messages.EventKind.CLIENT, text)
+        self._replicator.events.warn(messages.EventKind.CLIENT, text)
