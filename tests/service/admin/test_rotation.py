@@ -24,13 +24,14 @@ from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.service.admin import certificates, revocation
 from quorate.service.admin.certificates import Authority, record_issued
 from quorate.service.admin.cluster_init import init_cluster
+from quorate.service.admin.member_change_files import authority_beside, create_config_file
 from quorate.service.admin.pbft_rekey import OperatorFiles
 from quorate.service.admin.restore import ClusterRestore
 from quorate.service.admin.rollout import Rollout
 from quorate.service.admin.rotation import PLAN_FILE, Rotation, Step
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unsupported
-from quorate.service.config import Protocol, load_config, read_config
+from quorate.service.config import Protocol, Replica, Tls, load_config, read_config
 from quorate.service.server.auth import Principal
 from quorate.service.server.main import serve
 from quorate.service.store.state_machine import StateMachine
@@ -345,6 +346,17 @@ def test_client_certificates_of_the_old_ca_are_replaced_before_it_is_retired(
                 await client.get("count")
 
     site.run(program)
+
+
+def test_a_new_member_rejects_what_was_revoked_before(tmp_path: Path) -> None:
+    init_cluster(tmp_path, ["n1"])
+    rollout, template = Rollout(tmp_path, lambda: None, 0), tmp_path / "n1.toml"
+    config, revoked = read_config(template), ("0" * 32,)
+    assert config.tls is not None
+    rollout.save(replace(config, tls=replace(config.tls, revoked=revoked)))
+    replicas = config.replicas | {"n2": Replica("n2:7101", "n2:7001")}
+    create_config_file("n2", replicas, template, authority_beside(template))
+    assert read_config(tmp_path / "n2.toml").tls == Tls("n2.pem", revoked=revoked)
 
 
 def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(

@@ -72,8 +72,8 @@ def add_command(
     # Validate the arguments before changing the membership.
     template = None if like is None else read_config(like)
     authority = None if like is None else authority_beside(like)
-    if authority is not None:
-        checked_name(node)
+    if like is not None:
+        checked_name(node)  # it becomes the name of files
     code = _change(endpoints, Reconfigure(MemberAction.ADD, node, peer, client))
     if code == 0 and like is not None and template is not None:
         replicas: dict[str, Replica] = {}

@@ -169,7 +169,10 @@ def with_certificate(config: Config, authority: Authority, directory: Path) -> C
     listen = config.listen
     if not all(map(is_loopback, hosts_of(config))):
         listen = Listen(ALL_INTERFACES, ALL_INTERFACES, listen.http and ALL_INTERFACES)
-    return replace(config, tls=Tls(file.name), listen=listen)
+    # A new member's configuration is a copy of another member's, and must keep its revocations.
+    # Otherwise n4, added after a certificate was stolen or a CA was rotated, would accept them.
+    revoked = () if config.tls is None else config.tls.revoked
+    return replace(config, tls=Tls(file.name, revoked=revoked), listen=listen)
 
 
 def with_http(config: Config, port: int | None = None) -> Config:
