@@ -15,11 +15,13 @@ import pytest
 
 from quorate import Client, LocalCluster, Unauthenticated
 from quorate.cli import run
+from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.replication import audit_log
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.testing import World, run_seed
 from service.audit_events import AuditEvents
+from service.secured import ROOT, SecuredReplica
 from waiting import HANG_S, wait_until
 
 HOST = "127.0.0.1"
@@ -151,3 +153,42 @@ def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
     written = audit_events.find("login.refused")
     assert len(written) <= 3 * audit_log.SOURCES_MAX + 1
     assert sum(event["count"] for event in written) == 3000
+    assert sum(event["token"] is not None for event in written) == audit_log.SOURCES_MAX
+    counted = {it["address"]: it["count"] for it in written if it["token"] is None}
+    assert counted.pop(None) > 0
+    assert len(counted) == 2 * audit_log.SOURCES_MAX
+    assert min(counted.values()) >= 3000 // 200 - 1
+
+
+def test_repeats_are_counted_in_each_window_and_at_the_end(audit_events: AuditEvents) -> None:
+    async def scenario(world: World) -> None:
+        log = AuditLog("orders", "n1")
+        for repeats, wait_s in ((3, audit_log.WINDOW_S + 1), (4, audit_log.WINDOW_S + 1), (5, 0)):
+            for _ in range(repeats):
+                log.connection_relayed("10.0.0.9")
+                await asyncio.sleep(1)
+            await asyncio.sleep(wait_s)
+        log.flush()
+        log.flush()
+
+    assert run_seed(scenario, 0).error is None
+    written = audit_events.find("connection.relayed", address="10.0.0.9")
+    assert [event["count"] for event in written] == [1, 2, 1, 3, 1, 4]
+
+
+def test_a_user_without_permissions_cannot_write_to_the_audit_log(
+    tmp_path: Path, audit_events: AuditEvents
+) -> None:
+    async def main() -> None:
+        replica = await SecuredReplica(tmp_path).start()
+        alice = await replica.add_user("alice", lock=("shop",))
+        key = messages.LOCKS_PREFIX + b"shop/"
+        for user, is_lock in ((alice, False), (ROOT, False), (alice, True)):
+            lease = (await replica.write(user, messages.Grant(60_000))).lease
+            if is_lock:
+                await replica.write(user, messages.Put(key, b"", lease=lease, sequential=True))
+            assert (await replica.write(user, messages.ForceRevoke(lease))).succeeded
+
+    asyncio.run(main())
+    assert [event["user"] for event in audit_events.find("lease.revoked")] == ["root"]
+    assert [event["user"] for event in audit_events.find("lock.broken")] == ["alice"]

@@ -49,7 +49,7 @@ def rewrites(server: Server, rewrite: Callable[[NodeId, Any], Any]) -> None:
     transport.send = send_forged  # type: ignore[method-assign]
 
 
-def backend_of(server: Server) -> PbftReplicator:
+def replicator_of(server: Server) -> PbftReplicator:
     """The replicator of a replica of PBFT."""
     assert isinstance(server.replicator, PbftReplicator)
     return server.replicator

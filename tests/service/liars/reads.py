@@ -19,14 +19,14 @@ from quorate.protocols.pbft.messages import (
 )
 from quorate.service.api import messages
 from quorate.service.server.replica import Server
-from service.liars.forgery import backend_of, instead, rewrites
+from service.liars.forgery import instead, replicator_of, rewrites
 
 FAR_AHEAD = 1_000_000
 
 
 def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
     """Let `forge` replace the item of each key in the replies to reads that are not ordered."""
-    replicator = backend_of(server)
+    replicator = replicator_of(server)
     honest = replicator.reads.reply
 
     def forged(query: messages.Query, answer: messages.ReadResponse) -> messages.ReadResponse:

@@ -17,7 +17,7 @@ from quorate.service.replication.pbft.merkle import InnerNode, Leaf
 from quorate.service.replication.pbft.state_tree import Table
 from quorate.service.server.replica import Server
 from service.liars import forgery
-from service.liars.forgery import Send, backend_of, instead, pass_through
+from service.liars.forgery import Send, instead, pass_through, replicator_of
 
 FORGED = b"forged"
 GREED = 20
@@ -77,7 +77,7 @@ def sends_endless_pieces(server: Server) -> None:
 
 def sends_stale_pieces(server: Server) -> None:
     """Answers from the first checkpoint that it took."""
-    checkpoints = backend_of(server).checkpoints
+    checkpoints = replicator_of(server).checkpoints
     make_durable = checkpoints.make_durable
     read = checkpoints.server.read
     taken: list[InnerNode] = []
@@ -112,7 +112,7 @@ def _forged_tree(tree: InnerNode) -> InnerNode:
 
 def claims_a_false_state(server: Server) -> None:
     """Announces checkpoints in which each value is forged, and serves them to those who ask."""
-    replicator = backend_of(server)
+    replicator = replicator_of(server)
     archive = replicator.checkpoints._archive
     find = archive.find
     forged: dict[bytes, InnerNode] = {}
@@ -134,7 +134,7 @@ def claims_a_false_state(server: Server) -> None:
 
 def offers_a_false_backup(server: Server) -> None:
     """Names the digest of a store with forged values, at once, and serves that store."""
-    replicator = backend_of(server)
+    replicator = replicator_of(server)
     checkpoints = replicator.checkpoints
 
     def offer(client: NodeId) -> messages.SnapshotPart:
@@ -154,7 +154,7 @@ def offers_a_false_backup(server: Server) -> None:
 
 def fetches_greedily(server: Server) -> None:
     """Asks for the items of its latest checkpoint again after each answer and each status."""
-    replicator = backend_of(server)
+    replicator = replicator_of(server)
     checkpoints = replicator.checkpoints
     on_message = checkpoints.on_message
 

@@ -13,7 +13,7 @@ from quorate.protocols.pbft.replica import TimedReplica
 from quorate.protocols.pbft.state import Sealed, Stamp
 from quorate.service.api.pbft.credentials import agreed_clock
 from quorate.service.server.replica import Server
-from service.liars.forgery import backend_of, instead
+from service.liars.forgery import instead, replicator_of
 
 HOUR_MS = 3_600_000
 INSIDE_MS = 50
@@ -43,7 +43,7 @@ def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int =
             return self.group.clock.stamp(instead(now_ms, time_ms(now_ms, is_tick)))
 
     _becomes(server, Bending)
-    ticker = backend_of(server).ticker
+    ticker = replicator_of(server).ticker
     late_ms = ticker._late_ms
     ticker._late_ms = lambda: late_ms() + early_ms  # type: ignore[method-assign]
 

@@ -14,7 +14,7 @@ from quorate.service.api.errors import Code
 from quorate.service.api.messages import Changes, ErrorResponse, Progress, RequestKind
 from quorate.service.replication.pbft.watch_streams import Feed
 from quorate.service.server.replica import Server
-from service.liars.forgery import Send, backend_of, pass_through
+from service.liars.forgery import Send, pass_through, replicator_of
 
 FAR_AHEAD = 1_000_000
 FLOOD_PAGES = 8
@@ -23,7 +23,7 @@ DELAY_S = 20.0
 
 def _forges(server: Server, forge: Callable[[Any, Send], None]) -> None:
     """Let `forge` decide what is sent in place of each frame of each feed."""
-    feeds = backend_of(server).feeds
+    feeds = replicator_of(server).feeds
     open_feed = feeds._open
 
     def open_forged(client: NodeId, id: int) -> None:

@@ -14,11 +14,11 @@ from quorate import Code, Role, Unauthenticated, User
 from quorate.service.api import messages as m
 from quorate.service.api.errors import Overloaded
 from quorate.service.config import Auth
-from quorate.service.replication.audit_log import LoginPort
 from quorate.service.server import auth
 from quorate.service.server.auth import ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
+from service.audit_events import AuditEvents
 from service.fakes import FakeClient
 from service.secured import ROOT, SecuredReplica
 from service.store.machines import opened
@@ -111,10 +111,14 @@ async def test_an_idle_client_is_disconnected_once_when_its_token_expires(world:
     replicator.forget.assert_called_once_with(client)
 
 
-def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log() -> None:
-    authenticator, replicator = authenticator_of(store_with_alice())
-    authenticator.log_denial(ALICE, Unauthenticated("expired"))
-    replicator.events.warn.assert_called_once_with(m.EventKind.LOGIN, mock.ANY)
-    replicator.audit.login_refused.assert_called_once_with(
-        LoginPort.CLIENT, ALICE.origin(), mock.ANY
-    )
+def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log(
+    tmp_path: Path, audit_events: AuditEvents
+) -> None:
+    async def main() -> None:
+        replica = await SecuredReplica(tmp_path).start()
+        await replica.ask(Principal.of(token="wrong", address="10.0.0.9"), READ)
+        await replica.ask(await replica.add_user("alice"), READ)  # she only lacks a permission
+        assert replica.replicator.events.count(m.EventKind.LOGIN) == 1
+
+    asyncio.run(main())
+    assert [it["address"] for it in audit_events.find("login.refused")] == ["10.0.0.9"]

@@ -15,8 +15,11 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
 from quorate.service.api.messages import MemberAction
 from quorate.service.replication.operator_events import OperatorEvents
+from quorate.service.server import connection_limits, native
+from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.native import NativeConnection
+from quorate.testing import World, simulate
 
 
 def fake_handler() -> Any:
@@ -110,14 +113,19 @@ class Port:
 
     def connect(self, token: str, more: bytes = b"", host: str = "10.0.0.1") -> Any:
         """Connect, greet, send `more`, and return the transport."""
+        connection = NativeConnection(self.handler, self.connections)
+        transport = self.accept(connection, host)
+        connection.data_received(messages.encode(messages.Hello(token=token)))
+        connection.data_received(more)
+        return transport
+
+    def accept(self, connection: NativeConnection, host: str = "10.0.0.1") -> Any:
+        """Give a connection its transport, and return that."""
         transport = mock.Mock()
         transport.get_extra_info = {"peername": (host, 1), "socket": mock.Mock()}.get
         transport.get_write_buffer_size.return_value = 0
         transport.is_closing.return_value = False
-        connection = NativeConnection(self.handler, self.connections)
         connection.connection_made(transport)
-        connection.data_received(messages.encode(messages.Hello(token=token)))
-        connection.data_received(more)
         return transport
 
 
@@ -159,3 +167,96 @@ def test_a_connection_is_relayed_only_once() -> None:
     with mock.patch.object(port.connections, "start_relay") as start_relay:
         port.connect("", messages.encode(messages.Hello(relay=True)) * 3)
     start_relay.assert_called_once()
+
+
+MANY = messages.OPERATIONS_MAX + 1
+
+
+@pytest.mark.parametrize(
+    "body",
+    [["w", 1, 1, 1, 0, [0] * MANY], ["?", 1]],
+    ids=["a placeholder would be large", "unknown tag"],
+)
+def test_an_invalid_request_before_the_login_ends_the_connection(body: list[Any]) -> None:
+    port = Port(limit=10)
+    transport = port.connect("wrong", messages.encode(body))
+    transport.close.assert_called_once()
+    port.handler.deny_unauthenticated.assert_not_called()
+
+
+@pytest.mark.parametrize("step", [1, 1_000])
+def test_a_login_may_arrive_in_pieces_or_together_with_requests(step: int) -> None:
+    port = Port(limit=10)
+    port.accept(connection := NativeConnection(port.handler, port.connections))
+    sent = [messages.Hello(token="valid"), messages.Status(), messages.Unwatch(1)]
+    data = b"".join(map(messages.encode, sent))
+    for at in range(0, len(data), step):
+        connection.data_received(data[at : at + step])
+    connection.data_received(b"")
+    assert [call.args[1] for call in port.handler.handle.call_args_list] == sent[1:]
+    assert port.handler.connected.call_count == 1
+
+
+def test_input_protects_a_client_from_eviction() -> None:
+    port = Port(limit=3)
+    busy = port.accept(connection := NativeConnection(port.handler, port.connections))
+    connection.data_received(messages.encode(messages.Hello(token="valid")))
+    idle = port.connect("valid")
+    connection.data_received(messages.encode(messages.Ping()))
+    port.connect("valid")
+    assert (busy.abort.called, idle.abort.called) == (False, True)
+
+
+@simulate(seeds=1)
+async def test_a_tls_handshake_has_a_timeout(world: World) -> None:
+    port, tls = Port(limit=10), mock.Mock()
+    transports = []
+    for _ in range(2):
+        connection = NativeConnection(port.handler, port.connections)
+        connection.secured(tls)
+        transports.append(port.accept(connection))
+    _, on_secured, _ = tls.secure_client.call_args.args
+    on_secured()
+    await asyncio.sleep(connection_limits.HANDSHAKE_S + 1)
+    assert [each.abort.called for each in transports] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("is_replica", "secret", "expected"),
+    [
+        (True, "right", Principal(common_name="root", address="10.0.0.9")),
+        (True, "wrong", Principal(address="10.0.0.1")),
+        (False, "right", Principal(address="10.0.0.1")),
+    ],
+)
+def test_only_a_replica_with_the_secret_can_act_for_a_client(
+    is_replica: bool, secret: str, expected: Principal
+) -> None:
+    async def main() -> None:
+        port = Port(limit=10)
+        port.handler.forwarded = lambda it, host: Principal.from_forwarded(it, "right", host)
+        connection = NativeConnection(port.handler, port.connections)
+        connection.secured(mock.Mock(is_replica=lambda _: is_replica))
+        transport = port.accept(connection)
+        identity = Principal(common_name="root").to_forwarded(secret)
+        hello = messages.Hello(voucher=identity, voucher_address="10.0.0.9")
+        connection.data_received(messages.encode(hello))
+        port.handler.connected.assert_called_once_with(expected, connection)
+        other = port.connect("valid")
+        port.connections.abort_forwarded()
+        assert (transport.abort.called, other.abort.called) == (True, False)
+
+    asyncio.run(main())
+
+
+@pytest.mark.parametrize("is_proved", [True, False])
+def test_under_pbft_only_a_signature_logs_in(is_proved: bool) -> None:
+    port = Port(limit=10)
+    keys = mock.Mock(greeting=lambda hello, _: hello)
+    port.accept(connection := NativeConnection(port.handler, port.connections, keys))
+    identity = Principal(common_name="root").to_forwarded("secret")
+    hello = messages.Hello(token="valid", token_hash="hash", proof=b"proof", voucher=identity)
+    with mock.patch.object(native, "is_valid_login", return_value=is_proved):
+        connection.data_received(messages.encode(hello))
+    expected = Principal("hash" if is_proved else "", address="10.0.0.1")
+    port.handler.connected.assert_called_once_with(expected, connection)

@@ -19,7 +19,7 @@ from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.merkle import InnerNode
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
-from service.liars.forgery import backend_of
+from service.liars.forgery import replicator_of
 from service.workload import leases
 from service.workload.setting import Setting, Violated
 
@@ -43,24 +43,24 @@ class Witness:
 
     def attach(self, server: Server) -> None:
         """Observe a correct replica, which has not started yet."""
-        backend = self._latest[server.config.node] = backend_of(server)
-        self._all.append(backend)
-        checkpoints = backend.checkpoints
+        replicator = self._latest[server.config.node] = replicator_of(server)
+        self._all.append(replicator)
+        checkpoints = replicator.checkpoints
         finish_batch = checkpoints.finish_batch
         take = checkpoints._take
         installed = checkpoints._on_installed
 
         def on_batch(batch: Ordered, results: tuple[bytes, ...]) -> None:
             if self._compare("batch", batch.seq, (batch.operations, batch.stamp, results)):
-                self._note_leases(set(backend.machine.leases.ids()))
+                self._note_leases(set(replicator.machine.leases.ids()))
             finish_batch(batch, results)
 
         def on_checkpoint(tree: InnerNode, *args: Any) -> Any:
-            self._compare("checkpoint", backend.machine.slot, tree.digest)
+            self._compare("checkpoint", replicator.machine.slot, tree.digest)
             return take(tree, *args)
 
         def on_installed() -> None:
-            self._compare("checkpoint", backend.machine.slot, _digest_of(backend))
+            self._compare("checkpoint", replicator.machine.slot, _digest_of(replicator))
             installed()
 
         checkpoints._on_installed = on_installed
@@ -82,30 +82,30 @@ class Witness:
         """Wait until all have executed the same batches, and compare their stores."""
         deadline_s = setting.now() + setting.wait_max_s
         while True:
-            slots = {name: backend.machine.slot for name, backend in self._latest.items()}
+            slots = {name: replicator.machine.slot for name, replicator in self._latest.items()}
             if len(set(slots.values())) == 1:
                 break
             if setting.now() > deadline_s:
                 raise Violated("replicas", f"some stay behind: {slots}")
             await asyncio.sleep(POLL_S)
-        for backend in self._latest.values():
-            self._compare("store", backend.machine.slot, _digest_of(backend))
+        for replicator in self._latest.values():
+            self._compare("store", replicator.machine.slot, _digest_of(replicator))
 
     @property
     def view(self) -> int:
         """The latest view that one of them is in."""
-        return max(int(backend.status().ballot) for backend in self._latest.values())
+        return max(int(replicator.status().ballot) for replicator in self._latest.values())
 
     @property
     def transfers(self) -> int:
         """How often one of them has fetched a checkpoint, and installed it."""
-        events = (event for backend in self._all for event in backend.events.recent())
+        events = (event for replicator in self._all for event in replicator.events.recent())
         return sum(it.kind is EventKind.SNAPSHOT and "installed" in it.text for it in events)
 
 
-def _digest_of(backend: PbftReplicator) -> bytes:
+def _digest_of(replicator: PbftReplicator) -> bytes:
     """The digest of a store, computed from its data."""
-    with backend.machine.snapshot() as snapshot:
+    with replicator.machine.snapshot() as snapshot:
         return state_tree.tree_of(*snapshot).digest
 
 

@@ -5,15 +5,17 @@
   `folder_migration` turns a folder into a cluster.
 - Changing it: `reconfigure` changes the members, and `member_change_files` updates their files.
   `pbft_rekey` gives a PBFT replica new keys.
+- Replacing credentials: `rotation` and `revocation` change the replicas' files, which `rollout`
+  distributes. `directory_audit` records who did so, and `directory_rebuild` recreates lost files.
 - Saving and restoring it: `backup` and `pbft_backup` write a `backup_file`, from which `restore`
   creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its quorum.
-  `etcd_import` copies keys from etcd.
+  `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
 - Checking it: `doctor`.
 
 Invariants:
 
 - A backup or a restored folder gets its final name only when it is complete and synced to disk.
-- A restored store is a new cluster with a new store id, so clients cannot mistake it for the
-  original.
+- A restored store has a new store id, so clients cannot mistake it for the original. It belongs to
+  a new cluster or to a new generation of the same one, so former replicas cannot join it.
 - Reading the disks of a failed cluster never modifies them.
 """

@@ -90,11 +90,11 @@ async def _fetch(link: QuorumConnection, digest: bytes, on_progress: OnProgress)
         heard_s = time.monotonic()
         on_progress("fetching the store", progress.copied_bytes, progress.total_bytes)
 
-    def on_lie(replica: NodeId) -> None:
+    def on_invalid(replica: NodeId) -> None:
         log.warning("%s sent an invalid chunk of the store, which was discarded", replica)
 
     group = link.group
-    fetcher = Fetcher(group.nodes, group.strong.faults, link.fetch_pieces, on_piece, on_lie)
+    fetcher = Fetcher(group.nodes, group.strong.faults, link.fetch_pieces, on_piece, on_invalid)
     link.on_pieces = fetcher.on_pieces
     return await fetcher.fetch(
         digest, state_tree.EMPTY, lambda: time.monotonic() > heard_s + SILENCE_S

@@ -8,8 +8,6 @@ from quorate.service.api.errors import StoreRetired, Unsupported
 from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.transport import ClientTransport
 
-LOCKS = messages.LEASED_PREFIXES[0]
-
 
 async def retire(transport: ClientTransport, timeout_s: float) -> None:
     """Make a store reject all later reads and writes, except for backups. This is idempotent.
@@ -23,8 +21,9 @@ async def retire(transport: ClientTransport, timeout_s: float) -> None:
     # The test for locks and the retirement are one transaction. Suppose that worker A acquired a
     # lock between the two, with a ttl of a minute. A would rely on that lock until its next renewal
     # failed. The restored store does not know A, and would grant the same lock to B at once.
+    locks = messages.LOCKS_PREFIX
     no_locks = messages.Comparison(
-        LOCKS, messages.Target.VERSION, messages.Relation.EQUAL, 0, end=prefix_end(LOCKS)
+        locks, messages.Target.VERSION, messages.Relation.EQUAL, 0, end=prefix_end(locks)
     )
     transaction = messages.Txn([no_locks], [messages.Put(messages.RETIRED_KEY, b"")], [])
     try:

@@ -7,7 +7,9 @@ modules do not depend on the protocol:
 - `read_responder` and `backup_streams` send large responses at the pace of each client.
 - `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
   disk space free to do both.
-- `operator_events` and `statistics` record what operators see in status reports and metrics.
+- `client_memory` charges watches and queued requests to the quotas of their users.
+- `operator_events` and `statistics` record what operators see in status reports and metrics, and
+  `audit_log` records who has changed what.
 - `invariant_checker` checks the store's consistency in simulations.
 
 Invariants:

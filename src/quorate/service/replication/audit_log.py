@@ -20,7 +20,6 @@ from quorate.service.api import messages
 from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.users import ROOT_USER
 from quorate.service.store.audited_changes import (
-    LOCK_PREFIX,
     AuditedChange,
     LeaseRevoked,
     LockKeyRemoved,
@@ -219,5 +218,5 @@ def _describe(change: AuditedChange) -> tuple[AuditEvent, dict[str, object]]:
 
 
 def _lock_name(key: bytes) -> str:
-    quoted = key.removeprefix(LOCK_PREFIX).partition(b"/")[0]
+    quoted = key.removeprefix(messages.LOCKS_PREFIX).partition(b"/")[0]
     return unquote_to_bytes(quoted).decode(errors="backslashreplace")[:TEXT_MAX]

@@ -22,12 +22,13 @@ from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
 from quorate.service.config import Config
-from quorate.service.replication.audit_log import AuditLog, Origin
+from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.requester import Requester
 from quorate.service.replication.statistics import Statistics
+from quorate.service.store.audited_changes import AuditedChange, LeaseRevoked
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -226,6 +227,24 @@ class Replicator(abc.ABC):
     def submit(self, message: Message) -> None:
         """Send a message to the protocol's actor on this node."""
         self.node.submit(self.config.node, message)
+
+    # The audit log.
+
+    def log_failed_login(self, port: LoginPort, origin: Origin, reason: str) -> None:
+        """Report a failed login in the replica's events, in its metrics and in the audit log."""
+        text = f"rejected a login from {origin.address or 'a client'}: {reason}"
+        self.events.warn(messages.EventKind.LOGIN, text)
+        self.audit.login_refused(port, origin, reason)
+
+    def audit_change(self, change: AuditedChange, origin: Origin, slot: int) -> None:
+        """Write a change to the audit log, unless it needs no permission."""
+        # Any user can grant and revoke leases of its own, thousands in each request. If those were
+        # written, a user without a role could fill the disk, or exceed the rate limit of the
+        # system's journal, which would then drop the events that matter.
+        is_plain_lease = isinstance(change, LeaseRevoked) and not change.lock_keys
+        if is_plain_lease and origin.user and not self.machine.users.is_admin(origin.user):
+            return
+        self.audit.record_change(change, origin, slot)
 
     # Status.
 

@@ -5,8 +5,11 @@
 - `native` and the package `etcd` are the adapters for the two wire protocols. `relay` forwards the
   connections of clients that cannot reach the leader.
 - `handler` receives the requests of both adapters, and uses `auth` to identify their users.
-- `connection_limits` bounds the sockets and memory that clients can use.
-- `tls` and `pbft_keys` hold the replica's own credentials.
+- `connection_limits` bounds the sockets and memory that clients can use. `frame_heads` reads just
+  enough of a request to reject it before the login.
+- `tls` and `pbft_keys` hold the replica's own credentials, and `config_reload` applies new ones.
+- `data_directory` loads a restored backup, and `generation_check` stops a replica whose cluster
+  has been restored without it.
 - `monitoring` serves the probes and the `metrics` over HTTP. `log_format` formats the log.
 
 Invariants:

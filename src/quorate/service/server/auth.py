@@ -99,15 +99,6 @@ class Access(NamedTuple):
     caller: Caller
 
 
-def log_failed_login(
-    replicator: Replicator, port: LoginPort, principal: Principal, reason: str
-) -> None:
-    """Report a failed login in the replica's events, in its metrics and in the audit log."""
-    text = f"rejected a login from {principal.address or 'a client'}: {reason}"
-    replicator.events.warn(messages.EventKind.LOGIN, text)
-    replicator.audit.login_refused(port, principal.origin(), reason)
-
-
 class ClientAuthenticator:
     """Maps principals to users, and disconnects the clients whose permissions change.
 
@@ -207,7 +198,7 @@ class ClientAuthenticator:
     def log_denial(self, principal: Principal, error: ServiceError) -> None:
         """Log a failed login. A known user who merely lacks a permission is not logged."""
         if isinstance(error, Unauthenticated):
-            log_failed_login(self._replicator, LoginPort.CLIENT, principal, str(error))
+            self._replicator.log_failed_login(LoginPort.CLIENT, principal.origin(), str(error))
 
     # Open connections.
 

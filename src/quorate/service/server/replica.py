@@ -27,12 +27,11 @@ from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config
 from quorate.service.etcd import require_extra
-from quorate.service.replication.audit_log import AuditEvent, LoginPort
+from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.invariant_checker import InvariantChecker
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server import data_directory
-from quorate.service.server.auth import Principal, log_failed_login
 from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
@@ -152,7 +151,7 @@ class Server:
         self.etcd = None if config.etcd is None else self._etcd_listener()
 
     def _log_failed_login(self, port: LoginPort, address: str, reason: str) -> None:
-        log_failed_login(self.replicator, port, Principal(address=address), reason)
+        self.replicator.log_failed_login(port, Origin(address=address), reason)
 
     def _audit_certificates(self) -> None:
         """Write the active certificates at the start, because they may have been replaced while

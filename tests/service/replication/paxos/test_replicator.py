@@ -18,7 +18,7 @@ from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member, value_of
 from quorate.service.api import messages
-from quorate.service.replication.paxos import replicator
+from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.store.log_entry import EntryKind, Stamp, encode_entry
 from quorate.service.store.state_machine import StateMachine
 from service.fakes import (
@@ -35,9 +35,7 @@ QUERY = messages.Query(1, [messages.Get(b"k")])
 PUT = messages.Put(b"k", b"v")
 
 
-def submit(
-    replicator: replicator.PaxosReplicator, client: FakeClient, write: messages.Write
-) -> None:
+def submit(replicator: PaxosReplicator, client: FakeClient, write: messages.Write) -> None:
     replicator.write(client, write, messages.encode_body(write))
 
 
@@ -150,7 +148,9 @@ def test_a_leader_serves_again_once_stalled_reads_are_over(
 ) -> None:
     """They wait until a slow disk has stored what the leader took over from its predecessor."""
     clock = mock.Mock(return_value=100.0)
-    monkeypatch.setattr(replicator, "time", SimpleNamespace(monotonic=clock))
+    monkeypatch.setattr(
+        "quorate.service.replication.paxos.replicator.time", SimpleNamespace(monotonic=clock)
+    )
 
     async def body() -> None:
         leader, _ = paxos_leader(tmp_path)
@@ -188,7 +188,7 @@ def test_a_stuck_write_is_noticed_if_it_arrived_before_the_replica_knew_that_it_
 # A store that was restored from a copy.
 
 
-def restored_leader(directory: Path) -> tuple[replicator.PaxosReplicator, FakeNode]:
+def restored_leader(directory: Path) -> tuple[PaxosReplicator, FakeNode]:
     leader, node = paxos_leader(
         directory, storage="another disk", disk="the original", incarnation="a copy"
     )

@@ -202,7 +202,7 @@ def _broken_links(leader: Report, reports: Sequence[Report]) -> Iterator[Finding
     pairs = {
         " and ".join(sorted((one.node, other.node)))
         for one, other in permutations(members, 2)
-        if one.linked is not None and other.node not in one.linked
+        if other.node not in one.linked
     }
     if pairs:
         yield Finding(

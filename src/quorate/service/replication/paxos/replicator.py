@@ -444,7 +444,7 @@ class PaxosReplicator(Replicator, RequestServer):
         if self._proposals.is_own(entry) or self.leads:
             requester = self._proposals.requester_of(entry, batch)
             origin = Origin() if requester is None else self.origins.get(requester, Origin())
-            self.audit.record_change(change, origin._replace(user=user), self.machine.slot)
+            self.audit_change(change, origin._replace(user=user), self.machine.slot)
 
     def _release_reads(self) -> None:
         # Leases that became due while there was no leader are still in the store. Wait for the tick

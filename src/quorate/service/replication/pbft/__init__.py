@@ -3,6 +3,7 @@
 `protocols.pbft` orders opaque operations. This package is its *host*, which gives them a meaning:
 
 - `replicator` connects the protocol's outputs with the parts below.
+- `admission` limits what clients may send.
 - `execution` applies ordered operations to the store, with the permission checks of `access`.
 - `ticker` requests an empty operation when a lease is due, so that the agreed time advances.
 - `reads` serves reads that were not ordered, and `watch_streams` sends changes to clients.

@@ -141,7 +141,9 @@ class PbftReplicator(Replicator):
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
-            if self._creates_store(output):
+            # A replica that restarts before the first checkpoint executes the first batch again.
+            # If it logged a new store then, the operator would conclude that the data was lost.
+            if not self.machine.store_id and self._is_recent(output):
                 log.info("created a new, empty store for the cluster %s", self.config.cluster)
             self._executing = output
             results = self.executor.execute_batch(output)
@@ -167,7 +169,7 @@ class PbftReplicator(Replicator):
         # Every replica writes every change, because a faulty one may leave some out. Batches from
         # before this process started are being replayed, and would be written with a wrong time.
         batch = self._executing
-        if batch is None or batch.stamp is None or batch.stamp.time_ms < self._started_ms:
+        if batch is None or not self._is_recent(batch):
             return
         origin = self._origin(client)._replace(user=user)
         if isinstance(change, messages.ReadSnapshot):
@@ -175,26 +177,21 @@ class PbftReplicator(Replicator):
                 AuditEvent.BACKUP_STARTED, origin, slot=batch.seq, revision=self.machine.revision
             )
         else:
-            self.audit.record_change(change, origin, batch.seq)
+            self.audit_change(change, origin, batch.seq)
 
     def _log_failed_login(self, client: NodeId) -> None:
         origin = self._origin(client)
         id = origin.token_id
         reason = f"unknown or expired token (id {id})" if id else "no token"
-        text = f"rejected a login from {origin.address}: {reason}"
-        self.events.warn(messages.EventKind.LOGIN, text)
-        self.audit.login_refused(LoginPort.PEER, origin, reason)
+        self.log_failed_login(LoginPort.PEER, origin, reason)
 
     def _origin(self, client: NodeId) -> Origin:
         token_hash = self.access.token_hash(client)
         return Origin("", token_hash and token_id(token_hash), self.node.transport.host_of(client))
 
-    def _creates_store(self, batch: Ordered) -> bool:
-        """Whether a batch is the store's first, and was proposed since this process started."""
-        # A replica that restarts before the first checkpoint executes the first batch again. If it
-        # logged a new store then, the operator would conclude that the data had been lost.
-        is_recent = batch.stamp is not None and batch.stamp.time_ms >= self._started_ms
-        return is_recent and not self.machine.store_id
+    def _is_recent(self, batch: Ordered) -> bool:
+        """Whether a batch was proposed since this process started, and so is not being replayed."""
+        return batch.stamp is not None and batch.stamp.time_ms >= self._started_ms
 
     def _tick(self) -> None:
         """Request an empty operation, so that the agreed time advances."""

@@ -14,7 +14,7 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.replication.audit_log import LoginPort
 from quorate.service.replication.replicator import Replicator
-from quorate.service.server.auth import ANONYMOUS, Principal, log_failed_login
+from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.etcd.interfaces import CallCredentials
 from quorate.service.server.etcd.proxy_sessions import ProxySessions
 from quorate.service.server.handler import Handler
@@ -99,5 +99,5 @@ class Logins:
         elif not reason:
             reason = f"the client certificate names an unknown user: {principal.common_name!r}"
         principal = msgspec.structs.replace(principal, address=caller.address)
-        log_failed_login(self._replicator, LoginPort.ETCD, principal, reason)
+        self._replicator.log_failed_login(LoginPort.ETCD, principal.origin(), reason)
         return rejection.error()

@@ -1,0 +1,73 @@
+"""Which connection is evicted when there are too many."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate.service.api.messages import EventKind
+from quorate.service.replication.operator_events import OperatorEvents
+from quorate.service.server import connection_limits
+from quorate.service.server.connection_limits import Connections
+
+
+def connect(connections: Connections, host: str = "a", account: str | None = None) -> Any:
+    connections.add(connection := mock.Mock(host=host))
+    if account is not None:
+        connections.admit(connection, account)
+    return connection
+
+
+def aborted(*connections: Any) -> list[bool]:
+    return [each.abort.called for each in connections]
+
+
+def test_silent_connections_are_limited_however_many_sockets_there_are(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(connection_limits, "UNAUTHENTICATED_MAX", 3)
+    connections = Connections(100, 0, events := OperatorEvents())
+    for _ in range(9):  # connections that have ended or logged in no longer count for their host
+        connections.remove(connect(connections, "a"))
+        connect(connections, "a", "alice")
+    silent = [connect(connections, host) for host in "abb"]
+    connections.remove(silent.pop())
+    silent += [connect(connections, host) for host in "bc"]
+    assert aborted(*silent) == [False, True, False, False]
+    assert events.count(EventKind.CLIENT) == 1
+
+
+def test_connections_that_have_ended_no_longer_count_for_their_account() -> None:
+    connections = Connections(4, 0, events := OperatorEvents())
+    for _ in range(9):
+        connections.remove(connect(connections, account="alice"))
+    clients = [connect(connections, account=name) for name in ("alice", "bob", "bob", "carol")]
+    assert aborted(*clients) == [False, True, False, False]
+    assert events.count(EventKind.CLIENT) == 1
+
+
+@pytest.mark.parametrize("account", [None, "alice"])
+def test_a_relayed_connection_counts_twice_until_it_ends(account: str | None) -> None:
+    async def main() -> None:
+        connections = Connections(3 if account is None else 4, 0, OperatorEvents())
+        first, second, third = (connect(connections, account=account) for _ in range(3))
+        connections.start_relay(second, relay := mock.AsyncMock())
+        assert aborted(first, second, third) == [True, False, False]
+        connections.start_relay(first, relay)  # it has been evicted
+        connections.admit(first, "alice")
+        assert (relay.call_count, len(connections)) == (1, 2)
+        connections.remove(second)
+        later = [connect(connections, account=account) for _ in range(2)]
+        assert not any(aborted(third, *later))
+
+    asyncio.run(main())
+
+
+def test_all_connections_are_closed_at_the_end() -> None:
+    connections = Connections(10, 0, OperatorEvents())
+    both = connect(connections), connect(connections, account="alice")
+    connections.close()
+    assert all(each.close.called for each in both)
