@@ -1,4 +1,7 @@
-"""The coordination service: locks, jobs and shared configuration for Python programs.
+"""Locks, scheduled jobs and leader election for Python, with no server to set up.
+
+Start with `Client` or `AsyncClient`. Their store is a folder, a PostgreSQL database or a cluster,
+as the environment variable `QUORATE` says.
 
 Names are imported on first use, so that a program loads only what it needs. The protocol workbench
 is in `quorate.workbench`.

@@ -1,13 +1,16 @@
 """A newcomer's first hour: `make first-hour`.
 
 The tests follow the README from top to bottom, in a copy of the repository and a new virtual
-environment. Programs and commands come from its code blocks; only the ports are replaced by free
-ones. They need the package index. `make test` only runs the program, in its own environment.
+environment. Programs and commands come from its code blocks; only the ports and the address of
+PostgreSQL are replaced. They need the package index. `make test` only runs the first program, in
+its own environment.
 """
 
 from __future__ import annotations
 
 import contextlib
+import itertools
+import json
 import os
 import re
 import shutil
@@ -23,6 +26,7 @@ from playwright.sync_api import Browser, expect
 
 from meta.source import BLOCK, ROOT, tracked
 from servers.ports import free_port
+from servers.postgres import PASSWORD, Postgres, role_url
 from servers.process import Process
 from waiting import wait_until
 from workbench.playground.player import Player
@@ -30,14 +34,17 @@ from workbench.playground.player import Player
 pytestmark = pytest.mark.slow
 
 README = (ROOT / "README.md").read_text()
-PROGRAM, *SHELL_BLOCKS = [block[3] for block in BLOCK.finditer(README)]
+PROGRAM, DJANGO_JOBS = [block[3] for block in BLOCK.finditer(README) if block[1] == "python"]
 # If the README gains a command that no test runs, this fails, already in `make test`.
 (
     (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, WORKER),
-    (INSTALL_SERVER, INIT, UP, EXPORT, PUT, UI),
-    (INSTALL_DRIVERS, BANK),
+    (MIGRATE, DJANGO_WORKER, TRIGGER, SHOW),
+    (INSTALL_POSTGRES, RETIRE_FOLDER, RESTORE_TO_POSTGRES, EXPORT_POSTGRES),
+    (INSTALL_SERVER, RETIRE_POSTGRES, RESTORE_TO_CLUSTER, UP, EXPORT_CLUSTER, RAISE_QUOTA, UI),
     (INSTALL_LAB, CHECK),
-) = map(str.splitlines, SHELL_BLOCKS)
+) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
+(DJANGO_APP,) = re.findall(r'`("[\w.]+")` to `INSTALLED_APPS`', README)
+POSTGRES_URL = EXPORT_POSTGRES.split()[1].removeprefix("QUORATE=")
 (PLAY,) = re.findall(r"`(quorate play [^`]+)`", README)
 
 ENVIRONMENT = {
@@ -115,12 +122,16 @@ def terminal(tmp_path_factory: pytest.TempPathFactory) -> Terminal:
 def with_cluster(terminal: Terminal) -> Iterator[Terminal]:
     """Another terminal, with the credentials of a cluster that runs in the first."""
     terminal.run(INSTALL_SERVER)
-    first = free_port(3)
-    ports = iter(range(first, first + 3))
-    terminal.run(re.sub(r"(?<=:)\d+", lambda _: str(next(ports)), INIT))
+    addresses = re.findall(r"localhost:\d+", with_free_ports(RESTORE_TO_CLUSTER))
+    terminal.run(f"quorate init {' '.join(addresses)}")
     with terminal.start(UP) as up:
         wait_until(lambda: "3 replicas are up" in up.output)
-        yield terminal.after(EXPORT)
+        yield terminal.after(EXPORT_CLUSTER)
+
+
+def with_free_ports(command: str) -> str:
+    ports = itertools.count(free_port(3))
+    return re.sub(r"(?<=:)\d+", lambda _: str(next(ports)), command)
 
 
 def test_the_program_of_the_readme(tmp_path: Path) -> None:
@@ -147,10 +158,68 @@ def kill_the_active_worker(terminal: Terminal) -> None:
 
 
 @pytest.mark.nightly
+def test_a_django_project_moves_from_a_folder_to_postgresql_and_to_a_cluster(
+    terminal: Terminal, postgres_server: Postgres
+) -> None:
+    on_folder = create_django_project(terminal)
+    on_folder.run(MIGRATE)
+    assert run_the_nightly_job(on_folder) == 1
+
+    url = role_url(postgres_server.create_role_database()).replace(f":{PASSWORD}", "")
+    on_folder = on_folder.after(f"export PGPASSWORD={PASSWORD}")
+    terminal.run(INSTALL_POSTGRES)
+    on_folder.run(RETIRE_FOLDER)
+    on_folder.run(RESTORE_TO_POSTGRES.replace(POSTGRES_URL, url))
+    on_postgres = on_folder.after(EXPORT_POSTGRES.replace(POSTGRES_URL, url))
+    assert run_the_nightly_job(on_postgres) == 2
+
+    terminal.run(INSTALL_SERVER)
+    on_postgres.run(RETIRE_POSTGRES)
+    on_postgres.run(with_free_ports(RESTORE_TO_CLUSTER))
+    with on_postgres.start(UP) as up:
+        wait_until(lambda: "3 replicas are up" in up.output)
+        on_cluster = on_postgres.after(EXPORT_CLUSTER)
+        on_cluster.run(RAISE_QUOTA)
+        assert run_the_nightly_job(on_cluster) == 3
+
+    for overlooked in on_folder, on_postgres:
+        assert "retired" in overlooked.run(TRIGGER, exit_code=3)
+
+
+def create_django_project(terminal: Terminal) -> Terminal:
+    """Return a terminal in a new project outside the clone, set up as the README says."""
+    terminal.run("pip install django")
+    terminal.run("env -C .. django-admin startproject shop")
+    project = terminal.after("cd ../shop")
+    project.run("python manage.py startapp billing")
+    folder = terminal.folder.parent / "shop"
+    with (folder / "shop" / "settings.py").open("a") as settings:
+        settings.write(f'INSTALLED_APPS += [{DJANGO_APP}, "billing"]\n')
+    (folder / "billing" / "jobs.py").write_text(DJANGO_JOBS)
+    return project
+
+
+def run_the_nightly_job(project: Terminal) -> int:
+    """Start a worker, trigger its job, and return how many runs the store then has on record."""
+
+    def runs() -> list[dict[str, object]]:
+        return json.loads(project.run(SHOW.partition("#")[0] + "--json"))["runs"]
+
+    with project.start(DJANGO_WORKER):
+        # Until the worker has created the folder, the command fails.
+        wait_until(lambda: '"workers": 1' in project.run("sh -c 'quorate jobs --json; true'"))
+        before = len(runs())
+        project.run(TRIGGER)
+        wait_until(lambda: len(runs()) > before)
+        assert {run["outcome"] for run in runs()} == {"done"}
+        return len(runs())
+
+
+@pytest.mark.nightly
 def test_a_secured_cluster_serves_only_those_with_credentials(
     terminal: Terminal, with_cluster: Terminal
 ) -> None:
-    with_cluster.run(PUT)
+    with_cluster.run("quorate put colour green")
     assert with_cluster.run("quorate get colour") == "green\n"
 
     connection = (terminal.folder / "cluster" / "connection").read_text().strip()
@@ -176,15 +245,6 @@ def test_the_dashboard_shows_three_replicas_and_the_worker(
         expect(roles.filter(has_text="leader")).to_have_count(1)
         expect(roles.filter(has_text="follower")).to_have_count(2)
         expect(page.locator("[data-job=mailer]")).to_contain_text(f":{worker.pid}")
-
-
-@pytest.mark.nightly
-def test_the_bank_loses_no_money(terminal: Terminal) -> None:
-    terminal.run(INSTALL_DRIVERS)
-    plain, ours = terminal.run(BANK).split("with the decision in Quorate")
-    balances = re.compile(r"PostgreSQL has (\d+), MariaDB has (\d+)")
-    assert ("70", "100") in balances.findall(plain)  # so the kill comes at the worst moment
-    assert balances.findall(ours) == [("100", "100"), ("70", "130")]
 
 
 @pytest.mark.nightly

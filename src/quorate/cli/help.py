@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate._util import terminal
 from quorate.cli.commands import COMMON, GROUPS, SECTIONS, all_commands, format_examples
 
-SUMMARY = "Locks, leader election and shared configuration for Python, with no server to set up."
+SUMMARY = "Locks, scheduled jobs and leader election for Python, with no server to set up."
 OPTIONS = {
     "--version": "Print the version and exit.",
     "--debug": "Show the traceback of an unexpected error.",
