@@ -114,7 +114,7 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     host = f"127.0.0.1:{free_port()}"
     assert quorate("restore", tmp_path / "second", cluster, host)[0] == 0
     with LocalCluster(cluster, 1):
-        assert use(cluster) == 3
+        assert use(cluster / "connection") == 3
     for left_behind in (folder, url):
         with pytest.raises(StoreRetired):
             use(left_behind)

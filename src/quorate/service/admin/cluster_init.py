@@ -113,11 +113,8 @@ def init_cluster(
     insecure: bool = False,
     etcd: bool = False,
     protocol: Protocol = "multi_paxos",
-    plain_on_loopback: bool = False,
 ) -> ConnectionString:
     """Write the files of a new cluster, and return root's connection string.
-
-    With `plain_on_loopback`, a cluster on loopback gets neither TLS nor authentication.
 
     Raises:
         UsageError: If a host or the name is invalid, or the directory is in use or not writable.
@@ -140,8 +137,7 @@ def init_cluster(
                 f"{directory} is not empty; choose a new directory with --dir. To turn a folder "
                 "that programs have used into a cluster, use `quorate grow`"
             )
-        is_plain = insecure or (plain_on_loopback and is_local(members.replicas))
-        return cluster.save(directory, secure=not is_plain)
+        return cluster.save(directory, secure=not insecure)
 
 
 def save_connection(connection: ConnectionString, directory: Path) -> None:

@@ -83,13 +83,7 @@ async def restore_new_cluster(
     """
     _check_is_new(folder)
     with _staged(folder) as staging:
-        init_cluster(
-            staging,
-            hosts,
-            insecure=insecure,
-            protocol=protocol,
-            plain_on_loopback=protocol != "pbft",
-        )
+        init_cluster(staging, hosts, insecure=insecure, protocol=protocol)
         cluster = ClusterRestore(staging)
         info, store = read_backup(file, on_progress=on_progress)
         cluster.write(store)
