@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import gc
+import weakref
 from typing import Any
 from unittest import mock
 
@@ -71,3 +73,17 @@ def test_all_connections_are_closed_at_the_end() -> None:
     both = connect(connections), connect(connections, account="alice")
     connections.close()
     assert all(each.close.called for each in both)
+
+
+def test_nothing_is_kept_of_a_connection_that_has_ended() -> None:
+    class Name:
+        """Stands for a host and an account: a string cannot be referenced weakly."""
+
+    name: Any = Name()
+    connections = Connections(10, 0, OperatorEvents())
+    connections.mark_forwarded(connection := connect(connections, name, name))
+    connections.remove(connection)
+    kept = weakref.ref(name)
+    del name, connection
+    gc.collect()
+    assert kept() is None

@@ -187,14 +187,15 @@ def test_an_invalid_request_before_the_login_ends_the_connection(body: list[Any]
 @pytest.mark.parametrize("step", [1, 1_000])
 def test_a_login_may_arrive_in_pieces_or_together_with_requests(step: int) -> None:
     port = Port(limit=10)
-    port.accept(connection := NativeConnection(port.handler, port.connections))
+    transport = port.accept(connection := NativeConnection(port.handler, port.connections))
     sent = [messages.Hello(token="valid"), messages.Status(), messages.Unwatch(1)]
     data = b"".join(map(messages.encode, sent))
     for at in range(0, len(data), step):
         connection.data_received(data[at : at + step])
     connection.data_received(b"")
     assert [call.args[1] for call in port.handler.handle.call_args_list] == sent[1:]
-    assert port.handler.connected.call_count == 1
+    assert connection.meter.is_authenticated  # it no longer shares the time of failed logins
+    transport.close.assert_not_called()
 
 
 def test_input_protects_a_client_from_eviction() -> None:
@@ -260,3 +261,12 @@ def test_under_pbft_only_a_signature_logs_in(is_proved: bool) -> None:
         connection.data_received(messages.encode(hello))
     expected = Principal("hash" if is_proved else "", address="10.0.0.1")
     port.handler.connected.assert_called_once_with(expected, connection)
+
+
+def test_a_long_list_of_numbers_is_rejected_without_being_decoded() -> None:
+    port = Port(limit=10)
+    numbers = [0] * max(native.UNSCANNED_BYTES_MAX, messages.ELEMENTS_MAX + 1)
+    with mock.patch.object(native, "_decoder", wraps=native._decoder) as decoder:
+        transport = port.connect("valid", messages.encode(["q", 1, numbers]))
+    assert decoder.decode.call_count == 1  # the greeting
+    transport.close.assert_not_called()
