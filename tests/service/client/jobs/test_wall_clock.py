@@ -6,12 +6,20 @@ import asyncio
 import time
 from unittest import mock
 
+import pytest
+
+from quorate import RunOutcome
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import wall_clock
 from quorate.service.client.jobs.wall_clock import WallClock
+from quorate.service.client.rpc import admin
+from quorate.testing import World, simulate
+from service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
+from service.simulated import NAMES
+from waiting import eventually
 
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
@@ -21,14 +29,14 @@ def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
         status = mock.AsyncMock(side_effect=[answer] * 3)
         with (
             mock.patch("quorate.service.client.rpc.admin.status", status),
-            mock.patch.object(wall_clock, "COMPARISON_TTL_S", 0.0),
+            mock.patch.object(wall_clock, "DISAGREEMENT_TTL_S", 0.0),
         ):
             asyncio.run(clock.synchronize())
         assert status.call_count == 3
         assert clock.now() < time.time() - 3000
 
 
-def test_a_comparison_is_reused_for_a_minute_unless_the_clock_is_set() -> None:
+def test_a_correction_is_reused_for_a_minute_unless_the_clock_is_set() -> None:
     core = mock.Mock()
     core.target.clocks = mock.AsyncMock(return_value=[1000.0] * 3)
     clock = WallClock(core)
@@ -45,6 +53,56 @@ def test_a_comparison_is_reused_for_a_minute_unless_the_clock_is_set() -> None:
     with mock.patch.object(wall_clock, "time", mock.Mock(monotonic=lambda: 65, time=lambda: 0)):
         clock.now()  # notices that the clock was set, and discards the correction
     assert comparisons_at(66, set_by_s=3600) == 4
+
+
+@pytest.mark.parametrize("wrong_s", [0, 3600])
+@simulate(seeds=1)
+async def test_attempts_do_not_connect_to_the_replicas_while_all_clocks_agree(
+    world: World, wrong_s: float
+) -> None:
+    """Each call of `admin.status` opens one connection."""
+    office = Office(world)
+    world.host(NAMES[0]).clocks.jump(wrong_s)
+    with mock.patch.object(admin, "status", wraps=admin.status) as status:
+        office.hire("w1", period_s=70, ttl=60)
+        await eventually(lambda: office.started, 80)
+        status.reset_mock()
+        await asyncio.sleep(145)
+    assert len(office.started) == 3
+    assert status.call_count == (2 * len(NAMES) if wrong_s else 0)
+
+
+def test_clocks_that_agreed_are_compared_again_after_an_hour() -> None:
+    core = mock.Mock()
+    core.target.clocks = mock.AsyncMock()
+    clock = WallClock(core)
+    counts = []
+    for now in (0, 3599, 3601):
+        core.target.clocks.return_value = [now] * 3
+        host = mock.Mock(**{"monotonic.return_value": now, "time.return_value": now})
+        with mock.patch.object(wall_clock, "time", host):
+            asyncio.run(clock.synchronize())
+        counts.append(core.target.clocks.call_count)
+    assert counts == [1, 1, 2]
+
+
+@simulate(seeds=1)
+async def test_a_worker_whose_clocks_stood_still_does_not_rewind_the_job(world: World) -> None:
+    office = Office(world)
+    office.hire("w1")
+    await eventually(lambda: office.started)
+    await asyncio.sleep(1)
+    for name in (*NAMES, "w2"):  # to w1, this looks as if it had been suspended for ten minutes
+        world.host(name).clocks.jump(600)
+    office.hire("w2")
+    await eventually(lambda: "w2" in office.hosts)
+    await asyncio.sleep(1)
+    office.stop("w2")
+    await asyncio.sleep(3 * PERIOD_S)
+    records = await office.records()
+    assert office.hosts[-1] == "w1"
+    assert RunOutcome.SKIPPED in {record.outcome for record in records}
+    assert_one_outcome_each(records)
 
 
 async def idle(_: object) -> None:

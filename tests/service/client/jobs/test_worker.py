@@ -141,7 +141,7 @@ async def test_a_worker_whose_definition_is_not_active_starts_nothing(world: Wor
 async def test_a_worker_that_is_stopped_before_it_claims_a_run_starts_nothing(world: World) -> None:
     job = Job()
 
-    async def synchronize() -> None:
+    async def synchronize(**_: object) -> None:
         await asyncio.sleep(0.6)
 
     job.clock.synchronize.side_effect = synchronize
@@ -188,7 +188,7 @@ async def test_the_last_attempt_of_a_dead_worker_fails_the_run(world: World) -> 
 async def test_a_worker_with_an_outdated_view_respects_the_backoff(world: World) -> None:
     job = Job()
 
-    async def another_worker_fails() -> None:
+    async def another_worker_fails(**_: object) -> None:
         if job.lock.acquire.called:
             await job.store.repository.update(lambda it: setattr(it, "retry_at", time.time() + 9))
 

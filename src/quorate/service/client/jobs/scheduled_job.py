@@ -12,9 +12,9 @@ import contextlib
 import logging
 import time
 from datetime import datetime
+from typing import TypeGuard
 
 from quorate.service.api.errors import LockLost, ServiceError
-from quorate.service.api.values import qualified_name
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.context import JobRun, StopReason
 from quorate.service.client.jobs.invocation import describe
@@ -48,17 +48,26 @@ class ScheduledJob:
         async with self._worker.hold_lock() as hold:
             # Usually the previous holder has done the run. This check of the cached state only
             # saves requests: `_claim` decides on the stored state, atomically with its write.
-            if not self._is_due(self._worker.versions.state):
+            cached = self._worker.versions.state
+            if not self._is_due(cached):
                 return
-            await self._clock.synchronize()
+            # A host cannot notice that its clocks stood still. Suppose that this virtual machine
+            # was suspended for ten minutes, and that another worker has recorded some missed times
+            # since. With its last comparison, this worker would take the job's state for that of a
+            # wrong clock, rewind it, and run times that already have an outcome.
+            await self._clock.synchronize(force=cached.is_in_the_future(self._clock.now()))
             run = await self._worker.repository.update(lambda state: self._claim(state, hold))
             if run is None:
                 return
+            scheduled = datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone)
+            context = JobRun(
+                hold.signal, id=cached.id_of(run), scheduled=scheduled, attempt=run.attempts
+            )
             if run.attempt is not None and run.attempt.token == hold.token:
-                await self._attempt(hold, run)
+                await self._attempt(hold, context)
             else:
-                log.error("job %r: run %s failed: %s", self._name, self._id_of(run), WORKER_LOST)
-                await self._worker.report_failure(self._context(hold, run), LockLost(WORKER_LOST))
+                log.error("job %r: run %s failed: %s", self._name, context.id, WORKER_LOST)
+                await self._worker.report_failure(context, LockLost(WORKER_LOST))
 
     async def _request_run_at_start(self, defined_at: float) -> None:
         await self._worker.versions.wait_until(lambda state: True)
@@ -75,7 +84,7 @@ class ScheduledJob:
             else:
                 await first_of(versions.changed.wait(), self._clock.sleep_until(_due_at(state)))
 
-    def _is_due(self, state: JobState | None) -> bool:
+    def _is_due(self, state: JobState | None) -> TypeGuard[JobState]:
         now = self._clock.now()
         return state is not None and (_due_at(state) <= now or state.is_in_the_future(now))
 
@@ -100,20 +109,8 @@ class ScheduledJob:
             state.finish(run, RunOutcome.FAILED, WORKER_LOST, now)
         return run
 
-    def _id_of(self, run: Run) -> str:
-        return run.id(qualified_name(self._worker.spec.lock.store.namespace, self._name))
-
-    def _context(self, hold: LockHold, run: Run) -> JobRun:
-        return JobRun(
-            hold.signal,
-            id=self._id_of(run),
-            scheduled=datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone),
-            attempt=run.attempts,
-        )
-
-    async def _attempt(self, hold: LockHold, run: Run) -> None:
+    async def _attempt(self, hold: LockHold, context: JobRun) -> None:
         """Call the function, and record its outcome."""
-        context = self._context(hold, run)
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
         error = await self._worker.call(hold, context, self._watch_duration(hold, context))

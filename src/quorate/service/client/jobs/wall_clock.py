@@ -14,8 +14,11 @@ SLEEP_MAX_S = 30.0
 TOLERANCE_S = 1.0
 """Clocks that differ by less count as equal."""
 ANSWER_S = 0.5
-COMPARISON_TTL_S = 60.0
-"""How long the result of a comparison is reused. Clocks drift by milliseconds in that time."""
+AGREEMENT_TTL_S = 3600.0
+"""How long a comparison is reused if all clocks agreed. A clock that is not synchronized drifts by
+up to about 100 ppm, which is 0.4 s in that time."""
+DISAGREEMENT_TTL_S = 60.0
+"""The same if a clock was wrong. NTP may be slewing that clock, so a correction is soon stale."""
 
 
 class WallClock:
@@ -35,13 +38,14 @@ class WallClock:
             self._expires_at = -math.inf  # the correction is lost, even if the clock is set back
         return time.time() - self._ahead_s
 
-    async def synchronize(self) -> None:
+    async def synchronize(self, *, force: bool = False) -> None:
         """Compare this host's clock with those of the replicas.
 
-        A comparison opens a connection to every replica. So concurrent calls share one, and its
-        result is reused for COMPARISON_TTL_S unless this host's clock is set in the meantime.
+        A comparison opens a connection to every replica, because any single one may have the wrong
+        time or, under PBFT, lie about it. So concurrent calls share one comparison. Its result is
+        reused until it expires, this host's clock is set, or a caller passes `force`.
         """
-        if time.monotonic() < self._expires_at and not self._was_set():
+        if not force and time.monotonic() < self._expires_at and not self._was_set():
             return
         loop = asyncio.get_running_loop()
         comparison = self._comparison
@@ -68,4 +72,5 @@ class WallClock:
         ahead_s = here - median_low([here, *readings])
         self._ahead_s = ahead_s if abs(ahead_s) > TOLERANCE_S else 0.0
         self._monotonic_offset_s = here - time.monotonic()
-        self._expires_at = time.monotonic() + COMPARISON_TTL_S
+        agree = all(abs(here - reading) <= TOLERANCE_S for reading in readings)
+        self._expires_at = time.monotonic() + (AGREEMENT_TTL_S if agree else DISAGREEMENT_TTL_S)
