@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
 import sys
 import threading
 from typing import NamedTuple
@@ -18,8 +17,6 @@ from quorate.service.client.jobs import reloaders
 from quorate.service.client.jobs.shutdown import GracefulShutdown
 from quorate.service.client.jobs.signals import StopSignals
 from quorate.service.client.loop_thread import LoopFuture, LoopThread
-
-log = logging.getLogger("quorate")
 
 
 class _BackgroundRun(NamedTuple):
@@ -45,7 +42,7 @@ class BackgroundJobs:
             if (running := self._running()) is not None:
                 return running
             may_reload = not blocks_main_thread and reloaders.may_become_watcher()
-            work = _run_unless_watcher(shutdown) if may_reload else shutdown.run()
+            work = reloaders.run_unless_watcher(shutdown) if may_reload else shutdown.run()
             running = _BackgroundRun(shutdown, self._loop.submit(work))
             self._started.set(running)
         exit_hooks.register(self._stop_at_exit)
@@ -94,23 +91,3 @@ class BackgroundJobs:
     def _running(self) -> _BackgroundRun | None:
         running = self._started.get()
         return None if running is None or running.call.has_ended else running
-
-
-async def _run_unless_watcher(shutdown: GracefulShutdown) -> None:
-    """Run the jobs, but leave them to the child if this process turns out to run a reloader."""
-
-    async def stop_in_watcher() -> None:
-        while not reloaders.is_watcher():
-            await asyncio.sleep(reloaders.POLL_S)
-        log.info("not starting jobs in the autoreloader process; they run in the server")
-        shutdown.stop()
-
-    # Wait before the first run, because a thread that has started cannot be stopped by force. The
-    # check goes on after that, for a program that takes longer to reach its reloader.
-    detection = asyncio.create_task(stop_in_watcher())
-    try:
-        await asyncio.wait({detection}, timeout=reloaders.STARTUP_S)
-        if not detection.done():
-            await shutdown.run()
-    finally:
-        detection.cancel()
