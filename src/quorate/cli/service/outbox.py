@@ -92,7 +92,8 @@ def list_command(
     if json:
         terminal.print_json([_data(each) for each in listed])
     elif listed:
-        terminal.table(("state", "id", "details"), map(_row, listed))
+        for each in listed:
+            _print(each)
     else:
         kind = f"{state} messages" if state else "messages"
         terminal.say(f"This database has no {kind} for the outbox {outbox!r}.")
@@ -243,7 +244,8 @@ def _in_transaction(
     return results[0]
 
 
-def _row(listed: _Listed) -> tuple[str, str, str]:
+def _print(listed: _Listed) -> None:
+    """Print one line for each field. Beside an id, a table would leave no room for an error."""
     message = listed.message
     details = {
         "name": message.name,
@@ -253,8 +255,10 @@ def _row(listed: _Listed) -> tuple[str, str, str]:
         "failures": message.failures or None,
         "error": message.error,
     }
-    lines = [f"{label}: {_shown(str(value))}" for label, value in details.items() if value]
-    return listed.state, _shown(message.id), "\n".join(lines)
+    print(f"{_shown(message.id)}  {listed.state}")
+    for label, value in details.items():
+        if value:
+            terminal.entry(label, _shown(str(value)), max(map(len, details)))
 
 
 def _data(listed: _Listed) -> dict[str, Any]:
