@@ -81,7 +81,7 @@ function stateOf({ paused, running_since, overdue, workers, failures }) {
 }
 
 function workersOf({ holder, running_since, workers }) {
-  if (holder && running_since) return `on ${format.processName(holder)}`;
+  if (holder) return `${running_since ? "on" : "lock held by"} ${format.processName(holder)}`;
   return workers > 0 && format.plural(workers, "worker");
 }
 

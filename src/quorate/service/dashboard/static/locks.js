@@ -46,5 +46,5 @@ const contender = ({ process, token }, state) =>
     { title: `Fencing token ${token}` },
     state,
     code(format.processName(process)),
-    note(`asked ${format.relative(process.since)}`),
+    note(`queued ${format.relative(process.since)}`),
   );
