@@ -107,6 +107,37 @@ async def test_behind_a_pooler_a_watch_polls_at_a_falling_rate(world: World) -> 
             assert (await b(changes.__anext__)).events[0].key == b"x"
 
 
+@simulate(seeds=1)
+async def test_behind_a_pooler_a_long_queue_keeps_moving(world: World) -> None:
+    holds = 0
+
+    async def contend(program: Program) -> None:
+        nonlocal holds
+        while holds < 64:
+            lock, _ = await program.acquire(60)
+            holds += 1
+            await program(lock.release)
+
+    with database(world, can_listen=False) as server:
+        programs = await started(world, *"abcdefghijklmnop")
+        began, before = asyncio.get_running_loop().time(), server.requests
+        await asyncio.gather(*map(contend, programs))
+        each_s = (asyncio.get_running_loop().time() - began) / holds
+        assert each_s < 0.02
+        assert (server.requests - before) / holds < 40
+
+
+@simulate(seeds=1)
+async def test_a_free_lock_takes_two_round_trips(world: World) -> None:
+    with database(world) as server:
+        (a,) = await started(world, "a")
+        before = server.requests
+        lock, _ = await a.acquire(60)
+        await a(lock.release)
+        await asyncio.sleep(0.1)
+        assert server.requests - before == 2
+
+
 @pytest.mark.parametrize("history", [1_000, 2])
 @simulate(seeds=1)
 async def test_a_watch_that_lags_behind_the_log_misses_nothing_unnoticed(

@@ -83,8 +83,11 @@ class _QueuedWrite(NamedTuple):
 class _Service:
     """The watches and reads of the admitted clients. It lasts until the next interruption."""
 
-    def __init__(self, machine: StateMachine) -> None:
+    def __init__(self, machine: StateMachine, *, can_listen: bool) -> None:
         self.clients: dict[FollowerClient, None] = {}
+        self.can_listen = can_listen
+        self.waits: dict[tuple[FollowerClient, int], notifications.QueueWait] = {}
+        self._keyspace = machine.keyspace
         self.watchers = Watchers(machine)
         self.responder = ReadResponder(machine)
         self.reads: list[tuple[FollowerClient, messages.Query | messages.Watch]] = []
@@ -102,11 +105,15 @@ class _Service:
     def watch(self, client: FollowerClient, request: messages.Watch) -> None:
         channel = notifications.channel_of_range(request.start, request.end)
         self._watched[client, request.id] = channel
+        if not self.can_listen and request.start.startswith(messages.LOCKS_PREFIX):
+            wait = notifications.QueueWait(self._keyspace, request.start, clock.now())
+            self.waits[client, request.id] = wait
         self._channels = None
         self.reads.append((client, request))
 
     def unwatch(self, client: FollowerClient, id: int) -> None:
         self._watched.pop((client, id), None)
+        self.waits.pop((client, id), None)
         self._channels = None
         self.watchers.remove(client, id)
 
@@ -274,8 +281,8 @@ class LogFollower:
     async def _serve(self, table: LogTable) -> None:
         polled_at = clock.now()
         while not self._is_lost:
-            service = self._admit()
-            due = self._next_round_at(service, table, polled_at)
+            service = self._admit(table)
+            due = self._next_round_at(service, polled_at)
             if due <= clock.now():
                 await self._round(table, service)
                 polled_at = clock.now()
@@ -286,12 +293,12 @@ class LogFollower:
             if self._upload is not None:
                 await self._continue_upload(table, self._upload)
 
-    def _admit(self) -> _Service:
+    def _admit(self, table: LogTable) -> _Service:
         copy, head = self.reader.copy, self.reader.head
         assert copy is not None
         assert head is not None
         if self._service is None:
-            self._service = _Service(copy.machine)
+            self._service = _Service(copy.machine, can_listen=table.can_listen)
             self._report_epoch(copy.epoch, head.grace_ms, head.grace_left_ms)
         while self._joining:
             client = self._joining.pop(0)
@@ -329,7 +336,7 @@ class LogFollower:
 
     # Waiting.
 
-    def _next_round_at(self, service: _Service, table: LogTable, polled_at: float) -> float:
+    def _next_round_at(self, service: _Service, polled_at: float) -> float:
         assert self.reader.copy is not None
         machine = self.reader.copy.machine
         if self._writes or service.reads:
@@ -338,8 +345,11 @@ class LogFollower:
             return math.inf
         if self._notified_slot > machine.slot:
             return -math.inf
-        idle_s = polled_at - self._active_at
-        due = polled_at + notifications.poll_interval_s(idle_s, can_listen=table.can_listen)
+        if service.can_listen:
+            due = polled_at + notifications.POLL_S
+        else:
+            waits = service.waits.values()
+            due = polled_at + notifications.poll_interval_s(polled_at, self._active_at, waits)
         # No server expires leases, and a dead holder notifies nobody. Its waiter has to look.
         if machine.leases:
             due = min(due, self.reader.clock.local_time(machine.leases.next_expiry_ms))

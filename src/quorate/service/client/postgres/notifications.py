@@ -9,11 +9,13 @@ Notifications only make a process read the log sooner. Nothing is missed if one 
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Iterator
 from zlib import crc32
 
 from quorate.service.api import messages
 from quorate.service.api.values import prefix_end
+from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases
 
 EVERYONE = "all"
@@ -32,9 +34,32 @@ POLL_FRACTION = 0.25
 active, within those limits. So polling prolongs a wait by at most a quarter."""
 
 
-def poll_interval_s(idle_s: float, *, can_listen: bool) -> float:
-    """How long after its latest request a process with watches reads the log unprompted."""
-    return POLL_S if can_listen else min(max(POLL_FRACTION * idle_s, POLL_MIN_S), POLL_MAX_S)
+class QueueWait:
+    """A watch on a key in the queue of a lock, in a process that cannot be notified.
+
+    Each hand-over waits for the next waiter's poll. If that waiter polled at a quarter of its whole
+    wait, a queue of 16 would take longer with each round, until all polled once a second. So a
+    waiter polls at a quarter of the time that it still expects to wait, judging by how fast the
+    queue has moved. Only the few at the front poll more often than they otherwise would.
+    """
+
+    def __init__(self, keyspace: Keyspace, key: bytes, now: float) -> None:
+        self._keyspace = keyspace
+        self._range = messages.Range(key[: key.rindex(b"/") + 1], key)
+        self._began_at = now
+        self._first_ahead = keyspace.count(self._range)
+
+    def remaining_s(self, now: float) -> float:
+        """Estimate the time until the watched key is deleted."""
+        ahead = self._keyspace.count(self._range)
+        departed = max(self._first_ahead - ahead, 0)
+        return (now - self._began_at) * (ahead + 1) / (departed + 1)
+
+
+def poll_interval_s(now: float, active_at: float, waits: Iterable[QueueWait]) -> float:
+    """How long after its latest request a process that cannot be notified reads the log."""
+    remaining_s = min((wait.remaining_s(now) for wait in waits), default=math.inf)
+    return min(max(POLL_FRACTION * min(now - active_at, remaining_s), POLL_MIN_S), POLL_MAX_S)
 
 
 def channel_of_range(start: bytes, end: bytes) -> str:
