@@ -228,9 +228,14 @@ def create_tables(dialect: TwoPhaseDialect) -> None:
     """Create any missing tables, and give the database an id unless it has one."""
     run = dialect.sql.execute_raw
     for name, columns in TABLES.items():
-        run(f"CREATE TABLE IF NOT EXISTS {name} ({columns}){dialect.table_options}")
-    if not run("SELECT 1 FROM quorate_database"):
+        dialect.create_table(name, f"CREATE TABLE IF NOT EXISTS {name} ({columns})")
+    if run("SELECT 1 FROM quorate_database"):
+        return
+    try:
         run(f"INSERT INTO quorate_database (one, id) VALUES (1, '{secrets.token_hex(8)}')")
+    except Exception as error:
+        if error_code(error) != dialect.duplicate_key:  # otherwise another process was faster
+            raise
 
 
 def in_background(function: Callable[..., T], *arguments: object) -> futures.Future[T]:

@@ -38,7 +38,6 @@ class Timeouts(NamedTuple):
 class TwoPhaseDialect(abc.ABC):
     """The steps of two-phase commit on one connection."""
 
-    table_options: ClassVar[str] = ""
     overlaps: ClassVar[bool] = False
     """Whether `prepare` and `end_prepared` only send, and leave the rest to `wait_for_response`."""
     without_snapshot: ClassVar[str] = ""
@@ -102,6 +101,10 @@ class TwoPhaseDialect(abc.ABC):
     @abc.abstractmethod
     def with_short_lock_timeout(self, statement: str) -> str:
         """Limit a statement's lock waits to one second, since a prepared branch may hold a lock."""
+
+    @abc.abstractmethod
+    def create_table(self, name: str, statement: str) -> None:
+        """Execute the `CREATE TABLE IF NOT EXISTS` for a table. Other processes may do the same."""
 
     @abc.abstractmethod
     def problems(self) -> list[Problem]:
@@ -200,6 +203,9 @@ class PostgreSql(TwoPhaseDialect):
         self.sql.dbapi.rollback()
         self._set_autocommit(True)
 
+    def create_table(self, name: str, statement: str) -> None:
+        self.sql.run(self.sql.create_table(name, statement))
+
     def problems(self) -> list[Problem]:
         rows = self.sql.execute_raw(
             "SELECT name, setting FROM pg_settings"
@@ -283,7 +289,6 @@ class Psycopg(PostgreSql):
 class Xa(TwoPhaseDialect):
     """What MariaDB and MySQL have in common: XA transactions in InnoDB."""
 
-    table_options = " ENGINE = InnoDB"
     now = "UNIX_TIMESTAMP()"
     without_snapshot = " LOCK IN SHARE MODE"
     missing_table = 1146
@@ -298,6 +303,9 @@ class Xa(TwoPhaseDialect):
     def configure_for_recovery(self) -> None:
         self.sql.dbapi.autocommit(True)
         self.sql.execute_raw("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
+
+    def create_table(self, name: str, statement: str) -> None:
+        self.sql.execute_raw(f"{statement} ENGINE = InnoDB")
 
     def finish(self, name: str, *, commit: bool) -> None:
         self.sql.execute_raw(f"XA {_verb(commit)} '{name}'")
