@@ -78,7 +78,7 @@ MAY_IMPORT: dict[str, set[str]] = {
         "service.admin.retirement",
     },
     "service.etcd": API,
-    "service.sql": {*API, "service.client"},
+    "service.sql": {*API, "service.client", "service.postgres_url"},
     "service.dashboard": {
         *API, "service.client", "service.sql.status", "service.targets",
     },

@@ -14,10 +14,11 @@ import pytest
 import quorate
 from quorate.service.api import messages
 from quorate.service.client.core import ClientCore
-from quorate.service.client.postgres import admin, schema, sharing, snapshots
+from quorate.service.client.postgres import admin, connection, schema, sharing, snapshots
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
 from quorate.service.postgres_url import PostgresUrl
+from servers.ports import HOST
 from servers.postgres import PASSWORD, ROLE, role_url
 from waiting import HANG_S, wait_until
 
@@ -68,8 +69,9 @@ def test_a_role_that_cannot_create_tables_is_told_what_to_run(database: Any) -> 
         ((PASSWORD, "wrong-secret"), quorate.Unauthenticated),
         (("?", "?sslmode=require&"), quorate.TlsError),
         (("?", "?ssl_mode=require&"), quorate.InvalidArgument),
+        (("?", "?connect_timeout=soon&"), quorate.InvalidArgument),
     ],
-    ids=["password", "tls", "typo"],
+    ids=["password", "tls", "typo", "timeout"],
 )
 def test_a_lasting_problem_fails_a_call_without_the_password(
     database: Any, change: tuple[str, str], error: type[Exception]
@@ -78,6 +80,54 @@ def test_a_lasting_problem_fails_a_call_without_the_password(
     with quorate.Client(url, timeout=HANG_S) as client, pytest.raises(error) as caught:
         client.put("x", "1")
     assert not any(secret in f"{caught.value} {client!r}" for secret in (PASSWORD, "wrong-secret"))
+
+
+@pytest.mark.parametrize(
+    ("delayed", "hosts", "options", "variable", "connects"),
+    [
+        (b"user", 1, "", "", True),
+        (b"pg_backend_pid", 1, "", "", True),  # as behind a pooler
+        (b"user", 2, "", "", False),
+        (b"user", 2, "?connect_timeout=60", "", True),
+        (b"user", 2, "?connect_timeout=0", "", True),
+        (b"pg_backend_pid", 2, "", "60", True),
+    ],
+)
+def test_a_database_may_be_slow_to_resume(
+    database: Any,
+    monkeypatch: pytest.MonkeyPatch,
+    delayed: bytes,
+    hosts: int,
+    options: str,
+    variable: str,
+    connects: bool,
+) -> None:
+    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.closing(writer), contextlib.suppress(OSError):
+            while data := await reader.read(1 << 16):
+                await asyncio.sleep(0.4 if delayed in data else 0)
+                writer.write(data)
+
+    async def forward(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.closing(writer), contextlib.suppress(asyncio.CancelledError):
+            responses, requests = await asyncio.open_connection(HOST, database.server.port)
+            with contextlib.closing(requests):
+                await asyncio.gather(copy(reader, requests), copy(responses, writer))
+
+    async def connect() -> None:
+        async with await asyncio.start_server(forward, HOST, 0) as proxy:
+            ports = [proxy.sockets[0].getsockname()[1]] * hosts
+            url = PostgresUrl.parse(role_url(database, *ports) + options)
+            (await connection.connect(url)).close()
+
+    monkeypatch.setattr(connection, "CONNECT_S", 0.2)
+    monkeypatch.setattr(connection, "SILENCE_S", 0.2)
+    monkeypatch.setattr(connection, "LOGIN_S", HANG_S)
+    monkeypatch.setenv("PGSSLMODE", "disable")
+    if variable:
+        monkeypatch.setenv("PGCONNECT_TIMEOUT", variable)
+    with contextlib.nullcontext() if connects else pytest.raises(quorate.Unavailable):
+        asyncio.run(connect())
 
 
 @pytest.mark.parametrize(

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import sqlite3
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
+from typing import Any
 
 import pytest
 import sqlalchemy
@@ -12,7 +14,9 @@ import sqlalchemy
 from quorate import Client
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.sql.sources import connector
+from quorate.service.sql.two_phase.databases import Database
 from quorate.sql import Coordinator, Outbox
+from servers.postgres import role_url
 
 
 def test_a_connection_is_not_a_source_although_it_is_callable(tmp_path: Path) -> None:
@@ -39,3 +43,22 @@ def test_recovery_can_connect_while_the_pool_is_exhausted(tmp_path: Path) -> Non
         with pytest.raises(sqlalchemy.exc.TimeoutError):
             connector(engine, use_pool=True)()
     engine.dispose()
+
+
+def test_the_url_of_a_store_is_a_source_and_keeps_its_timeout(postgres_server: Any) -> None:
+    url = role_url(postgres_server.create_role_database()) + "?store=billing&connect_timeout=60"
+    with connector(url)() as connection:
+        assert connection.info.get_parameters()["connect_timeout"] == "60"
+
+
+def test_coordinators_that_start_together_install_one_set_of_tables(postgres: Any) -> None:
+    def install(database: Database) -> str:
+        with closing(database):
+            database.install()
+        return database.id
+
+    databases = [Database("orders", postgres.connect) for _ in range(8)]
+    for database in databases:
+        database.prepared()  # this connects, so that all begin at the same moment
+    with ThreadPoolExecutor(len(databases)) as pool:
+        assert len(set(pool.map(install, databases))) == 1

@@ -15,12 +15,12 @@ from quorate._util.escaping import escaped
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
+from quorate.service.sql.connection import run_blocking
 from quorate.service.sql.outbox.message import OutboxMessage, as_datetime
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.schema import SCHEDULED, explaining_outdated_tables
 from quorate.service.sql.outbox.table import NEVER, MessageTable
-from quorate.service.sql.outbox.worker_pool import run_blocking
 from quorate.service.sql.sources import connector, source_dialect
 
 T = TypeVar("T")
@@ -236,7 +236,7 @@ def _in_transaction(
 
     try:
         with exit_on_database_error([source]):
-            run_blocking(transact)
+            run_blocking(transact())
     except typer.Exit:
         if results and is_write:  # it was the commit that failed
             raise typer.Exit(fail("the change may have been applied", UNKNOWN)) from None

@@ -117,14 +117,7 @@ class SqlConnection(abc.ABC):
         if self.is_async:
             _require_await(work)
             return work
-        try:
-            work.send(None)
-        except StopIteration as stop:
-            return stop.value
-        work.close()
-        raise InvalidType(
-            f"cannot use the asynchronous connection {self._connection!r} with a blocking driver"
-        )
+        return run_blocking(work)
 
     # Access that bypasses the framework. These members do not support cursors and sessions.
 
@@ -277,6 +270,17 @@ class _SqlAlchemy(SqlConnection):
         if self._is_session:
             return await resolve(self._connection.connection())
         return self._connection
+
+
+def run_blocking(work: Coroutine[Any, Any, T]) -> T:
+    """Run a coroutine that never suspends, and return its result."""
+    try:
+        work.send(None)
+    except StopIteration as stop:
+        result: T = stop.value
+        return result
+    work.close()
+    raise InvalidType("blocking code cannot wait for an asynchronous connection")
 
 
 async def resolve(result: Any) -> Any:

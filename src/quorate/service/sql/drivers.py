@@ -11,9 +11,15 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from quorate.errors import InvalidType, UsageError
+from quorate.service.postgres_url import PostgresUrl
 
 NETWORK_TIMEOUT_S = 10
 """How long our own connections wait for a database server that does not respond."""
+_POSTGRESQL_DEFAULTS = {
+    "connect_timeout": str(NETWORK_TIMEOUT_S),
+    "keepalives_idle": str(NETWORK_TIMEOUT_S),
+    "tcp_user_timeout": str(NETWORK_TIMEOUT_S * 1000),
+}
 MYSQL_IN_TRANSACTION = 1
 """The flag in PyMySQL's `server_status` that is set while a transaction is open."""
 
@@ -124,24 +130,22 @@ def url_connector(dialect: Dialect, url: str, *, is_async: bool) -> Callable[[],
     """Return a function that connects to a URL with our preferred driver for the dialect.
 
     A driver that the URL names, as in `postgresql+asyncpg://`, is ignored. Raises UsageError if the
-    preferred driver is not installed.
+    preferred driver is not installed, or a URL of PostgreSQL is malformed.
     """
-    address = url.partition("://")[2]
     if dialect is Dialect.POSTGRESQL:
         psycopg = _import_driver("psycopg")
         opener = psycopg.AsyncConnection if is_async else psycopg
+        parameters = _POSTGRESQL_DEFAULTS | dict(PostgresUrl.parse(url).parameters)
         return lambda: opener.connect(
-            f"postgresql://{address}",
-            connect_timeout=NETWORK_TIMEOUT_S,
-            keepalives_idle=NETWORK_TIMEOUT_S,
-            tcp_user_timeout=NETWORK_TIMEOUT_S * 1000,
+            psycopg.conninfo.make_conninfo("", **parameters),
             prepare_threshold=None,  # PgBouncer may not support prepared statements
         )
     if dialect is Dialect.MYSQL:
         mysql = _import_driver("aiomysql" if is_async else "pymysql")
         return lambda: mysql.connect(**_mysql_options(url, is_async=is_async))
     sqlite = _import_driver("aiosqlite" if is_async else "sqlite3")
-    return lambda: sqlite.connect(address.removeprefix("/"))  # as in SQLAlchemy's URLs
+    path = url.partition("://")[2].removeprefix("/")  # as in SQLAlchemy's URLs
+    return lambda: sqlite.connect(path)
 
 
 def _mysql_options(url: str, *, is_async: bool) -> dict[str, Any]:

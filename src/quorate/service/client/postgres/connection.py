@@ -8,12 +8,13 @@ its Sync message would keep the transaction open, and block all other writers.
 from __future__ import annotations
 
 import asyncio
+import os
 import re
 from collections.abc import Callable
 
 import psycopg
 from psycopg import pq
-from psycopg.conninfo import conninfo_attempts_async, make_conninfo
+from psycopg.conninfo import conninfo_attempts_async, make_conninfo, timeout_from_conninfo
 from psycopg.pq.abc import PGconn, PGresult
 
 from quorate._util.net import (
@@ -34,7 +35,11 @@ from quorate.service.client.postgres.table import ReadOnlyServer
 from quorate.service.postgres_url import PostgresUrl, endpoint
 
 CONNECT_S = 3.0
-"""The timeout for each address, unless the URL has a `connect_timeout`."""
+"""The default timeout for the TCP connection to each address. If a URL has several hosts, it also
+applies to the login, so that a server that hangs does not hide the primary for long."""
+LOGIN_S = 15.0
+"""The default timeout for the login to a URL's only host, and for the first response. A serverless
+database accepts the TCP connection at once, and takes several seconds to resume."""
 SILENCE_S = 3.0
 """A request fails after this long without progress. The server limits its own waits to less."""
 VERSION_MIN = 13
@@ -87,6 +92,7 @@ class PostgresConnection:
         self._response: asyncio.Future[list[PGresult]] | None = None
         self._results: list[PGresult] = []
         self._progress_at = 0.0
+        self._silence_s = SILENCE_S
         self._timer: asyncio.TimerHandle | None = None
         self._failure: str | None = None
         pgconn.nonblocking = 1
@@ -121,7 +127,9 @@ class PostgresConnection:
         self._results = []
         self._progress_at = self._loop.time()
         if self._timer is None:
-            self._timer = self._loop.call_later(SILENCE_S, self._check_silence)
+            self._timer = self._loop.call_later(
+                min(self._silence_s, SILENCE_S), self._check_silence
+            )
         try:
             self._pgconn.send_query(sql.encode())
             if self._pgconn.flush():
@@ -138,13 +146,16 @@ class PostgresConnection:
         self.on_lost = lambda: None
         self._fail("the connection was closed")
 
-    async def check_server(self) -> None:
+    async def check_server(self, timeout_s: float) -> None:
         """Set `is_pooled`. Raises RequestFailed unless the server can keep a log."""
+        # A pooler accepts the login itself, and connects to the server only for the first request.
+        self._silence_s = timeout_s
         ((pid, is_read_only, version),) = await self.query(
             "SELECT pg_backend_pid(), "
             "pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean, "
             "current_setting('server_version_num')::integer / 10000"
         )
+        self._silence_s = SILENCE_S
         if int(version or 0) < VERSION_MIN:
             raise IncompatibleVersion(
                 f"PostgreSQL at {self.endpoint} has version {version}",
@@ -192,11 +203,11 @@ class PostgresConnection:
         self._timer = None
         if self._response is None:
             return
-        remaining_s = self._progress_at + SILENCE_S - self._loop.time()
+        remaining_s = self._progress_at + self._silence_s - self._loop.time()
         if remaining_s > 0:
-            self._timer = self._loop.call_later(remaining_s, self._check_silence)
+            self._timer = self._loop.call_later(min(remaining_s, SILENCE_S), self._check_silence)
         else:
-            self._fail(f"no response for {SILENCE_S:g} s")
+            self._fail(f"no response for {self._silence_s:g} s")
 
     def _fail(self, why: str) -> None:
         if self._failure is not None:
@@ -220,9 +231,10 @@ async def connect(url: PostgresUrl) -> PostgresConnection:
         RequestFailed: If there is none. Unavailable means that a later attempt may succeed.
     """
     errors: dict[str, RequestFailed] = {}
+    connect_s, login_s = _timeouts(url)
     for address, parameters in await _attempts(url):
         try:
-            connection = await _connect_to(address, parameters)
+            connection = await _connect_to(address, parameters, connect_s, login_s)
         except RequestFailed as error:
             # A name such as localhost may also have IP addresses on which nothing listens.
             if address not in errors or type(errors[address]) is Unavailable:
@@ -241,6 +253,20 @@ def read_only_server(address: str) -> ReadOnlyServer:
         f"PostgreSQL at {address} is a standby or is read-only; put the primary in the URL, or "
         "list all servers there, as in postgresql://host1,host2/DATABASE"
     )
+
+
+def _timeouts(url: PostgresUrl) -> tuple[float, float]:
+    """The seconds for the TCP connection to an address, and for the login."""
+    given = dict(url.parameters).get("connect_timeout") or os.environ.get("PGCONNECT_TIMEOUT")
+    if not given:
+        return CONNECT_S, CONNECT_S if len(url.endpoints) > 1 else LOGIN_S
+    try:
+        timeout_s = timeout_from_conninfo({"connect_timeout": given})
+    except psycopg.Error:
+        raise InvalidArgument(
+            f"connect_timeout must be a number of seconds, got {given!r}"
+        ) from None
+    return timeout_s, timeout_s
 
 
 async def _attempts(url: PostgresUrl) -> list[tuple[str, dict[str, str]]]:
@@ -263,44 +289,50 @@ async def _attempts(url: PostgresUrl) -> list[tuple[str, dict[str, str]]]:
     return sorted(attempts, key=lambda attempt: attempt[0] != _latest_good.get(url))
 
 
-async def _connect_to(address: str, parameters: dict[str, str]) -> PostgresConnection:
-    given_s = parameters.get("connect_timeout", "")
-    timeout_s = (int(given_s) if given_s.isdecimal() else 0) or CONNECT_S
+async def _connect_to(
+    address: str, parameters: dict[str, str], connect_s: float, login_s: float
+) -> PostgresConnection:
     pgconn = pq.PGconn.connect_start(make_conninfo("", **parameters).encode())
+    timeout_s = connect_s
     try:
-        async with lenient_timeout(timeout_s):
-            await _poll_until_connected(pgconn, address)
+        async with lenient_timeout(login_s):
+            async with lenient_timeout(connect_s):
+                status = await _poll(pgconn, address, pq.PollingStatus.WRITING)
+            timeout_s = login_s
+            while status != pq.PollingStatus.OK:
+                status = await _poll(pgconn, address, status)
     except BaseException as error:
         pgconn.finish()
         if isinstance(error, TimeoutError):
-            why = f"PostgreSQL at {address} did not respond within {timeout_s:g} s"
-            raise Unavailable(why) from None
+            raise Unavailable(
+                f"PostgreSQL at {address} did not respond within {timeout_s:g} s; if it needs "
+                "longer, set connect_timeout in the URL"
+            ) from None
         raise
     connection = PostgresConnection(pgconn, address)
     try:
-        await connection.check_server()
+        await connection.check_server(login_s)
     except BaseException:
         connection.close()
         raise
     return connection
 
 
-async def _poll_until_connected(pgconn: PGconn, address: str) -> None:
+async def _poll(pgconn: PGconn, address: str, status: int) -> int:
+    """Take the next step of connecting, once the socket is ready. Returns the new status."""
+    if status == pq.PollingStatus.FAILED or pgconn.status == pq.ConnStatus.BAD:
+        raise _connect_error(address, pgconn.error_message.decode(errors="replace"))
     loop = asyncio.get_running_loop()
-    status: int = pq.PollingStatus.WRITING
-    while status != pq.PollingStatus.OK:
-        if status == pq.PollingStatus.FAILED or pgconn.status == pq.ConnStatus.BAD:
-            raise _connect_error(address, pgconn.error_message.decode(errors="replace"))
-        socket = pgconn.socket  # libpq opens another one if it falls back from TLS
-        is_ready = asyncio.Event()
-        add = loop.add_reader if status == pq.PollingStatus.READING else loop.add_writer
-        add(socket, is_ready.set)
-        try:
-            await is_ready.wait()
-        finally:
-            loop.remove_reader(socket)
-            loop.remove_writer(socket)
-        status = pgconn.connect_poll()
+    socket = pgconn.socket  # libpq opens another one if it falls back from TLS
+    is_ready = asyncio.Event()
+    add = loop.add_reader if status == pq.PollingStatus.READING else loop.add_writer
+    add(socket, is_ready.set)
+    try:
+        await is_ready.wait()
+    finally:
+        loop.remove_reader(socket)
+        loop.remove_writer(socket)
+    return pgconn.connect_poll()
 
 
 def _connect_error(address: str, message: str) -> RequestFailed:

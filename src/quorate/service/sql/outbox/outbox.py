@@ -70,10 +70,7 @@ class Outbox:
     """
 
     def __init__(self, name: str) -> None:
-        if not isinstance(name, str):
-            raise InvalidType(f"name must be str, got {type(name).__name__}")
-        if not name:
-            raise InvalidValue("name must not be empty")
+        check_name(name)
         self.name = name
 
     @overload

@@ -27,7 +27,7 @@ from quorate.service.client.health.registry import STALL_S
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.invocation import JobInvocation, describe
-from quorate.service.sql.connection import resolve
+from quorate.service.sql.connection import resolve, run_blocking
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.fence import TABLE, claim, fence
 from quorate.service.sql.outbox.isolation import Isolation, is_to_blame
@@ -41,7 +41,6 @@ from quorate.service.sql.outbox.worker_pool import (
     Results,
     TaskWorkerPool,
     ThreadWorkerPool,
-    run_blocking,
 )
 from quorate.service.sql.sources import Connect
 from quorate.service.sql.status import OutboxStatus, StatusPublisher
@@ -119,7 +118,7 @@ class Relay:
 
     def _work_in_thread(self) -> None:
         try:
-            run_blocking(self._work)
+            run_blocking(self._work())
         finally:
             self._close_indicators()  # the thread may outlive `serve`
 

@@ -109,7 +109,7 @@ class MessageTiming(NamedTuple):
 
 
 def check_name(name: str) -> None:
-    """Raise InvalidType or InvalidValue unless `name` can name a scheduled message."""
+    """Raise InvalidType or InvalidValue unless `name` can name an outbox or a scheduled message."""
     if not isinstance(name, str):
         raise InvalidType(f"name must be str, got {type(name).__name__}")
     if not name:

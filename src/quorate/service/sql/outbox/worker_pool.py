@@ -24,6 +24,7 @@ from quorate.errors import InvalidType
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.invocation import JobInvocation, entered
+from quorate.service.sql.connection import run_blocking
 from quorate.service.sql.outbox.message import OutboxMessage
 
 BATCH_MAX = 100
@@ -258,7 +259,7 @@ class ThreadWorkerPool(WorkerPool):
 
     def _start_worker(self) -> None:
         context = contextvars.copy_context()
-        threads.start_thread(lambda: context.run(run_blocking, self._work))
+        threads.start_thread(lambda: context.run(run_blocking, self._work()))
 
     async def _work(self) -> None:
         try:
@@ -289,12 +290,3 @@ class ThreadWorkerPool(WorkerPool):
         deadline = time.monotonic() + timeout_s
         while self._running and time.monotonic() < deadline:
             time.sleep(0.01)
-
-
-def run_blocking(function: Callable[[], Any]) -> Any:
-    """Call a coroutine function that never suspends, and return its result."""
-    try:
-        function().send(None)
-    except StopIteration as stop:
-        return stop.value
-    raise InvalidType("blocking code cannot wait for an asynchronous connection")
