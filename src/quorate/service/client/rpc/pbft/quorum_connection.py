@@ -136,8 +136,12 @@ class QuorumConnection:
         self._abort_if_idle(last_seen=None)
 
     async def stop(self) -> None:
-        """Send what has been written, and disconnect."""
+        """Send the operation that is in flight, and disconnect without waiting for its response."""
         self.watches.stop()
+        # A client that is closing has just written its last request, which revokes its leases or
+        # closes its session. The node would send that in the loop's next iteration, but has stopped
+        # by then. A lock that was released just before would stay held until its lease expired.
+        self._node.transport.flush()
         await self._node.stop()
 
     def write(self, message: Any) -> None:
@@ -148,7 +152,7 @@ class QuorumConnection:
             self.watches.begin(message)
         elif kind is messages.Unwatch:
             self.watches.end(message.id)
-        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas response
+        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas respond
             self._order(message)
 
     def _order(self, message: Any) -> None:
