@@ -236,3 +236,10 @@ def test_the_guide_works_on_real_replicas(tmp_path: Path) -> None:
     written = b"".join(file.read_bytes() for file in files if file.name != "connection")
     assert b"login from 127.0.0.1" in written
     assert b"qrt_" not in written
+
+
+@pytest.mark.parametrize("ttl", [0, -1])
+def test_a_token_that_would_never_be_valid_is_not_created(ttl: int) -> None:
+    users = AsyncClient("127.0.0.1:1", timeout=0).users
+    with pytest.raises(quorate.InvalidArgument, match="ttl"):
+        asyncio.run(users.create_token("app", ttl=ttl))

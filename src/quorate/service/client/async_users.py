@@ -21,10 +21,10 @@ from quorate.service.api.values import (
     as_str,
     optional_int,
     qualified_name,
-    seconds,
 )
 from quorate.service.client.core import ClientCore
 from quorate.service.client.namespaces import checked_namespace
+from quorate.service.client.operations import milliseconds_to_live
 
 T = TypeVar("T")
 
@@ -48,9 +48,10 @@ class AsyncUsers:
 
     Created by `AsyncClient.users`.
 
-    Every method except `whoami` requires the role `admin`, and raises `PermissionDenied` otherwise.
-    Changes to users, roles and tokens raise `Unsupported` if authentication is disabled, as it is
-    for a folder. Each call uses the client's timeout, and can fail like any other read or write.
+    Every method except `whoami` and `revoke_lease` requires the role `admin`, and raises
+    `PermissionDenied` otherwise. Changes to users, roles and tokens raise `Unsupported` if
+    authentication is disabled, as it is for a folder. Each call uses the client's timeout, and can
+    fail like any other read or write.
     """
 
     def __init__(self, core: ClientCore) -> None:
@@ -239,11 +240,11 @@ class AsyncUsers:
             The token and its id.
 
         Raises:
-            InvalidArgument: If the user does not exist.
+            InvalidArgument: If the user does not exist, or `ttl` is not positive.
         """
         secret = new_token()
         token_hash = hash_token(secret)
-        expires = None if ttl is None else time.time() + seconds(ttl, "ttl")
+        expires = None if ttl is None else time.time() + milliseconds_to_live(ttl) / 1000
         await self._core.write(messages.AddToken(token_hash, as_str(user, "user"), expires))
         return NewToken(token_id(token_hash), secret)
 

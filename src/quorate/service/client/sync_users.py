@@ -16,9 +16,10 @@ class Users:
 
     Created by `Client.users`.
 
-    Every method except `whoami` requires the role `admin`, and raises `PermissionDenied` otherwise.
-    Changes raise `Unsupported` if authentication is disabled, as it is for a folder. Each call uses
-    the client's timeout, and can fail like any other read or write.
+    Every method except `whoami` and `revoke_lease` requires the role `admin`, and raises
+    `PermissionDenied` otherwise. Changes to users, roles and tokens raise `Unsupported` if
+    authentication is disabled, as it is for a folder. Each call uses the client's timeout, and can
+    fail like any other read or write.
     """
 
     def __init__(self, loop: LoopThread, users: AsyncUsers) -> None:
@@ -180,7 +181,7 @@ class Users:
             The token and its id.
 
         Raises:
-            InvalidArgument: If the user does not exist.
+            InvalidArgument: If the user does not exist, or `ttl` is not positive.
         """
         return self._loop.call(self._async.create_token(user, ttl=ttl))
 
