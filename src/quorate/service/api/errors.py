@@ -404,9 +404,11 @@ _MESSAGES = {
 def error_for(code: Code, message: str = "") -> ServiceError:
     """Return the exception for a code. Transient causes without a class become `Unavailable`."""
     message = escaped(message) or _MESSAGES.get(code, "")  # a server may have sent the message
-    if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS, Code.UNKNOWN_USER, Code.UNKNOWN_ROLE):
-        return InvalidArgument(message, code=code)
     if code in (
+        Code.FUTURE_REVISION,
+        Code.TOO_MANY_KEYS,
+        Code.UNKNOWN_USER,
+        Code.UNKNOWN_ROLE,
         Code.KEY_NOT_FOUND,
         Code.LEASE_EXISTS,
         Code.RESERVED_LEASE,

@@ -64,7 +64,8 @@ LENGTH_BYTES = 4
 RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys. They can be written even if the store is full: a program
 that deletes keys to make room may need a lock for that."""
-LEASED_PREFIXES = LOCKS_PREFIX, b"quorate/groups/"
+GROUPS_PREFIX = b"quorate/groups/"
+LEASED_PREFIXES = LOCKS_PREFIX, GROUPS_PREFIX
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 BACKUP_PERMISSION = b"quorate/backup"
 """A role that has exactly this prefix among its read permissions may take backups."""
@@ -83,7 +84,7 @@ NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 def lock_permission_prefixes(name_prefix: str) -> list[bytes]:
     """The key prefixes of all locks, groups and jobs whose names start with `name_prefix`."""
     quoted = quote(name_prefix, safe="").encode()
-    return [namespace + quoted for namespace in NAMED_PREFIXES]
+    return [prefix + quoted for prefix in NAMED_PREFIXES]
 
 
 class StrictStruct(

@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
+import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
@@ -42,6 +43,7 @@ from quorate.service.client.jobs.scheduler import Scheduler
 from quorate.service.client.jobs.shutdown import GRACE_S, GracefulShutdown
 from quorate.service.client.jobs.status import JobKind
 from quorate.service.client.operations import (
+    NUMBER_MAX,
     Condition,
     HasLeaseId,
     Key,
@@ -65,7 +67,6 @@ from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.recipes.transaction import (
     AsyncTransaction,
     Updater,
-    require_async,
     run_atomically,
     writable_key,
 )
@@ -81,8 +82,6 @@ T = TypeVar("T")
 JobFunction = TypeVar("JobFunction", bound=Callable[..., object])
 FailureHook = Callable[[Any, BaseException], object]
 
-_NUMBER_MAX = 1 << 60
-"""Revisions are capped at this, so that they fit the integers of the wire protocol."""
 _STORE_IDS = 1 << 63
 
 live_async_clients: WeakSet[AsyncClient] = WeakSet()
@@ -543,7 +542,8 @@ class AsyncClient:
         """Check conditions and apply one of two lists of operations, atomically.
 
         Each operation sees the effects of the earlier ones, and all changes share one revision. A
-        transaction is limited to 1 MiB, to 10,000 affected keys, and to about 1 MiB of results.
+        transaction is limited to about 3 MiB (1 MiB in a Byzantine cluster), to 10,000 affected
+        keys, and to about 1 MiB of results.
 
         Args:
             *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
@@ -750,7 +750,12 @@ class AsyncClient:
             [(b'alice', b'-5'), (b'bob', b'5')]
         """
         require_callable(function, "function")
-        require_async("an atomic function", function)
+        unwrapped = inspect.unwrap(function)
+        if inspect.isfunction(function) and not inspect.iscoroutinefunction(unwrapped):
+            raise InvalidType(
+                "an atomic function must be `async def`, with `await asyncio.to_thread(…)` for "
+                "blocking calls"
+            )
 
         @functools.wraps(function)
         async def call(*args: P.args, **kwargs: P.kwargs) -> T:
@@ -844,14 +849,13 @@ class AsyncClient:
             ...     break
             [(b'config/colour', b'green')]
         """
-        if since is not None and as_int(since, "since") < 0:
+        since = optional_int(since, "since")
+        if since is not None and since < 0:
             raise InvalidValue(f"since must be at least 0, got {since}")
         core = self._core
         spec = WatchSpec(
             *key_range(start, end, prefix),
-            since=messages.NO_REVISION
-            if since is None
-            else min(as_int(since, "since"), _NUMBER_MAX),
+            since=messages.NO_REVISION if since is None else min(since, NUMBER_MAX),
             store_id=(optional_int(store_id, "store_id") or 0) % _STORE_IDS,
             previous=bool(previous),
             resync=resync,

@@ -22,8 +22,8 @@ from quorate.service.api.values import (
     seconds,
 )
 
-LIMIT_MAX = 1 << 60
-"""Limits are capped at this, so that they fit the integers of the wire protocol."""
+NUMBER_MAX = 1 << 60
+"""Limits and the revisions of watches are capped at this, so that they fit the wire protocol."""
 
 
 class HasLeaseId(Protocol):
@@ -356,4 +356,4 @@ def _checked_limit(limit: int | None) -> int:
     number = optional_int(limit, "limit") or 0
     if number < 0:
         raise InvalidValue(f"limit must be at least 0, got {number}")
-    return min(number, LIMIT_MAX)
+    return min(number, NUMBER_MAX)

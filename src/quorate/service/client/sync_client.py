@@ -602,7 +602,8 @@ class Client:
         """Check conditions and apply one of two lists of operations, atomically.
 
         Each operation sees the effects of the earlier ones, and all changes share one revision. A
-        transaction is limited to 1 MiB, to 10,000 affected keys, and to about 1 MiB of results.
+        transaction is limited to about 3 MiB (1 MiB in a Byzantine cluster), to 10,000 affected
+        keys, and to about 1 MiB of results.
 
         Args:
             *conditions: Comparisons of the fields of a `Key` or `KeyRange`.

@@ -33,6 +33,10 @@ def link_of(client: AsyncClient) -> quorum_connection.QuorumConnection:
     return current
 
 
+def unconfirmed_bytes(client: watches.QuorumWatches) -> int:
+    return sum(feed.unconfirmed_bytes for feed in client._feeds.values())
+
+
 async def next_of(stream: Any) -> tuple[int, list[tuple[bytes, bytes | None]]]:
     change: Change = await asyncio.wait_for(anext(stream), WAIT_S)
     return change.revision, [(it.key, it.item and it.item.value) for it in change.events]
@@ -48,7 +52,7 @@ async def follow(world: World, cluster: SimulatedCluster, client: AsyncClient) -
         revision = await client.put("k1", str(number))
         assert await next_of(stream) == (revision, [(b"k1", b"%d" % number)])
         assert stream.revision == revision
-        assert link_of(client).watches.unconfirmed_bytes <= 2 * UNCONFIRMED_BYTES
+        assert unconfirmed_bytes(link_of(client).watches) <= 2 * UNCONFIRMED_BYTES
     await client.delete_range("k", "l")
     assert await next_of(stream) == (8, [(b"k0", None), (b"k1", None), (b"k2", None)])
 
@@ -75,7 +79,7 @@ def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None
         event = b"k", (value, 2, 2, 1, 0), 2, None
         return messages.encode(messages.Changes(id, 2, False, [event], False, 0))
 
-    async def unconfirmed_bytes() -> int:
+    async def bytes_kept() -> int:
         sent: dict[str, Any] = {}
         group = group_of(4, False, 2, 4, 0, True)
         client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, lambda _: None)
@@ -87,9 +91,9 @@ def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None
         data = frame(id, bytes(PUSH_BYTES - overhead + excess))
         client.on_message("r1", Push(subscription.feed, 0, data))
         client.stop()
-        return client.unconfirmed_bytes
+        return unconfirmed_bytes(client)
 
-    assert (asyncio.run(unconfirmed_bytes()) > 0) == is_read
+    assert (asyncio.run(bytes_kept()) > 0) == is_read
 
 
 async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:

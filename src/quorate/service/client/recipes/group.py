@@ -10,17 +10,17 @@ from typing import Any
 import msgspec
 
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
+from quorate.service.api.messages import GROUPS_PREFIX
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 
-NAMESPACE = "quorate/groups/"
 RETRY_S = 1.0
 UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 
 def group_prefix(group: str) -> bytes:
     """The prefix of the keys of a group's members."""
-    return key_prefix(NAMESPACE, group)
+    return key_prefix(GROUPS_PREFIX.decode(), group)
 
 
 def membership(

@@ -7,13 +7,12 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import inspect
 from collections.abc import Awaitable, Callable, Coroutine
 from contextvars import ContextVar
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
-from quorate.errors import InvalidType, UsageError
+from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import (
     Duration,
@@ -162,9 +161,9 @@ class _Attempt:
 
     async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
         self.has_ended = True
-        modified = {key for key, revision in self.revisions.items() if revision} - self.deleted
+        keep_lease = {key for key, revision in self.revisions.items() if revision} - self.deleted
         try:
-            commit = self.core.commit(self.revisions, writes, self._store_id, modified)
+            commit = self.core.commit(self.revisions, writes, self._store_id, keep_lease)
             return bool(await self._send(commit))
         except OutcomeUnknown as error:
             if writes:
@@ -178,9 +177,9 @@ async def run_atomically(
     send: Sender = lambda request: request,
 ) -> T:
     """Call a function until no key that it reads changes while it runs. Returns its result."""
-    for outer, turn in _enclosing.get():
+    for outer, lock in _enclosing.get():
         if outer.is_open_on(core):
-            async with turn:
+            async with lock:
                 if not outer.has_ended:  # it may have ended during the wait
                     return await outer.call(function)
     while True:
@@ -274,10 +273,3 @@ class Updater:
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(self._core.timeout_s(timeout)):
                 await place.enter_async_context(lock)
-
-
-def require_async(description: str, function: object) -> None:
-    """Raise TypeError for a blocking function, which would hold up the whole event loop."""
-    if inspect.isfunction(function) and not inspect.iscoroutinefunction(inspect.unwrap(function)):
-        advice = "with `await asyncio.to_thread(…)` for blocking calls"
-        raise InvalidType(f"{description} must be `async def`, {advice}")

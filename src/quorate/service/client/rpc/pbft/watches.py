@@ -131,11 +131,6 @@ class QuorumWatches:
     def __bool__(self) -> bool:
         return bool(self._ids)
 
-    @property
-    def unconfirmed_bytes(self) -> int:
-        """The approximate memory of the events that too few replicas have confirmed."""
-        return sum(feed.unconfirmed_bytes for feed in self._feeds.values())
-
     def stop(self) -> None:
         """Send nothing more."""
         if self._timer is not None:
