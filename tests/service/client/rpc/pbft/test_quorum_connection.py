@@ -29,7 +29,7 @@ def test_closing_the_client_frees_the_results_of_its_session() -> None:
         await client.put("k", "v")
         await client.close()
         await asyncio.sleep(1)
-        [(_, session)] = cluster.backend("n1").machine.sessions.snapshot()
+        [(_, session)] = cluster.replicator("n1").machine.sessions.snapshot()
         assert not session.results
 
     beside_cluster(work)
