@@ -7,17 +7,20 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from h2.events import ResponseReceived
 
 import quorate
 from quorate.service.api.errors import outcome_of
 from quorate.service.client.async_client import core_of
+from quorate.service.client.etcd import member_connection
 from quorate.service.client.jobs.repository import JobRepository, decode_state
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import JobKind, RunOutcome
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd
-from service.client.etcd.tools import connect, losing_answers, puts, run
-from waiting import eventually
+from service.client.etcd.tools import connect, losing_answers, puts, run, transport_of
+from waiting import HANG_S, eventually
 
 
 @run
@@ -37,6 +40,27 @@ async def test_a_write_is_unknown_and_is_not_sent_again(etcd: Etcd) -> None:
             assert (int(item.value), item.version) == (count, count)
         with pytest.raises(quorate.OutcomeUnknown):
             await outcome_of(raised.value, 5)
+
+
+@run
+async def test_the_rejection_of_another_call_does_not_get_a_write_resent(etcd: Etcd) -> None:
+    def on_event(event: object) -> None:
+        if isinstance(event, ResponseReceived):  # the put is applied, but its response is lost
+            channel.report(connection, EtcdError.NO_LEADER.error())  # as if a probe were rejected
+
+    async with connect(etcd.url) as client:
+        await client.get("connected")
+        channel = transport_of(client)._keys.channel
+        connection = channel.connection
+        channel._monitor.cancel()  # so that the put is the only call on this connection
+        with (
+            mock.patch("quorate.service.client.etcd.channel.FRESH_S", HANG_S),
+            mock.patch.object(connection, "_on_event", on_event),
+            mock.patch.object(member_connection, "RETIRED_MAX_S", 0),
+            pytest.raises(quorate.OutcomeUnknown),
+        ):
+            await client.put("a", "")
+        assert [item.version for item in await client.range(prefix="a")] == [1]
 
 
 @run

@@ -81,7 +81,7 @@ class Login:
                 try:
                     self.token = (await stream.receive()).token
                 except GrpcError as error:
-                    if EtcdError.of(error) is not EtcdError.AUTHENTICATION_OFF:
+                    if errors.identify(error) is not EtcdError.AUTHENTICATION_OFF:
                         raise errors.permanent_error(error) or error from None
                     self.token = ""
 
@@ -397,9 +397,7 @@ class Channel:
 
 
 async def _probe(exchange: Exchange) -> None:
-    with contextlib.suppress(
-        PermissionDenied
-    ):  # etcd contacts a quorum before it checks permissions
+    with contextlib.suppress(PermissionDenied):  # etcd contacts a quorum before that check
         await exchange(Method.RANGE, _PROBE)
 
 

@@ -46,29 +46,47 @@ class RenewalCancelled(RequestFailed):
     """`etcd grpc-proxy` cancelled a renewal, because the client had half-closed its stream."""
 
 
+class ConnectionEnded(GrpcError):
+    """The client stopped waiting for a call, because it closed or retired the connection.
+
+    The message is the reason for that, and may be etcd's error for a different call.
+    """
+
+
+def identify(error: GrpcError) -> EtcdError | None:
+    """Return the error with which etcd responded to this very call, if it is a known one."""
+    # Suppose that a member forwards our put to the leader, which commits it. The member is then
+    # cut off, and rejects our next probe with "no leader". We retire the connection for that
+    # reason, and the put fails when the connection is closed. If that counted as the put's own
+    # "no leader", we would conclude that it had no effect, and apply it again elsewhere.
+    return None if isinstance(error, ConnectionEnded) else EtcdError.of(error)
+
+
 def is_cancelled(error: GrpcError) -> bool:
     """Whether the server cancelled a call. Older versions report that with the status UNKNOWN."""
+    if isinstance(error, ConnectionEnded):
+        return False
     return error.status is StatusCode.CANCELLED or error.message == "context canceled"
 
 
 def needs_login(error: GrpcError) -> bool:
     """Whether a call was rejected because its token is missing, expired or outdated."""
-    return EtcdError.of(error) in _STALE_TOKEN
+    return identify(error) in _STALE_TOKEN
 
 
 def is_busy(error: GrpcError) -> bool:
     """Whether a call was rejected because the member is overloaded, and can be retried."""
-    return EtcdError.of(error) is EtcdError.TOO_MANY_REQUESTS
+    return identify(error) is EtcdError.TOO_MANY_REQUESTS
 
 
 def had_no_effect(error: GrpcError) -> bool:
     """Whether a call that failed in an outage is known not to have entered etcd's log."""
-    return EtcdError.of(error) in _NOT_PROPOSED
+    return identify(error) in _NOT_PROPOSED
 
 
 def permanent_error(error: GrpcError) -> ServiceError | None:
     """Return the exception for a call that etcd rejected permanently, or None for an outage."""
-    known = EtcdError.of(error)
+    known = identify(error)
     text = error.message.removeprefix(PREFIX)
     if known in _NOT_PROPOSED:
         return None

@@ -19,6 +19,7 @@ from quorate._util import tls
 from quorate._util.net import connect_tcp
 from quorate.service.addresses import address
 from quorate.service.api.errors import TlsError
+from quorate.service.client.etcd.errors import ConnectionEnded
 from quorate.service.client.rpc.tls_verification import load_certificates
 from quorate.service.etcd.goaway import DrainingH2Connection
 from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
@@ -260,7 +261,7 @@ class GrpcConnection(asyncio.Protocol):
         self._abort_timer = self._loop.call_later(RETIRED_MAX_S, self.abort, why)
         for stream in self._streams.values():
             if stream.is_repeatable:
-                stream.fail(GrpcError(StatusCode.UNAVAILABLE, why))
+                stream.fail(ConnectionEnded(StatusCode.UNAVAILABLE, why))
         if self.is_idle:
             self.abort(why)
 
@@ -270,7 +271,7 @@ class GrpcConnection(asyncio.Protocol):
         if self._abort_timer is not None:
             self._abort_timer.cancel()
         for stream in self._streams.values():
-            stream.fail(GrpcError(StatusCode.UNAVAILABLE, why))
+            stream.fail(ConnectionEnded(StatusCode.UNAVAILABLE, why))
         self._streams.clear()
         self._uploads.clear()
         self._transport.abort()
