@@ -3,13 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from unittest import mock
 
 import pytest
 
 import quorate
 from quorate import AsyncClient, Key
+from quorate.service.api import messages
+from quorate.service.client.async_client import core_of
+from quorate.service.etcd.errors import EtcdError
+from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd
-from service.client.etcd.tools import connect, losing_answers, puts, run, transport_of
+from service.client.etcd.tools import (
+    connect,
+    editing_responses,
+    losing_answers,
+    puts,
+    run,
+    transport_of,
+)
 from waiting import eventually
 
 Change = Callable[[AsyncClient], Awaitable[object]]
@@ -75,6 +87,30 @@ async def test_leases_that_are_still_in_use_are_not_revoked(etcd: Etcd) -> None:
         await explicit.keep_alive()
         assert await client.get("second")
         assert await client.get("unknown")
+
+
+@run
+async def test_a_put_that_keeps_its_lease_does_not_wait_for_a_cleanup(etcd: Etcd) -> None:
+    async with connect(etcd.url) as client:
+        await client.put("a", "", ttl=3600)
+        (item,) = await client.range(prefix="a")
+        with mock.patch.object(transport_of(client)._leases, "clean_up") as clean_up:
+            await client.put("a", "", lease=item.lease)
+            await core_of(client).write(messages.Put(b"a", b"", previous=True, keep_lease=True))
+        clean_up.assert_not_called()
+
+
+@run
+async def test_the_write_that_crosses_the_quota_keeps_its_lease(etcd: Etcd) -> None:
+    def report_no_space(_: object) -> None:
+        raise EtcdError.NO_SPACE.error()
+
+    async with connect(etcd.url) as client:
+        await client.put("a", "old")
+        with editing_responses(Method.TXN, report_no_space), pytest.raises(quorate.StoreFull):
+            await client.put("a", "new", ttl=3600)
+        await finish_cleanup(client)
+        assert [item.value for item in await client.range(prefix="a")] == [b"new"]
 
 
 @run

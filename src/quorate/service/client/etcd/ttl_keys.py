@@ -15,7 +15,13 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from quorate.service.api import messages
-from quorate.service.api.errors import OutcomeUnknown, PermissionDenied, RequestFailed, Unavailable
+from quorate.service.api.errors import (
+    OutcomeUnknown,
+    PermissionDenied,
+    RequestFailed,
+    StoreFull,
+    Unavailable,
+)
 from quorate.service.api.results import WriteResult
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import BACKOFF_FIRST_S
@@ -61,19 +67,24 @@ class TtlKeys:
         request = translation.txn_request(txn, leases.__getitem__)
         unused: set[int] = set()
         # After OutcomeUnknown the leases must stay. The put may have taken effect, and revoking its
-        # lease would delete the key long before its time.
+        # lease would delete the key long before its time. The same holds for StoreFull: etcd
+        # applies the write that crosses its quota, and still responds with an error.
         try:
             for put, lease in leases.items():
                 await self._grant(lease, put.ttl_ms, deadline)
                 unused.add(lease)
             response = await self._send(request, txn.store_id, deadline)
-        except RequestFailed:
-            await self._clean_up(unused, [], deadline)
+        except RequestFailed as error:
+            if not isinstance(error, StoreFull):
+                await self._clean_up(unused, [], deadline)
             raise
         replaced: list[schema.KeyValue] = []
         for step, result in _executed(request, response):
-            unused.discard(step.request_put.lease)
-            replaced += result.response_put.prev_kv, *result.response_delete_range.prev_kvs
+            written, previous = step.request_put, result.response_put.prev_kv
+            unused.discard(written.lease)
+            if not written.ignore_lease and written.lease != previous.lease:
+                replaced.append(previous)
+            replaced += result.response_delete_range.prev_kvs
         await self._clean_up(unused, list(filter(has_own_lease, replaced)), deadline)
         store_id = txn.store_id or self._keys.identity.store_id
         reader = translation.ResultReader(response.header.revision, store_id, leases.__getitem__)
@@ -89,7 +100,8 @@ class TtlKeys:
         self, request: schema.TxnRequest, store_id: int, deadline: float
     ) -> schema.TxnResponse:
         """Send a transaction, and ask for the items that it replaces if the user may read them."""
-        asking = schema.TxnRequest.FromString(request.SerializeToString())
+        asking = schema.TxnRequest()
+        asking.CopyFrom(request)
         with contextlib.suppress(PermissionDenied):  # a denied transaction has no effect
             for step in _steps(asking):
                 if step.HasField("request_put"):
