@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from quorate._util.sizes import format_size
+from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
@@ -24,6 +25,16 @@ class EtcdCluster(StoreTarget):
     """
 
     has_sessions = False
+    remedies = {  # noqa: RUF012 (the base class declares it read-only)
+        HealthReason.STORE_UNAVAILABLE: "check etcd's members with `quorate status`",
+        HealthReason.STORE_FULL: "`quorate status` shows the size and the alarms of each member",
+        HealthReason.UNAUTHENTICATED: "then restart this program",
+        HealthReason.PERMISSION_DENIED: (
+            "grant the permission with `etcdctl role grant-permission`, and restart this program"
+        ),
+        HealthReason.TLS_FAILED: "check the files in the etcd URL, with `quorate status`",
+        HealthReason.REQUEST_REJECTED: "check etcd's members with `quorate status`",
+    }
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url

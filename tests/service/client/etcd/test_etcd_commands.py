@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from unittest import mock
 
@@ -12,7 +13,9 @@ import quorate
 from quorate import cli
 from quorate.service.admin import etcd_import
 from quorate.service.api.messages import KEY_BYTES_MAX
+from quorate.service.client.health import problems
 from quorate.service.etcd_url import EtcdUrl
+from quorate.service.targets.etcd import EtcdCluster
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, run
 
@@ -39,6 +42,12 @@ def test_commands_show_etcd_or_refuse_it(
     ):
         assert cli.run(command) != 0
         assert "etcd" in capsys.readouterr().err
+
+
+def test_no_remedy_names_a_command_that_is_unsupported_on_etcd() -> None:
+    for _, reason, usual in problems._DIAGNOSES:
+        remedy = EtcdCluster.remedies.get(reason, usual)
+        assert not re.search(r"quorate (doctor|limits|role)", remedy), reason
 
 
 def test_an_import_names_the_keys_that_it_cannot_copy(
