@@ -231,6 +231,7 @@ def head_of_a_request(data: bytes, _: Path) -> None:
 
 @fuzzed("", lambda _: [TXN.SerializeToString()], grpc.GrpcError, DecodeError)
 def fields_of_an_etcd_request(data: bytes, _: Path) -> None:
+    protobuf_scan.is_small_without_values(data, schema.TxnRequest.DESCRIPTOR, 100)
     with mock.patch.object(protobuf_scan, "FIELDS_MAX", 10):
         protobuf_scan.check_field_count(data, schema.TxnRequest.DESCRIPTOR)
 

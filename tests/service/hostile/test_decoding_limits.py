@@ -261,16 +261,44 @@ def test_conflicts_in_a_transaction_are_found_in_linear_time() -> None:
     assert calls(2_048) < 5 * calls(512)
 
 
-def test_a_large_call_waits_for_a_turn() -> None:
+@pytest.mark.parametrize(
+    ("method", "fields", "turns"),
+    [
+        (Method.PUT, {"value": bytes(10)}, 0),
+        (Method.PUT, {"value": bytes(50_000)}, 0),
+        (Method.TXN, {"success": [{"request_put": {"value": bytes(2_000)}}] * 3}, 0),
+        (Method.PUT, {"value": bytes(300_000)}, 1),
+        (Method.PUT, {"key": bytes(2_000)}, 1),
+        (Method.TXN, {"success": [{"request_put": {"value": b"v"}}] * 300}, 1),
+        (Method.WATCH, {"create_request": {"key": bytes(2_000)}}, 1),
+    ],
+)
+def test_only_an_expensive_call_waits_for_a_turn(
+    method: Method, fields: dict[str, Any], turns: int
+) -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         with mock.patch.object(Meter, "turn") as turn:
-            for size in (10, 2_000):
-                await client.call(Method.PUT, schema.PutRequest(value=bytes(size)))
-            watch = schema.WatchRequest(create_request=schema.WatchCreateRequest(key=bytes(2_000)))
-            await client.send(client.open(Method.WATCH), watch)
+            request = method.request(**fields)
+            await client.send(client.open(method), request, end=not method.is_stream)
             await asyncio.sleep(1)
-        assert turn.await_count == 2
+        assert turn.await_count == turns
+
+    on_simulated_host(test)
+
+
+@pytest.mark.parametrize(
+    ("value", "turns"),
+    [(b'"%s"' % (b"v" * 2_000), 0), (b'"%s"' % (b"v" * 20_000), 1), (b"[%s0]" % (b"0," * 600), 1)],
+    ids=["ordinary", "long", "many elements"],
+)
+def test_only_an_expensive_json_request_waits_for_a_turn(value: bytes, turns: int) -> None:
+    async def test(front: Front) -> None:
+        reader, writer = await asyncio.open_connection(*ADDRESS)
+        with mock.patch.object(Meter, "turn") as turn:
+            writer.write(post("/v3/kv/put", b'{"value":%s}' % value))
+            await read_response(reader)
+        assert turn.await_count == turns
 
     on_simulated_host(test)
 

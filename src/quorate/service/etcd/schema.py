@@ -718,6 +718,8 @@ class Method(enum.Enum):
         self.response = response
         self.json_paths = json_paths
 
+    __hash__ = object.__hash__  # that of Enum is Python code, and would run several times per call
+
     @property
     def is_stream(self) -> bool:
         """Whether the server sends any number of messages, and not one."""

@@ -253,6 +253,11 @@ class Replicator(abc.ABC):
         """The state of this replica in the protocol."""
 
     @property
+    def term(self) -> int:
+        """The `term` of `status`, which is in the header of every response of etcd's API."""
+        return self.status().term
+
+    @property
     def warning(self) -> str | None:
         """An urgent warning for operators, if there is one."""
         return None

@@ -186,8 +186,12 @@ class PaxosReplicator(Replicator, RequestServer):
             ballot=repr(replica.promised),
             decided=replica.decided,
             snapshot=replica.snapshot.slot,
-            term=replica.promised.round,
+            term=self.term,
         )
+
+    @property
+    def term(self) -> int:
+        return self.replica.promised.round
 
     @property
     def warning(self) -> str | None:

@@ -27,7 +27,8 @@ CALL_BYTES = 8 << 10
 MESSAGE_BYTES = 64
 """An estimate of the memory of a queued request, without its content."""
 CHEAP_BYTES_MAX = 1 << 10
-"""A larger request waits for a turn of its connection, and is charged for, when it is decoded."""
+"""A larger request waits for a turn of its connection, and is charged for, when it is decoded,
+unless its carrier finds that it is cheap."""
 CANCELLATIONS_PER_ITERATION = 32
 OPEN_METHODS = Method.AUTHENTICATE, Method.HEALTH_CHECK
 """The methods that need no credentials."""
@@ -41,6 +42,9 @@ def is_long_lived(method: Method) -> bool:
 
 class Carrier(Protocol):
     """The part of a call that depends on the protocol."""
+
+    def is_cheap(self, raw: bytes, kind: type[Message]) -> bool:
+        """Whether a request of more than CHEAP_BYTES_MAX costs no more than a small one may."""
 
     def decode(self, raw: bytes, kind: type[Message]) -> Message:
         """Return the request in `raw`, or raise `GrpcError`."""
@@ -227,7 +231,12 @@ class GrpcCall:
     async def _wait_for_turn(self) -> None:
         # A client can send all but the last byte of a hundred large requests, and then complete
         # them at once. Their tasks would decode all of them in one iteration of the event loop.
-        if self._requests and len(self._requests[0]) > CHEAP_BYTES_MAX:
+        # But an ordinary put must not wait: only one call gets a turn in each iteration, so puts
+        # would no longer be batched, and each would take twice the processor time.
+        if not self._requests or self._carrier is None:
+            return
+        raw = self._requests[0]
+        if len(raw) > CHEAP_BYTES_MAX and not self._carrier.is_cheap(raw, self.method.request):
             await self._meter.turn()
 
     async def _only_request(self) -> Any:

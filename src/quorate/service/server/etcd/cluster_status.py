@@ -43,7 +43,7 @@ class ClusterService:
         """Fill in every field of a response header except the revision."""
         header.cluster_id = self._cluster_id
         header.member_id = self._member_id
-        header.raft_term = self._replicator.status().term
+        header.raft_term = self._replicator.term
 
     async def members(
         self, _: ProxySession, __: schema.MemberListRequest

@@ -33,9 +33,8 @@ async def campaign(
     response = schema.CampaignResponse(leader=leader)
     response.header.revision = joined.result.revision
     with lock_queue.withdrawing_on_error(session, own.key):
-        is_changed = (
-            lock_queue.as_candidate(own).value != request.value
-        )  # a retry with another value
+        # A retry keeps the caller's place, but may have another value.
+        is_changed = lock_queue.as_candidate(own).value != request.value
         if is_changed and not (await _set_value(session, own, request.value)).succeeded:
             raise EtcdError.NOT_ELECTED.error()
         await lock_queue.wait_until_first(session, joined)

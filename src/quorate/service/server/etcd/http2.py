@@ -22,6 +22,7 @@ from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.call_dispatch import (
     CALL_BYTES,
+    CHEAP_BYTES_MAX,
     MESSAGE_BYTES,
     STOPPED,
     CallDispatcher,
@@ -29,7 +30,7 @@ from quorate.service.server.etcd.call_dispatch import (
     is_long_lived,
 )
 from quorate.service.server.etcd.connection import EtcdClientConnection
-from quorate.service.server.etcd.protobuf_scan import check_field_count
+from quorate.service.server.etcd.protobuf_scan import check_field_count, is_small_without_values
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 STREAMS_MAX = 16_384
@@ -46,6 +47,8 @@ STREAM_WINDOW_BYTES = 256 << 10
 """How far a client may run ahead of the API on one stream."""
 CONNECTION_WINDOW_BYTES = 4 << 20
 """This window is always reopened, so that a stream that waits does not hold up the others."""
+CHEAP_WITH_VALUES_BYTES_MAX = 256 << 10
+"""Up to this size, the values in a request are not charged for, because they are only copied."""
 
 _FRAME_HEADER_BYTES = 9
 _HEADERS, _CONTINUATION = 1, 9  # types of frames
@@ -444,6 +447,11 @@ class _Stream:
 
     # For the call.
 
+    def is_cheap(self, raw: bytes, kind: type[Message]) -> bool:
+        return len(raw) <= CHEAP_WITH_VALUES_BYTES_MAX and is_small_without_values(
+            raw, kind.DESCRIPTOR, CHEAP_BYTES_MAX
+        )
+
     def decode(self, raw: bytes, kind: type[Message]) -> Message:
         try:
             check_field_count(raw, kind.DESCRIPTOR)
@@ -462,9 +470,14 @@ class _Stream:
             self._session.flush()
 
     async def reply(self, response: Any) -> None:
-        self.write(response)
+        self._queue(response)  # `finish` follows at once, and sends it with the status
 
     def write(self, response: Any) -> None:
+        size_bytes = self._queue(response)
+        self._session.pump(self)
+        self._session.connection.count(min(size_bytes, len(self._output)))
+
+    def _queue(self, response: Any) -> int:
         if not self._has_sent_headers:
             self._has_sent_headers = True
             self._h2.send_headers(self.id, _RESPONSE_HEADERS)
@@ -472,8 +485,7 @@ class _Stream:
         self._output += data
         self._drained.clear()
         self._session.frame_limiter.credit(responses=1)
-        self._session.pump(self)
-        self._session.connection.count(min(len(data), len(self._output)))
+        return len(data)
 
     async def drain(self) -> None:
         await self._drained.wait()
@@ -488,6 +500,8 @@ class _Stream:
             self._trailers.append(NeverIndexedHeaderTuple(b"grpc-message", text.encode()))
         self._session.frame_limiter.credit(responses=1)
         self._session.pump(self)
+        if self._output:
+            self._session.connection.count(len(self._output))
 
 
 def _method_of(headers: dict[bytes, bytes]) -> Method:

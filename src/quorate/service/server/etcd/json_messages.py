@@ -18,6 +18,9 @@ from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX
 PUNCTUATION_MAX = 16_384
 """The maximum number of brackets and commas in a request. Decoding blocks the event loop."""
 DEPTH_MAX = 100
+CHEAP_JSON_BYTES_MAX = 16 << 10
+CHEAP_ELEMENTS_MAX = 64
+"""A request within both of these limits, such as an ordinary put, is not charged for."""
 SLICE_BYTES = 8 << 10
 """How much of a large response is converted before yielding to the event loop."""
 
@@ -93,6 +96,11 @@ class Splitter:
                     return True
         self._position = max(self._position, len(self._buffer))
         return False
+
+
+def is_cheap(raw: bytes) -> bool:
+    """Whether a JSON object has few elements, and none of them is very long."""
+    return len(raw) <= CHEAP_JSON_BYTES_MAX and sum(map(raw.count, b",[{")) <= CHEAP_ELEMENTS_MAX
 
 
 def decode(raw: bytes, kind: type[Message]) -> Message:

@@ -135,7 +135,7 @@ def _count_writes(operation: messages.Operation, result: WriteResult | RangeResu
 
 
 class _ResponseWriter:
-    """RunQueue the result of a command into a response, one operation after the other.
+    """Turns the result of a command into a response, one operation after the other.
 
     A result holds about 1 MiB of items. The rest is read afterwards, at the revision before or
     after the command. A range that was read between two writes matches neither, and so fails.

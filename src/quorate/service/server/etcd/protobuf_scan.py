@@ -1,4 +1,4 @@
-"""Counts the fields of a protobuf message before it is parsed.
+"""Measures the fields of a protobuf message before it is parsed.
 
 Two bytes can announce an empty nested message, which takes a hundred bytes of memory once parsed,
 and microseconds when it is translated. protobuf limits only the size and the depth of a message.
@@ -6,6 +6,7 @@ and microseconds when it is translated. protobuf limits only the size and the de
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from google.protobuf.message import DecodeError
@@ -26,14 +27,43 @@ def check_field_count(raw: bytes, descriptor: Any) -> None:
     """Raise GrpcError if a message has more than FIELDS_MAX fields. May raise DecodeError."""
     if len(raw) <= FIELDS_MAX:
         return
+    count = 0
+    for field, length, _ in _fields(raw, descriptor):
+        is_packed = field is not None and field.type == field.TYPE_ENUM
+        count += 1 + (length if is_packed else 0)
+        if count > FIELDS_MAX:
+            raise GrpcError(
+                StatusCode.INVALID_ARGUMENT, f"request must have at most {FIELDS_MAX:,} fields"
+            )
+
+
+def is_small_without_values(raw: bytes, descriptor: Any, bytes_max: int) -> bool:
+    """Whether a message is well-formed, and has at most `bytes_max` apart from its values."""
+    value_bytes = 0
+    try:
+        for field, length, end in _fields(raw, descriptor):
+            if field is not None and field.name == "value":
+                value_bytes += length
+            if end - value_bytes > bytes_max:
+                return False
+    except DecodeError:
+        return False
+    return True
+
+
+def _fields(raw: bytes, descriptor: Any) -> Iterator[tuple[Any, int, int]]:
+    """Visit the fields at all depths. May raise DecodeError.
+
+    Yields the descriptor and the length of each field, if it is known and length-delimited, and
+    the offset of the next field. For a nested message, that is its own first field.
+    """
     enclosing = [(len(raw), descriptor)]  # the end and the type of each message around `at`
     at = 0
-    count = 0
     while at < len(raw):
         while at >= enclosing[-1][0]:
             enclosing.pop()
         key, at = _varint(raw, at)
-        count += 1
+        field, length = None, 0
         if key & 7 == _VARINT:
             _, at = _varint(raw, at)
         elif key & 7 == _LENGTH_DELIMITED:
@@ -42,17 +72,12 @@ def check_field_count(raw: bytes, descriptor: Any) -> None:
             if field is not None and field.message_type is not None:
                 enclosing.append((at + length, field.message_type))
             else:
-                is_packed = field is not None and field.type == field.TYPE_ENUM
-                count += length if is_packed else 0
                 at += length
         elif key & 7 in _FIXED_BYTES:
             at += _FIXED_BYTES[key & 7]
         else:
             raise DecodeError(f"unsupported wire type {key & 7}")
-        if count > FIELDS_MAX:
-            raise GrpcError(
-                StatusCode.INVALID_ARGUMENT, f"request must have at most {FIELDS_MAX:,} fields"
-            )
+        yield field, length, at
 
 
 def _varint(raw: bytes, at: int) -> tuple[int, int]:
