@@ -23,6 +23,7 @@ EXTENSIONS_MAX = 10
 KEEPALIVE_IDLE_S = 15
 KEEPALIVE_INTERVAL_S = 5
 KEEPALIVE_PROBES = 3
+READ_BYTES = 64 << 10
 
 
 class _Lookup(NamedTuple):
@@ -84,8 +85,19 @@ async def connect_tcp(
             except OSError as error:
                 last_error = error
             else:
+                limit_read_size(transport)
                 return transport
     raise last_error
+
+
+def limit_read_size(transport: asyncio.BaseTransport) -> None:
+    """Let a transport of asyncio's own event loop read at most READ_BYTES at once.
+
+    Such a transport allocates 256 KiB for each read, which glibc maps, shrinks and unmaps. For a
+    small message, these three system calls and a page fault cost more than the read itself.
+    """
+    if hasattr(transport, "max_size"):  # uvloop has one buffer for all reads
+        transport.max_size = READ_BYTES
 
 
 def set_keepalive(transport: asyncio.BaseTransport) -> None:

@@ -26,6 +26,8 @@ from collections.abc import Callable, Hashable
 from typing import Any, cast
 from weakref import WeakValueDictionary
 
+from quorate._util.net import limit_read_size
+
 SLICE_S = 0.005
 """The time for all authenticated connections in one iteration, and again for all others. A step
 that has begun is completed, so each protocol must also bound the work for one request."""
@@ -320,6 +322,7 @@ class Meter(asyncio.Protocol, asyncio.Transport):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._below = self._socket = cast("asyncio.Transport", transport)
+        limit_read_size(transport)
         self.write = self._socket.write  # type: ignore[method-assign]
         self.is_closing = self._socket.is_closing  # type: ignore[method-assign]
         if not self.is_authenticated:

@@ -13,7 +13,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import this_process
-from quorate._util.net import connect_tcp, lenient_timeout
+from quorate._util.net import connect_tcp, lenient_timeout, limit_read_size
 from quorate._util.tls import TlsLayer, channel_binding
 from quorate._version import __version__
 from quorate.errors import BadMessage, UsageError
@@ -273,9 +273,10 @@ async def connect(
             if port:
                 await connect_tcp(link.secured((host, port)), (host, port), timeout_s)
             else:
-                await loop.create_unix_connection(
+                transport, _ = await loop.create_unix_connection(
                     lambda: link, sock=folder_launcher.open_socket(host)
                 )
+                limit_read_size(transport)
             if not await link.greeted:
                 raise link.tls_error or ConnectionResetError(NOT_A_REPLICA)
             if link.hello.tls_cas:
