@@ -305,7 +305,8 @@ class PeerConnection(asyncio.Protocol):
     def _receive(self, data: bytes) -> Iterator[None]:
         """Handle the messages that `data` completes. Yields after each step for a client."""
         for body in self._link.receive(data):
-            self._continue_handshake()  # its end may arrive together with the first frames
+            if not self._established:  # the end of the handshake may come with the first frames
+                self._continue_handshake()
             whole = self._reassembler.join(body, self._link.frame_bytes_max)
             if self._meter is None:
                 if whole is not None:
@@ -315,7 +316,8 @@ class PeerConnection(asyncio.Protocol):
             for message in () if whole is None else split_frame(whole):
                 self._callbacks.on_client_message(self._link.peer, message, self._meter)
                 yield
-        self._continue_handshake()
+        if not self._established:
+            self._continue_handshake()
 
     def _classify(self, meter: Meter) -> None:
         """Apply the limits for the node at the other end, which has proved its name."""
@@ -344,8 +346,6 @@ class PeerConnection(asyncio.Protocol):
             self.closed.set_result(None)
 
     def _continue_handshake(self) -> None:
-        if self._established:
-            return
         if reply := self._link.take_reply():
             self._socket.write(reply)
         if self._link.open:

@@ -95,7 +95,6 @@ class _Stage(enum.Enum):
     HELLO = "hello"
     WELCOME = "welcome"
     CONFIRM = "confirm"
-    OPEN = "open"
 
 
 class AuthenticatedLink:
@@ -109,6 +108,7 @@ class AuthenticatedLink:
     connection.
 
     Attributes:
+        open: Whether both ends have proved that they know the secret.
         channel_binding: Returns what identifies the TLS connection below, if there is one.
         accepted_secrets: Returns the secrets that are valid now, the preferred one first.
         on_open: Called when the handshake is complete, before any further frame is read.
@@ -126,6 +126,7 @@ class AuthenticatedLink:
     ) -> None:
         self.me = me
         self.peer = dial or ""
+        self.open = False
         self.channel_binding: Callable[[], bytes] = bytes
         self.accepted_secrets: Callable[[], Sequence[bytes]] = lambda: [cluster.secret]
         self._secret = b""
@@ -149,11 +150,6 @@ class AuthenticatedLink:
             self._hello = msgspec.msgpack.encode(hello)
             self._queue_reply(self._hello)
             self._stage = _Stage.WELCOME
-
-    @property
-    def open(self) -> bool:
-        """Whether both ends have proved that they know the secret."""
-        return self._stage is _Stage.OPEN
 
     @property
     def _announcement(self) -> bytes:
@@ -187,7 +183,7 @@ class AuthenticatedLink:
                 return
             frame = view[at + _LENGTH.size : at + size]
             at += size
-            if self._stage is _Stage.OPEN:
+            if self.open:
                 yield self._verify(frame)
             else:
                 self._on_handshake_frame(bytes(frame))
@@ -289,7 +285,7 @@ class AuthenticatedLink:
     def _start(self, outgoing: bytes, incoming: bytes) -> None:
         self._outgoing = _mac(self._derive(outgoing))
         self._incoming = _mac(self._derive(incoming))
-        self._stage = _Stage.OPEN
+        self.open = True
         self.on_open()
 
     def _derive(self, label: bytes) -> bytes:

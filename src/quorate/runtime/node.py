@@ -14,6 +14,7 @@ import random
 import time
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
+from functools import cached_property
 from pathlib import Path
 
 from quorate._util.net import Address
@@ -283,7 +284,7 @@ class Node:
 
     # The log.
 
-    @property
+    @cached_property
     def _wal(self) -> Wal | NoWal:
         if self._opened_wal is None:
             raise UsageError(f"node {self.actor.me} has not been started; call start() first")
