@@ -25,12 +25,12 @@ def native_mutex() -> threading.RLock:
     return _thread.RLock()  # type: ignore[attr-defined, no-any-return, unused-ignore]
 
 
-def start_thread(function: Callable[[], object], name: str | None = None) -> None:
+def start_thread(function: Callable[[], object]) -> None:
     """Call a function in a new daemon thread; under gevent, in a greenlet of the main thread."""
     if greenlets.is_patched():
         greenlets.spawn(function)
     else:
-        threading.Thread(target=function, name=name, daemon=True).start()
+        threading.Thread(target=function, daemon=True).start()
 
 
 def start_native_thread(function: Callable[[], object], name: str) -> None:

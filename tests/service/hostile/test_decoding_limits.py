@@ -96,6 +96,7 @@ def with_replica(directory: Path, test: Callable[[SecuredReplica, BusyClock], An
         messages.Write(1 << 62, 1 << 61, 1 << 60, 1 << 59, [messages.Put(b"k", bytes(500))] * 999),
         messages.Query(1 << 40, [messages.Get(b"k")] * 999),
         messages.Watch(7, b"a", b"z", 0),
+        messages.QueueWatch(7, b"a", b"z", 0),
         messages.Unwatch(7),
         messages.Status(),
         messages.ReadSnapshot(),

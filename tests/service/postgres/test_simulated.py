@@ -76,7 +76,7 @@ async def test_a_release_wakes_only_the_next_waiter(world: World) -> None:
         await holder(lock.release)
         await waiting[0]
         await asyncio.sleep(0.02)
-        assert server.requests - before == 3  # the release; the waiter's tail, and its queue
+        assert server.requests - before == 2  # the release, and the waiter's look at the log
         for each in waiting:
             each.cancel()
 
@@ -125,6 +125,21 @@ async def test_behind_a_pooler_a_long_queue_keeps_moving(world: World) -> None:
         each_s = (asyncio.get_running_loop().time() - began) / holds
         assert each_s < 0.02
         assert (server.requests - before) / holds < 40
+
+
+@simulate(seeds=1)
+async def test_a_waiter_is_notified_even_after_the_one_ahead_has_left(world: World) -> None:
+    with database(world):
+        a, b, c = await started(world, *"abc")
+        lock, _ = await a.acquire(60)
+        leaving = b(b.client.lock("it", ttl=60).acquire, timeout=0.2)
+        await asyncio.sleep(0.1)
+        waiting = c.acquire(60)
+        assert not await leaving
+        await asyncio.sleep(0.1)
+        assert not waiting.done()
+        await a(lock.release)
+        await asyncio.wait_for(waiting, 0.1)
 
 
 @simulate(seeds=1)

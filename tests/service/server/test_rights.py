@@ -82,6 +82,7 @@ CASES: list[tuple[Any, set[str]]] = [
     *((m.Txn([], [], [m.Txn([], [], [part])]), who) for part, who in PARTS),  # never executed
     *((m.Txn([], [m.Txn([compare], [])]), who) for compare, who in COMPARES),
     *((m.Watch(1, start, end, m.NO_REVISION), who) for start, end, who in RANGES),
+    *((m.QueueWatch(1, start, end, 0), who) for start, end, who in RANGES),
     (m.Get(KEY), READ),
     (m.Get(b""), ALL),
     (m.Info(), ALL),

@@ -9,7 +9,7 @@ from __future__ import annotations
 import enum
 import re
 from collections.abc import Iterator
-from typing import Any
+from typing import Annotated, Any
 from urllib.parse import quote
 
 import msgspec
@@ -65,6 +65,7 @@ RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys. They can be written even if the store is full: a program
 that deletes keys to make room may need a lock for that."""
 GROUPS_PREFIX = b"quorate/groups/"
+JOBS_PREFIX = b"quorate/jobs/"
 LEASED_PREFIXES = LOCKS_PREFIX, GROUPS_PREFIX
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 BACKUP_PERMISSION = b"quorate/backup"
@@ -75,7 +76,7 @@ STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
 DECISION_LOG_PREFIX = b"quorate/lanes/"
 """The prefix of the decision log of two-phase commit. The spelling is part of the stored format."""
-NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/", STATUS_PREFIX, DECISION_LOG_PREFIX
+NAMED_PREFIXES = *LEASED_PREFIXES, JOBS_PREFIX, STATUS_PREFIX, DECISION_LOG_PREFIX
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""
@@ -298,7 +299,7 @@ class Revoke(StrictStruct, frozen=True, tag=9):
 
 class ForceRevoke(Revoke, frozen=True, tag=38):
     """A Revoke whose sender is not the lease's holder, even if both are the same user. It has the
-    same effect, and is written to the audit log."""
+    same effect, and is audited if it breaks a lock or an administrator sends it."""
 
 
 class TimeToLive(StrictStruct, frozen=True, tag=12):
@@ -757,6 +758,27 @@ class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
     previous: bool = False
 
 
+class QueueWatch(Watch, frozen=True, tag="k"):
+    """Waits until a key is among the first of its queue, or has been deleted.
+
+    The range begins with the prefix of the queue, and ends directly after that key. The only
+    response is one snapshot, which ends the watch. It has the key, without its value, unless the
+    key has been deleted. `since` and `store_id` say where the key was created.
+
+    PBFT's replicas do not accept this request.
+
+    Attributes:
+        permits: The watch ends when fewer than this many keys of the range are ahead of the key.
+    """
+
+    permits: Annotated[int, msgspec.Meta(ge=1)] = 1
+
+    @property
+    def key(self) -> bytes:
+        """The key that waits."""
+        return self.end[:-1]
+
+
 class Unwatch(msgspec.Struct, frozen=True, array_like=True, tag="u", gc=False):
     """Cancels a watch."""
 
@@ -1176,7 +1198,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         return self.role in (ReplicaRole.LEADER, ReplicaRole.PRIMARY)
 
 
-Request = Write | Query | Watch | Unwatch | Status | Reconfigure | ReadSnapshot
+Request = Write | Query | Watch | QueueWatch | Unwatch | Status | Reconfigure | ReadSnapshot
 """What a client may ask of the service, over any wire protocol."""
 FromClient = Hello | Ping | Request
 FromServer = (

@@ -357,9 +357,10 @@ class ClientCore:
             self._transport.end_watch(watch)
 
     @contextlib.contextmanager
-    def watching(self, start: bytes, end: bytes) -> Iterator[WatchBuffer]:
-        """A watch that begins with a snapshot, resynchronizes, and ends with the `with` block."""
-        watch = self.begin_watch(WatchSpec(start, end))
+    def watching(self, start: bytes, end: bytes, **options: Any) -> Iterator[WatchBuffer]:
+        """A watch that ends with the `with` block. Unless `options` set other fields of its
+        WatchSpec, it begins with a snapshot and resynchronizes."""
+        watch = self.begin_watch(WatchSpec(start, end, **options))
         try:
             yield watch
         finally:

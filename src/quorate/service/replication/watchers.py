@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Generator, Iterable
+from collections.abc import Generator, Iterable, Iterator
 from itertools import islice
 from typing import Any
 
@@ -35,6 +35,11 @@ def knows_revision(machine: StateMachine, watch: messages.Watch) -> bool:
     return watch.store_id in (0, machine.store_id) and watch.since <= machine.revision
 
 
+def _resumes(watch: messages.Watch) -> bool:
+    """Whether a watch needs the changes after a revision."""
+    return watch.since != messages.NO_REVISION and not isinstance(watch, messages.QueueWatch)
+
+
 class _Watch(msgspec.Struct, eq=False):
     """A client's watch.
 
@@ -43,6 +48,8 @@ class _Watch(msgspec.Struct, eq=False):
         request: The request that started the watch.
         revision: For a lagging watch, the revision that it will have reached once `pages` are sent.
         needs_snapshot: Whether the items at `revision` have yet to be sent.
+        start: The first key whose changes concern the watch. For a QueueWatch, this is the key that
+            is `permits` places ahead, because one from there on must be deleted before it can end.
         pages: The pages that are being sent to a lagging watch.
     """
 
@@ -50,6 +57,7 @@ class _Watch(msgspec.Struct, eq=False):
     request: messages.Watch
     revision: int
     needs_snapshot: bool
+    start: bytes
     pages: _Pages | None = None
 
 
@@ -105,6 +113,13 @@ class Watchers:
         """The number of open watches."""
         return sum(map(len, self._watches.values()))
 
+    def queue_watches(self) -> Iterator[tuple[messages.QueueWatch, bytes]]:
+        """Each open QueueWatch, with the first of the keys for whose deletion it is waiting."""
+        for watches in self._watches.values():
+            for watch in watches.values():
+                if isinstance(watch.request, messages.QueueWatch):
+                    yield watch.request, watch.start
+
     def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
         """Send a snapshot or the changes since a revision, and then new ones as they happen. With
         `snapshot`, the items as they were at that revision precede the changes."""
@@ -113,13 +128,13 @@ class Watchers:
             self._notified = self._machine.revision
             self._reported = self._machine.revision
             self._machine.keyspace.history.start_recording()
-        watch = _Watch(requester, request, request.since, snapshot)
+        watch = _Watch(requester, request, request.since, snapshot, request.start)
         self._watches.setdefault(requester, {})[request.id] = watch
         self._charges.add(requester, watch, memory_of(request))
         self._lagging.setdefault(requester, {})[watch] = None
         if self._machine.is_retired:
             self._end_all_as_retired()
-        elif request.since != messages.NO_REVISION and not knows_revision(self._machine, request):
+        elif _resumes(request) and not knows_revision(self._machine, request):
             self._reject(watch, f"revision {request.since} belongs to a different store")
         elif self._may_send(requester):
             self._send_backlog(watch)
@@ -140,7 +155,7 @@ class Watchers:
         if watch in self._lagging.get(requester, ()):
             self._stop_lagging(watch)
         else:
-            self._in_sync.remove(watch.request.start, watch.request.end, watch)
+            self._in_sync.remove(watch.start, watch.request.end, watch)
         if watch.pages is not None:
             watch.pages.close()
 
@@ -216,6 +231,11 @@ class Watchers:
     def _send_news(self, watch: _Watch, changes: list[Change], before: int) -> None:
         """Send one page of changes. If more remain, the page says so and the watch lags."""
         request = watch.request
+        if isinstance(request, messages.QueueWatch):
+            self._start_lagging(watch)
+            if self._may_send(watch.requester):
+                self._check_queue(watch, request)
+            return self._schedule_catch_up()
         pages = self._paginate(request, changes, self._notified)
         if self._may_send(watch.requester):
             page = next(pages)
@@ -229,8 +249,7 @@ class Watchers:
         if page.more:
             watch.pages = pages
             watch.revision = self._notified
-            self._in_sync.remove(request.start, request.end, watch)
-            self._lagging.setdefault(watch.requester, {})[watch] = None
+            self._start_lagging(watch)
             self._schedule_catch_up()
 
     def _schedule_progress(self) -> None:
@@ -260,6 +279,10 @@ class Watchers:
 
     # Watches that lag.
 
+    def _start_lagging(self, watch: _Watch) -> None:
+        self._in_sync.remove(watch.start, watch.request.end, watch)
+        self._lagging.setdefault(watch.requester, {})[watch] = None
+
     def _stop_lagging(self, watch: _Watch) -> None:
         del self._lagging[watch.requester][watch]
         if not self._lagging[watch.requester]:
@@ -287,6 +310,8 @@ class Watchers:
     def _send_backlog(self, watch: _Watch) -> None:
         """Send the next pages of a lagging watch, until its client stops reading."""
         request = watch.request
+        if isinstance(request, messages.QueueWatch):
+            return self._check_queue(watch, request)
         if watch.pages is None:
             if watch.requester in self._backlogs and not self._memory.has_room(watch.requester):
                 return  # until the client has read its other backlogs
@@ -313,6 +338,28 @@ class Watchers:
             if not self._may_send(watch.requester):
                 break
         self._backlogs.add(watch.requester, watch, BACKLOG_BYTES)
+
+    def _check_queue(self, watch: _Watch, request: messages.QueueWatch) -> None:
+        """End a lagging QueueWatch, or let it wait for a change to the keys directly ahead."""
+        keyspace = self._machine.keyspace
+        key = request.key
+        # The client's permission was checked only for the range, which may be empty.
+        item = keyspace.get(key) if key >= request.start else None
+        # A deleted predecessor does not mean that the lock is free, so look at the queue again each
+        # time. With the queue A (holder), B, C, waiter C is woken if B times out, and must go on to
+        # wait for A.
+        ahead = keyspace.key_before(key, request.permits)
+        if item is not None and ahead is not None and ahead >= request.start:
+            self._stop_lagging(watch)
+            watch.start = ahead
+            self._in_sync.add(ahead, request.end, watch)
+            return
+        events = [] if item is None else [(key, (b"", *item[1:]), item[MOD_REVISION], None)]
+        store_id = self._machine.store_id
+        watch.requester.send(
+            messages.Changes(request.id, keyspace.revision, True, events, False, store_id)
+        )
+        self.remove(watch.requester, request.id)
 
     def _finish_pages(self, watch: _Watch) -> None:
         request = watch.request

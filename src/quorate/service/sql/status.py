@@ -95,7 +95,7 @@ class StatusPublisher:
 def status_key(status: Status) -> bytes:
     """Return the key under which a record is stored."""
     kind = str(status.__struct_config__.tag)
-    return key_prefix(STATUS_PREFIX.decode(), status.name) + kind.encode()
+    return key_prefix(STATUS_PREFIX, status.name) + kind.encode()
 
 
 def decode_statuses(items: Iterable[tuple[bytes, bytes]]) -> list[Status]:

@@ -7,8 +7,6 @@ from typing import NamedTuple
 
 from quorate.service.api import messages
 
-LOCK_PREFIX = messages.LEASED_PREFIXES[0]
-
 
 class LeaseRevoked(NamedTuple):
     """A lease was revoked, and not by its holder. `lock_keys` are the keys of locks that it had."""

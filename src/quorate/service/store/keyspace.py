@@ -12,7 +12,7 @@ from zlib import crc32
 from sortedcontainers import SortedDict
 
 from quorate.service.api.items import Item
-from quorate.service.api.messages import PAGE_MAX, Range
+from quorate.service.api.messages import PAGE_MAX, RETIRED_KEY, Range
 from quorate.service.store.cursor import (
     CREATE_REVISION,
     LEASE,
@@ -51,6 +51,7 @@ class Keyspace:
         history: The latest changes.
         owners: The user who is charged for each key.
         writer: The user who becomes the owner of the keys that are put; "" for nobody.
+        is_retired: Whether RETIRED_KEY exists. Each command and read checks this.
     """
 
     def __init__(
@@ -72,6 +73,7 @@ class Keyspace:
         self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
         self.owners = KeyOwners(owners or {}, self._memory_of)
         self.writer = ""
+        self.is_retired = RETIRED_KEY in self._items
 
     def _memory_of(self, key: bytes) -> int:
         return len(key) + len(self._items[key][VALUE]) + ITEM_BYTES
@@ -127,6 +129,8 @@ class Keyspace:
         """Change one key, and update the cursors, sizes, digest and history accordingly."""
         for cursor in self._cursors:
             cursor.preserve(key, old)
+        if key == RETIRED_KEY:
+            self.is_retired = new is not None
         key_size = len(key)
         old_size = key_size
         if old is not None:
@@ -193,6 +197,11 @@ class Keyspace:
         if end is None:
             return [start] if start in self._items else []
         return list(islice(self._items.irange(start, end or None, (True, False)), limit))
+
+    def key_before(self, key: bytes, distance: int) -> bytes | None:
+        """The key that is so many places before `key`, found without visiting those in between."""
+        index = self._items.bisect_left(key) - distance
+        return self._items.peekitem(index)[0] if index >= 0 else None
 
     def items(
         self, start: bytes = b"", end: bytes = b"", *, reverse: bool = False

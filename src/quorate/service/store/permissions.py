@@ -193,6 +193,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Write: Permissions._write,
     messages.Query: Permissions._query,
     messages.Watch: Permissions._range,
+    messages.QueueWatch: Permissions._range,
     messages.Unwatch: Permissions._anybody,
     messages.Status: Permissions._status,
     messages.Reconfigure: Permissions._admins,

@@ -18,6 +18,7 @@ from msgspec.structs import replace
 
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
 from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
@@ -25,7 +26,6 @@ from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor, etcd_queues, quotas, usage
 from quorate.service.store.audited_changes import (
-    LOCK_PREFIX,
     AuditedChange,
     LeaseRevoked,
     LockKeyRemoved,
@@ -205,7 +205,7 @@ class StateMachine:
     @property
     def is_retired(self) -> bool:
         """Whether the data has moved to another store, so that this one must not be used."""
-        return self.keyspace.get(messages.RETIRED_KEY) is not None
+        return self.keyspace.is_retired
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow. Keys under the reserved prefix get some extra room."""
@@ -420,7 +420,7 @@ class StateMachine:
         """The result of a valid read, or an error code."""
         if isinstance(query, messages.Get):
             # A backup reads the empty key, which cannot exist, to wait for earlier writes.
-            is_rejected = self.is_retired and query.key
+            is_rejected = self.keyspace.is_retired and query.key
             return Code.STORE_RETIRED if is_rejected else self.keyspace.get(query.key)
         if not isinstance(query, messages.Range):
             return self._describe(query)
@@ -483,7 +483,7 @@ class StateMachine:
         # Suppose that the data has moved from a folder to PostgreSQL, and a forgotten crontab still
         # names the folder. If the folder went on working, that program and the others would hold
         # the same lock at once. Sessions still work, so that the program receives this error.
-        if self.is_retired and not isinstance(command, _SESSION_COMMANDS):
+        if self.keyspace.is_retired and not isinstance(command, _SESSION_COMMANDS):
             return Code.STORE_RETIRED
         return _EXECUTORS[type(command)](self, command)
 
@@ -495,7 +495,7 @@ class StateMachine:
         """Report that a command takes a key from its lease, if that breaks a lock."""
         # A holder releases a lock by revoking its lease or, as an etcd client, with Dequeue.
         owner = self.leases[lease].owner
-        if key.startswith(LOCK_PREFIX) and (key, owner) != (self._released_key, self.user):
+        if key.startswith(LOCKS_PREFIX) and (key, owner) != (self._released_key, self.user):
             self._report(LockKeyRemoved(key, owner))
 
     def note_retired(self) -> None:
@@ -624,7 +624,9 @@ class StateMachine:
             return Code.OVERLOADED
         owner = self.leases[command.lease].owner
         if type(command) is messages.ForceRevoke or owner != self.user:
-            lock_keys = [it for it in self.leases.keys(command.lease) if it.startswith(LOCK_PREFIX)]
+            lock_keys = [
+                it for it in self.leases.keys(command.lease) if it.startswith(LOCKS_PREFIX)
+            ]
             self._report(LeaseRevoked(command.lease, owner, lock_keys))
         self._end_lease(command.lease, self._budget)
         return self._result()

@@ -54,6 +54,8 @@ class StoreTarget(ABC):
         endpoints: The addresses of the servers, or the path of a folder.
         has_sessions: Whether a client can find out if a write that timed out took effect, and
             prevent it from taking effect later. Two-phase commit depends on this.
+        has_queue_watches: Whether the store tells a waiter when it has reached the head of a lock's
+            queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
         aligns_renewals: Whether a process renews its leases at common times, so that they share
@@ -65,6 +67,7 @@ class StoreTarget(ABC):
     name: str
     endpoints: tuple[str, ...]
     has_sessions = True
+    has_queue_watches = True
     renewal_validity_s = math.inf
     aligns_renewals = False
     remedies: Mapping[HealthReason, str] = MappingProxyType({})

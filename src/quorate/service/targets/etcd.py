@@ -35,6 +35,7 @@ class EtcdCluster(StoreTarget):
         HealthReason.TLS_FAILED: "check the files in the etcd URL, with `quorate status`",
         HealthReason.REQUEST_REJECTED: "check etcd's members with `quorate status`",
     }
+    has_queue_watches = False
 
     def __init__(self, url: str | EtcdUrl, file: str | None = None) -> None:
         self.url = EtcdUrl.parse(url) if isinstance(url, str) else url

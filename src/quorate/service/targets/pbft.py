@@ -28,6 +28,8 @@ class PbftCluster(NativeTarget):
     so its status reports are collected like those of a Paxos cluster.
     """
 
+    has_queue_watches = False  # a client would have to collect matching responses from a quorum
+
     def check_client(self) -> None:
         from quorate.service.client.rpc.pbft.quorum_connection import check_usable
 

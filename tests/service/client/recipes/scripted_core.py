@@ -48,7 +48,9 @@ class ScriptedCore:
     closed = False
 
     def __init__(self) -> None:
-        self.target = SimpleNamespace(renewal_validity_s=math.inf, aligns_renewals=False)
+        self.target = SimpleNamespace(
+            renewal_validity_s=math.inf, aligns_renewals=False, has_queue_watches=False
+        )
         self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
@@ -80,7 +82,7 @@ class ScriptedCore:
         return KEY
 
     @contextlib.contextmanager
-    def watching(self, *_: object) -> Iterator[Any]:
+    def watching(self, *_: object, **options: object) -> Iterator[Any]:
         self.watches += 1
         try:
             yield mock.Mock(next=self._next_change, fail=self.deliver)

@@ -13,7 +13,6 @@ from quorate import AsyncClient, Unavailable
 from quorate.errors import UsageError
 from quorate.service.api.items import Change, KeyEvent
 from quorate.service.api.results import RangeResult
-from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes import lock_queue
 from quorate.service.client.recipes.lock_queue import (
     Contender,
@@ -23,6 +22,7 @@ from quorate.service.client.recipes.lock_queue import (
     is_locked,
     list_queues,
 )
+from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.testing import World, simulate, start_service
 from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
 
@@ -34,15 +34,14 @@ async def test_a_waiter_whose_lease_expires_as_it_reaches_the_front_queues_again
     world: World,
 ) -> None:
     """The response that shows an empty queue arrives after the waiter's lease has been revoked."""
-    read_queue = ClientCore.read_queue
+    next_change = WatchBuffer.next
 
-    async def delayed(store: ClientCore, *arguments: Any) -> Any:
-        page = await read_queue(store, *arguments)
-        if len(page.items) == 1:
-            patch.stop()
-            assert await evict_holders(store, "a", None)
-            await asyncio.sleep(TTL_S)
-        return page
+    async def delayed(watch: WatchBuffer) -> Change:
+        change = await next_change(watch)
+        patch.stop()
+        assert await client.break_lock("a")
+        await asyncio.sleep(TTL_S)
+        return change
 
     async with AsyncClient(start_service(world, ["n1"])) as client:
         first, second = client.lock("a", ttl=TTL_S), client.lock("a", ttl=TTL_S)
@@ -52,11 +51,11 @@ async def test_a_waiter_whose_lease_expires_as_it_reaches_the_front_queues_again
             await second.acquire()
             return second.held
 
-        waiting = asyncio.create_task(acquire())
-        await asyncio.sleep(0.1)
-        patch = mock.patch.object(ClientCore, "read_queue", delayed)
+        patch = mock.patch.object(WatchBuffer, "next", delayed)
         patch.start()
         try:
+            waiting = asyncio.create_task(acquire())
+            await asyncio.sleep(0.1)
             await first.release()
             assert await waiting
         finally:
@@ -88,6 +87,20 @@ async def test_a_waiter_whose_key_is_gone_does_not_take_the_lock_but_queues_agai
         await acquiring
         assert contender.lost_place
         core.revoke.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_queue_watch_grants_the_lock_only_with_the_waiters_own_key(world: World) -> None:
+    for items, is_granted in ((MINE,), True), ((), False), ((item(KEY, LEASE + 1),), False):
+        core = scripted_core()
+        core.target.has_queue_watches = True
+        contender, acquiring = await waiting_behind(core)
+        assert not acquiring.done()
+        core.deliver(Change(2, tuple(KeyEvent(it.key, it) for it in items), True, store_id=4))
+        await acquiring
+        assert (contender.lost_place, contender.store_id) == (
+            (False, 4) if is_granted else (True, 3)
+        )
 
 
 @simulate(seeds=1)

@@ -13,10 +13,10 @@ from quorate._util.decoding import TIMESTAMP_MAX, decode_valid
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.items import Change
+from quorate.service.api.messages import JOBS_PREFIX
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.repository import (
     HISTORY_MAX,
-    NAMESPACE,
     JobRepository,
     decode_state,
 )
@@ -44,7 +44,7 @@ class JobControl:
 
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
         """Like `statuses`, each with up to `limit` of its latest records, newest first."""
-        values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
+        values = _values(await visible_snapshot(self._store, JOBS_PREFIX, self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = defaultdict[bytes, list[tuple[bytes, bytes]]](list)

@@ -17,6 +17,7 @@ import msgspec
 
 from quorate._util.decoding import decode_json, decode_valid
 from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
+from quorate.service.api.messages import JOBS_PREFIX
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.state import JobState
 from quorate.service.client.jobs.status import RunOutcome, RunRecord
@@ -24,7 +25,6 @@ from quorate.service.client.recipes.lease import key_prefix
 
 log = logging.getLogger("quorate")
 
-NAMESPACE = "quorate/jobs/"
 HISTORY_MAX = 100
 """How many records are kept. One transaction deletes them all, and etcd allows 128 operations."""
 RETRY_S = 0.1
@@ -43,7 +43,7 @@ class JobRepository:
 
     def __init__(self, store: ClientCore, job: str) -> None:
         self._store = store
-        self.prefix = key_prefix(NAMESPACE, job)
+        self.prefix = key_prefix(JOBS_PREFIX, job)
         self.state = self.prefix + b"state"
         self.workers = self.prefix + b"workers/"
 

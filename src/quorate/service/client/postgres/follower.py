@@ -11,6 +11,8 @@ import asyncio
 import logging
 import math
 from collections import deque
+from collections.abc import Iterable
+from itertools import starmap
 from typing import Any, NamedTuple, Protocol
 
 import msgspec
@@ -86,11 +88,12 @@ class _Service:
     def __init__(self, machine: StateMachine, *, can_listen: bool) -> None:
         self.clients: dict[FollowerClient, None] = {}
         self.can_listen = can_listen
-        self.waits: dict[tuple[FollowerClient, int], notifications.QueueWait] = {}
-        self._keyspace = machine.keyspace
         self.watchers = Watchers(machine)
         self.responder = ReadResponder(machine)
         self.reads: list[tuple[FollowerClient, messages.Query | messages.Watch]] = []
+        self.listened: frozenset[str] = frozenset()  # the channels as of the latest round
+        self._keyspace = machine.keyspace
+        self._waits: dict[bytes, notifications.QueueWait] = {}  # by the key that waits
         self._watched: dict[tuple[FollowerClient, int], str] = {}
         self._channels: frozenset[str] | None = None
 
@@ -98,22 +101,31 @@ class _Service:
     def channels(self) -> frozenset[str]:
         """The channels of all watches, including those that have not begun yet."""
         if self._channels is None:
-            wanted = set(self._watched.values())
-            self._channels = frozenset(wanted and {notifications.EVERYONE, *wanted})
-        return self._channels
+            self._channels = frozenset(self._watched.values())
+        awaited = starmap(notifications.channel_of_waiter, self.watchers.queue_watches())
+        wanted = self._channels.union(awaited)
+        return wanted and wanted | {notifications.EVERYONE}
+
+    def waits(self, now: float) -> Iterable[notifications.QueueWait]:
+        """The waits for locks. Each is timed from the first call that finds it."""
+        self._waits = {
+            watch.key: self._waits.get(watch.key)
+            or notifications.QueueWait(self._keyspace, watch, now)
+            for watch, _ in self.watchers.queue_watches()
+        }
+        return self._waits.values()
 
     def watch(self, client: FollowerClient, request: messages.Watch) -> None:
+        if isinstance(request, messages.QueueWatch):
+            # The copy has the waiter's key, since the response to its write came from there.
+            return self.watchers.add(client, request)
         channel = notifications.channel_of_range(request.start, request.end)
         self._watched[client, request.id] = channel
-        if not self.can_listen and request.start.startswith(messages.LOCKS_PREFIX):
-            wait = notifications.QueueWait(self._keyspace, request.start, clock.now())
-            self.waits[client, request.id] = wait
         self._channels = None
         self.reads.append((client, request))
 
     def unwatch(self, client: FollowerClient, id: int) -> None:
         self._watched.pop((client, id), None)
-        self.waits.pop((client, id), None)
         self._channels = None
         self.watchers.remove(client, id)
 
@@ -127,6 +139,7 @@ class _Service:
     def forget(self, client: FollowerClient) -> None:
         self.clients.pop(client, None)
         self.responder.forget(client)
+        self.watchers.forget(client)
         for _, id in [key for key in self._watched if key[0] is client]:
             self.unwatch(client, id)
 
@@ -341,14 +354,16 @@ class LogFollower:
         machine = self.reader.copy.machine
         if self._writes or service.reads:
             return -math.inf
-        if not service.channels:
+        if not (channels := service.channels):
             return math.inf
         if self._notified_slot > machine.slot:
             return -math.inf
         if service.can_listen:
+            if not channels <= service.listened:  # a waiter has a new key directly ahead
+                return -math.inf
             due = polled_at + notifications.POLL_S
         else:
-            waits = service.waits.values()
+            waits = service.waits(polled_at)
             due = polled_at + notifications.poll_interval_s(polled_at, self._active_at, waits)
         # No server expires leases, and a dead holder notifies nobody. Its waiter has to look.
         if machine.leases:
@@ -386,10 +401,11 @@ class LogFollower:
         reads, service.reads = service.reads, []
         self._notified_slot = 0
         reader = self.reader
+        service.listened = service.channels
         if writes := self._take_writes():
-            await self._append(table, writes, service.channels)
+            await self._append(table, writes, service.listened)
         else:
-            await reader.catch_up(table, await reader.exchange(table, None, service.channels))
+            await reader.catch_up(table, await reader.exchange(table, None, service.listened))
         if reads or service.channels:
             await reader.expire_leases(table)
         for client, request in reads:

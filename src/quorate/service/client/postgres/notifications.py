@@ -35,7 +35,7 @@ active, within those limits. So polling prolongs a wait by at most a quarter."""
 
 
 class QueueWait:
-    """A watch on a key in the queue of a lock, in a process that cannot be notified.
+    """A wait in the queue of a lock, in a process that cannot be notified.
 
     Each hand-over waits for the next waiter's poll. If that waiter polled at a quarter of its whole
     wait, a queue of 16 would take longer with each round, until all polled once a second. So a
@@ -43,17 +43,18 @@ class QueueWait:
     queue has moved. Only the few at the front poll more often than they otherwise would.
     """
 
-    def __init__(self, keyspace: Keyspace, key: bytes, now: float) -> None:
+    def __init__(self, keyspace: Keyspace, watch: messages.QueueWatch, now: float) -> None:
         self._keyspace = keyspace
-        self._range = messages.Range(key[: key.rindex(b"/") + 1], key)
+        self._range = messages.Range(watch.start, watch.key)
+        self._permits = watch.permits
         self._began_at = now
         self._first_ahead = keyspace.count(self._range)
 
     def remaining_s(self, now: float) -> float:
-        """Estimate the time until the watched key is deleted."""
+        """Estimate the time until the waiter gets the lock."""
         ahead = self._keyspace.count(self._range)
         departed = max(self._first_ahead - ahead, 0)
-        return (now - self._began_at) * (ahead + 1) / (departed + 1)
+        return (now - self._began_at) * (ahead - self._permits + 1) / (departed + 1)
 
 
 def poll_interval_s(now: float, active_at: float, waits: Iterable[QueueWait]) -> float:
@@ -70,6 +71,13 @@ def channel_of_range(start: bytes, end: bytes) -> str:
         each for each in _directories(start) if not each or (end and end <= prefix_end(each))
     )
     return _directory_channel(directory)
+
+
+def channel_of_waiter(watch: messages.QueueWatch, first_awaited: bytes) -> str:
+    """A channel that is notified when one of the keys directly ahead of a waiter is deleted."""
+    if watch.permits == 1:
+        return _key_channel(first_awaited)
+    return channel_of_range(first_awaited, watch.key)
 
 
 def channels_of_keys(keys: Iterable[bytes]) -> set[str]:

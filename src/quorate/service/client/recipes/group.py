@@ -20,7 +20,7 @@ UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 def group_prefix(group: str) -> bytes:
     """The prefix of the keys of a group's members."""
-    return key_prefix(GROUPS_PREFIX.decode(), group)
+    return key_prefix(GROUPS_PREFIX, group)
 
 
 def membership(

@@ -55,8 +55,11 @@ NAME_BYTES_MAX = KEY_BYTES_MAX - 100
 """The maximum length of a percent-encoded name, which leaves room for the rest of the key."""
 
 
-def key_prefix(namespace: str, name: str) -> bytes:
-    """The prefix of the keys of a lock or group. Raises UsageError if `name` is invalid."""
+def key_prefix(kind: bytes, name: str) -> bytes:
+    """The prefix of the keys of a lock, group or job, below the prefix `kind` of all of them.
+
+    Raises UsageError if `name` is invalid.
+    """
     try:
         quoted = quote(name, safe="")
     except (TypeError, UnicodeEncodeError):
@@ -66,7 +69,7 @@ def key_prefix(namespace: str, name: str) -> bytes:
             f"name {name[:20]!r}... is too long: {len(quoted):,} bytes when percent-encoded "
             f"(limit {NAME_BYTES_MAX:,})"
         )
-    return f"{namespace}{quoted}/".encode()
+    return b"%s%s/" % (kind, quoted.encode())
 
 
 def name_in(key: bytes) -> str:

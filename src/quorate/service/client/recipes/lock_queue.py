@@ -2,8 +2,9 @@
 
 Each contender appends a key, attached to its lease, to the queue. The contenders with the first
 `permits` keys hold the lock. Keys are only ever appended, so a contender that has seen fewer than
-`permits` keys ahead of its own remains a holder until its own key is deleted. A waiter reads and
-watches only the keys directly ahead of its own, so a release wakes one waiter and not all of them.
+`permits` keys ahead of its own remains a holder until its own key is deleted. A waiter is woken
+only by the keys directly ahead of its own, so a release wakes one waiter and not all of them. The
+store follows those keys for the waiter if it can; on etcd and PBFT, the waiter does so itself.
 Source: Hunt et al., ZooKeeper, USENIX ATC 2010, section 2.4.
 
 A holder that was paused may write before it notices that its lease has expired. Only a fence
@@ -19,7 +20,8 @@ import os
 import socket
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from typing import Any
 from urllib.parse import unquote
 
 import msgspec
@@ -28,14 +30,16 @@ from quorate._util import clock
 from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
-from quorate.service.api.results import RangeResult
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
+from quorate.service.api.items import Item
+from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, Duration, as_int64, seconds
 from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
+from quorate.service.client.rpc.watch import WatchBuffer
 
-NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
 TTL_MAX_S = 86_400
 
@@ -102,7 +106,7 @@ class LockSpec:
         self.store = store
         self.name = name
         self.permits = permits
-        self.prefix = key_prefix(NAMESPACE, name)
+        self.prefix = key_prefix(LOCKS_PREFIX, name)
 
 
 class Contender:
@@ -204,7 +208,7 @@ class Contender:
             try:
                 async with asyncio.timeout_at(deadline):
                     await self._wait_out_grace(lease, grace_ends)
-                    store_id = await self._wait_until_first(lease, queued.revision)
+                    store_id = await self._wait_until_first(lease, queued)
             except LockLost:
                 return False
             except TimeoutError:
@@ -244,11 +248,22 @@ class Contender:
                 async with asyncio.timeout(remaining_s):
                     await lease.expired.wait()
 
-    async def _wait_until_first(self, lease: LeasedKey, revision: int) -> int:
+    async def _wait_until_first(self, lease: LeasedKey, queued: WriteResult) -> int:
         """Wait until fewer than `permits` keys are ahead, and return the id of the store.
 
         Raises LockLost if the lease expires.
         """
+        spec = self.spec
+        if not spec.store.target.has_queue_watches:
+            return await self._follow_queue(lease, queued.revision)
+        place = {"since": queued.revision, "store_id": queued.store_id, "permits": spec.permits}
+        with self._watching(lease, spec.prefix, lease.key, **place) as watch:
+            change = await watch.next()
+        _require_own_key([event.item for event in change.events if event.item], lease)
+        return change.store_id
+
+    async def _follow_queue(self, lease: LeasedKey, revision: int) -> int:
+        """`_wait_until_first` for a store that has only ordinary reads and watches."""
         # A deleted predecessor does not mean that the lock is free, so read the queue again. With
         # the queue A (holder), B, C, waiter C watches only B. If B times out, C must wait for A.
         while True:
@@ -265,11 +280,7 @@ class Contender:
         """
         page = await self._read_while_live(lease, 2 * self.spec.permits, revision)
         items = page.items  # newest first, beginning with the contender's own key
-        # The contender's own key must be in the same read. If an operator has revoked its lease,
-        # the local deadline has not passed yet, but the waiters behind it no longer wait for it.
-        # Without this check, both this contender and the next would find nobody ahead.
-        if not items or items[0].lease != lease.id:
-            raise LockLost("the waiter's key was deleted")
+        _require_own_key(items, lease)
         return {item.key for item in items[1:]}, page.store_id
 
     async def _read_while_live(self, lease: LeasedKey, count: int, revision: int) -> RangeResult:
@@ -285,17 +296,25 @@ class Contender:
 
     async def _wait_for_vacancy(self, lease: LeasedKey, keys: set[bytes]) -> None:
         """Wait until fewer of `keys` exist than there are permits."""
+        with self._watching(lease, min(keys), max(keys)) as watch:
+            while len(keys) >= self.spec.permits:
+                change = await watch.next()
+                if change.is_snapshot:
+                    keys &= {event.key for event in change.events}
+                else:
+                    keys -= {event.key for event in change.events if event.item is None}
+
+    @contextlib.contextmanager
+    def _watching(
+        self, lease: LeasedKey, first: bytes, last: bytes, **options: Any
+    ) -> Iterator[WatchBuffer]:
+        """A watch from the key `first` to `last`, which raises LockLost if the lease expires."""
         if lease.remaining_s <= 0:
-            return
-        with self.spec.store.watching(min(keys), max(keys) + b"\0") as watch:
+            raise LockLost("the waiter's lease expired")
+        with self.spec.store.watching(first, last + b"\0", **options) as watch:
             lease.on_end = lambda: watch.fail(LockLost("the waiter's lease expired"))
             try:
-                while len(keys) >= self.spec.permits:
-                    change = await watch.next()
-                    if change.is_snapshot:
-                        keys &= {event.key for event in change.events}
-                    else:
-                        keys -= {event.key for event in change.events if event.item is None}
+                yield watch
             finally:
                 lease.on_end = None
 
@@ -303,6 +322,16 @@ class Contender:
         return TimeoutError(
             f"timed out after {self._wait_s:g} s waiting for lock {self.spec.name!r}"
         )
+
+
+def _require_own_key(items: Sequence[Item], lease: LeasedKey) -> None:
+    """Raise LockLost unless the first of the items in a response is the contender's own."""
+    # The response that shows who is ahead must also show the contender's own key. If an operator
+    # has revoked its lease, the local deadline has not passed yet, but the waiters behind it no
+    # longer wait for it. Without this check, both this contender and the next would find nobody
+    # ahead. The lease tells the key from one with the same name in a restored store.
+    if not items or items[0].lease != lease.id:
+        raise LockLost("the waiter's key was deleted")
 
 
 def holder_in(value: bytes) -> Holder:
@@ -318,12 +347,12 @@ def holder_in(value: bytes) -> Holder:
 
 async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEntry]:
     """The holders and waiters that the user may read, sorted by lock name and queue position."""
-    snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
+    snapshot = await visible_snapshot(store, LOCKS_PREFIX, timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
     ahead = Counter[bytes]()  # by queue, because two spellings of a key can give the same name
     for item in sorted(items, key=lambda item: item.create_revision):
-        name = unquote(item.key.decode(errors="replace").removeprefix(NAMESPACE).rpartition("/")[0])
+        name = unquote(item.key.removeprefix(LOCKS_PREFIX).rpartition(b"/")[0])
         holder = holder_in(item.value)
         token = fencing_token(snapshot.store_id, item.create_revision)
         queue = item.key.rpartition(b"/")[0]
@@ -340,7 +369,7 @@ async def is_locked(spec: LockSpec) -> bool:
 
 async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> bool:
     """Revoke the leases of all holders of a lock. Returns False if there was no holder."""
-    prefix = key_prefix(NAMESPACE, name)
+    prefix = key_prefix(LOCKS_PREFIX, name)
     holders = (await store.read_queue(prefix, 1, None, timeout)).items
     if not holders:
         return False

@@ -33,6 +33,7 @@ class WatchSpec(msgspec.Struct, frozen=True):
         previous: Whether events include the items that they replace.
         resync: Whether to continue from a new snapshot if the changes have been compacted.
             Otherwise the watch raises Compacted.
+        permits: If not 0, the watch is a `messages.QueueWatch`.
     """
 
     start: bytes
@@ -41,6 +42,7 @@ class WatchSpec(msgspec.Struct, frozen=True):
     store_id: int = 0
     previous: bool = False
     resync: bool = True
+    permits: int = 0
 
 
 class Position(NamedTuple):
@@ -115,6 +117,10 @@ class WatchBuffer:
         self._progress = progress
         spec = self.spec
         since, store_id = (NO_REVISION, 0) if snapshot else self._position
+        if spec.permits:
+            return messages.QueueWatch(
+                self.id, spec.start, spec.end, since, store_id, permits=spec.permits
+            )
         return messages.Watch(self.id, spec.start, spec.end, since, store_id, spec.previous)
 
     def take(self, message: messages.Changes) -> None:
@@ -228,7 +234,9 @@ class WatchTable:
             return
         self._unestablished.pop(watch, None)
         watch.take(message)
-        if watch.is_full:
+        if watch.spec.permits:  # the replica has ended the watch
+            del self._watches[watch.id]
+        elif watch.is_full:
             self.end(watch)
             watch.id = next(self._ids)  # pages for the old id may still be in flight
             watch.resume = self._resume

@@ -29,6 +29,11 @@ _ByClient = dict[Requester, dict[tuple[type, int], Read]]
 matters when thousands disconnect at once."""
 
 
+def read_key(read: Read) -> tuple[type, int]:
+    """What identifies a read among those of its client. All kinds of watches share their ids."""
+    return Query if type(read) is Query else Watch, read.id
+
+
 class PendingReads:
     """Holds reads back until the store is known to be current, one round at a time.
 
@@ -64,7 +69,7 @@ class PendingReads:
         A read must never join the round in flight. The quorum may have confirmed that round
         already, and a new leader may have acknowledged a write before this read was sent.
         """
-        self._queued.setdefault(requester, {})[type(read), read.id] = read
+        self._queued.setdefault(requester, {})[read_key(read)] = read
 
     def cancel_watch(self, requester: Requester, id: int) -> None:
         """Drop a watch that has not started yet."""

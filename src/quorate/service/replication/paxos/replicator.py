@@ -31,14 +31,14 @@ from quorate.service.replication.paxos.lease_clock import LeaseClock
 from quorate.service.replication.paxos.member_probe import HealthCheck, HealthPing, HealthPong
 from quorate.service.replication.paxos.membership import Membership
 from quorate.service.replication.paxos.proposals import Proposals
-from quorate.service.replication.paxos.read_index import PendingReads, Read
+from quorate.service.replication.paxos.read_index import PendingReads, Read, read_key
 from quorate.service.replication.paxos.scrubbing import Scrubber
 from quorate.service.replication.paxos.state_transfer import StateTransfer
 from quorate.service.replication.read_responder import ReadResponder
 from quorate.service.replication.replicator import ProtocolStatus, Replicator, RequestServer
 from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
-from quorate.service.replication.watchers import Watchers
+from quorate.service.replication.watchers import Watchers, knows_revision
 from quorate.service.store.audited_changes import AuditedChange
 from quorate.service.store.log_entry import Entry, decode_entry
 from quorate.service.store.state_machine import StateMachine
@@ -273,21 +273,32 @@ class PaxosReplicator(Replicator, RequestServer):
         self.submit(reconfigurable_paxos.TransferLeadership(secrets.choice(self.replica.others)))
 
     def query(self, requester: Requester, query: messages.Query) -> None:
+        self._admit_read(requester)
         self._queue_read(requester, query)
 
     def watch(self, requester: Requester, watch: messages.Watch) -> None:
+        self._admit_read(requester)
         # A watch waits for a read index like any read. A new leader may not have applied all the
         # writes that its predecessor acknowledged, and would start the watch from an older state
         # than the client has already seen.
-        self._queue_read(requester, watch)
+        #
+        # A QueueWatch needs only a state in which its key has been created. Keys join a queue at
+        # the end, so those ahead can only become fewer: even a deposed leader, whose state is
+        # outdated, can report late that the key is first, but never early.
+        if isinstance(watch, messages.QueueWatch) and knows_revision(self.machine, watch):
+            self._watchers.add(requester, watch)
+        else:
+            self._queue_read(requester, watch)
 
-    def _queue_read(self, requester: Requester, read: Read) -> None:
+    def _admit_read(self, requester: Requester) -> None:
         if not self.serves:
             raise not_leader()
         if not self.memory.has_room(requester):
             raise error_for(Code.QUOTA_EXCEEDED)
+
+    def _queue_read(self, requester: Requester, read: Read) -> None:
         self._reads.add(requester, read)
-        self._read_charges.add(requester, (type(read), read.id), memory_of(read))
+        self._read_charges.add(requester, read_key(read), memory_of(read))
         self._flush_soon()
 
     def unwatch(self, requester: Requester, id: int) -> None:
@@ -465,7 +476,7 @@ class PaxosReplicator(Replicator, RequestServer):
             self._flush_soon()
 
     def _serve_read(self, requester: Requester, read: Read) -> None:
-        self._read_charges.refund(requester, (type(read), read.id))
+        self._read_charges.refund(requester, read_key(read))
         if isinstance(read, messages.Watch):
             self._watchers.add(requester, read)
         else:
