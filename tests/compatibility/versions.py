@@ -10,14 +10,17 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+from packaging.version import Version
 
 from quorate.kernel import Map
 
 HERE = Path(__file__).parent
-VERSIONS = sorted(
-    (path.name for path in HERE.glob("[0-9]*")), key=lambda name: [*map(int, name.split("."))]
-)
-"""The oldest first."""
+VERSIONS = sorted((path.name for path in HERE.glob("[0-9]*")), key=Version)
+"""The oldest first.
+
+0.1.0.dev0 is a development build from before quotas, scheduled messages and the store on
+PostgreSQL. Its logs, snapshots and tables are the only ones that lack what those features added.
+"""
 
 
 def recorded(version: str, file: str) -> Any:
