@@ -72,6 +72,8 @@ class Event:
 
     def wait(self, timeout: float | None = None) -> bool:
         """Wait for `set`, but at most `timeout` seconds. Returns whether the event is set."""
+        if self._is_set:
+            return True
         waiter = greenlets.Waiter() if greenlets.is_patched() else _Waiter()
         self._waiters.append(waiter)
         try:
@@ -86,7 +88,7 @@ class _Waiter:
     """Suspends a thread until another wakes it."""
 
     def __init__(self) -> None:
-        self._wakeups = queue.SimpleQueue[None]()
+        self._wakeups: queue.SimpleQueue[None] = queue.SimpleQueue()
 
     def wake(self) -> None:
         self._wakeups.put(None)

@@ -131,7 +131,7 @@ class LoopThread:
                     "cannot use the client during interpreter shutdown", retryable=False
                 )
             with self.mutex:
-                loop = self.start()
+                loop = self._started_loop()
                 if asyncio._get_running_loop() is loop:
                     raise UsageError(
                         "a blocking call on the client's own event loop would deadlock; "
@@ -156,12 +156,16 @@ class LoopThread:
 
     def start(self) -> asyncio.AbstractEventLoop:
         """Return this process's event loop, starting it if needed. Raises Unavailable if closed."""
+        with self.mutex:
+            return self._started_loop()
+
+    def _started_loop(self) -> asyncio.AbstractEventLoop:
+        """`start`, for a caller that holds the mutex."""
         if greenlets.is_patched():
             greenlets.note_main_hub()
-        with self.mutex:
-            if self._closed:
-                raise Unavailable("the client is closed; create a new client", retryable=False)
-            return self._thread.get_or_create(self._start_thread).loop
+        if self._closed:
+            raise Unavailable("the client is closed; create a new client", retryable=False)
+        return self._thread.get_or_create(self._start_thread).loop
 
     def _start_thread(self) -> _StartedThread:
         loop = new_thread_loop()
