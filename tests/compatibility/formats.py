@@ -20,6 +20,7 @@ from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1
 from quorate.service.api import messages, users
 from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.items import Item
 from quorate.service.api.pbft import credentials, signed_config
 from quorate.service.api.pbft.signatures import public_key
@@ -31,11 +32,16 @@ from quorate.service.client.jobs.repository import JobRepository
 from quorate.service.client.jobs.state import JobState, Run
 from quorate.service.client.jobs.status import RunRecord
 from quorate.service.client.jobs.versions import Registration
+from quorate.service.client.postgres import notifications, store_copy
+from quorate.service.client.postgres.entries import DatabaseEntry
 from quorate.service.client.recipes.lock_queue import Holder
 from quorate.service.config import Clocks, Members, Replica
 from quorate.service.connection_string import ConnectionString
+from quorate.service.replication.pbft.execution import METERED
 from quorate.service.server.auth import Principal
+from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.replica import initial_state, replicator_class
+from quorate.service.sql.outbox.timing import Repetition
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.service.sql.two_phase import decision_log
 from quorate.service.sql.two_phase.ids import TransactionId, key_id
@@ -134,16 +140,26 @@ def _record(kind: type, codec: Any) -> tuple[str, Format]:
 
 
 _PBFT_CLIENT = pbft.Client("client", credentials.replica_group(PBFT), 0)
-_RESULTS = Item, RangeResult, StoreInfo, users.Identity, users.Directory
-_STORED = Entry, Header, SnapshotChunk, reconfigurable_paxos.Members
+_RESULTS = (
+    Item,
+    RangeResult,
+    StoreInfo,
+    users.Identity,
+    users.Directory,
+    users.Usage,
+    users.LeaseInfo,
+)
+_STORED = Entry, Header, SnapshotChunk, reconfigurable_paxos.Members, DatabaseEntry
 _OF_RECIPES = (
     Holder,
+    EtcdHolder,
     JobState,
     Registration,
     RunRecord,
     decision_log.CounterRecord,
     InDoubtStatus,
     OutboxStatus,
+    Repetition,
 )
 
 FORMATS = {
@@ -191,6 +207,7 @@ def derived_values() -> dict[str, Any]:
     batch = (Authenticated("client", operation, ()),)
     transaction = TransactionId(255, "1a", 7)
     job = JobRepository(mock.Mock(), "a job")
+    etcd_client = QueueKey(queue_of(b"a lock"), 42, 123)
     values = {
         "hash of a token": hash_token(ROOT_TOKEN),
         "fencing token": fencing_token(1 << 59, 7),
@@ -212,6 +229,11 @@ def derived_values() -> dict[str, Any]:
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),
+        "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
+        "mark of metered batches": METERED,
+        "key of a retired store": messages.RETIRED_KEY,
+        "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
+        "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,
     }
     return meaning(values) | enumerations()
 

@@ -16,6 +16,7 @@ from quorate import AsyncClient
 from quorate.service.config import CLUSTER_FILE, load_config, load_members
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.server.main import serve
+from quorate.service.sql.status import read_statuses
 from quorate.testing import World, run_seed
 
 T = TypeVar("T")
@@ -23,6 +24,8 @@ T = TypeVar("T")
 WAIT_S = 60.0
 RUN_S = 60.0
 """The most simulated time that a run may take."""
+ROUNDS = "first", "second", "third"
+"""A store is filled in three rounds. Each names its keys, locks, job and user after itself."""
 
 
 def connection_of(directory: Path, token: str = ROOT_TOKEN) -> ConnectionString:
@@ -86,11 +89,18 @@ async def describe(client: AsyncClient) -> dict[str, Any]:
         "group": await client.members("workers"),
         "jobs": [(job.name, job.kind, job.schedule, job.tz, job.paused) for job in jobs],
         "runs": {job.name: await client.jobs.runs(job.name) for job in jobs},
+        "statuses": await read_statuses(client._core),
     }
     if await has_users(client):
         contents["users"] = await client.users.list()
         contents["roles"] = await client.users.roles()
         contents["tokens"] = await client.users.tokens()
+        # Root is left out, because a restore deletes the keys of its locks.
+        contents["quotas"] = {
+            usage.user: [usage.quota_bytes, usage.key_bytes, usage.lease_bytes]
+            for usage in await client.users.usage()
+            if usage.user in ROUNDS
+        }
     return meaning(contents)
 
 

@@ -10,11 +10,12 @@ import pytest
 from compatibility import formats, record
 from compatibility.formats import FORMATS
 from compatibility.samples import RECEIVER, SENDER
-from compatibility.versions import VERSIONS, changes, meaning, recorded
+from compatibility.versions import RELEASES, VERSIONS, changes, meaning, recorded
 from quorate.service.api import messages
 from quorate.service.connection_string import ConnectionString
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
+each_release = pytest.mark.parametrize("version", RELEASES)
 
 RECORDS = {name for name, format in FORMATS.items() if format.parse is msgspec.json.decode}
 
@@ -50,7 +51,8 @@ def test_the_records_of_recipes_may_get_further_fields() -> None:
     for row in rows:
         decode = FORMATS[row["format"]].decode
         data = bytes.fromhex(row["bytes"])
-        assert decode(data.removesuffix(b"}") + b',"later":1}') == decode(data)
+        extended = msgspec.json.encode(msgspec.json.decode(data) | {"later": 1})
+        assert decode(extended) == decode(data)
 
 
 def test_the_newest_version_has_a_frame_of_each_type() -> None:
@@ -59,21 +61,21 @@ def test_the_newest_version_has_a_frame_of_each_type() -> None:
     assert sorted(used - known) == [], "record this version, as CONTRIBUTING.md says"
 
 
-@each_version
+@each_release
 def test_names_hashes_and_proofs_are_the_same(version: str) -> None:
     today = formats.derived_values()
     values = recorded(version, "values.json")
     assert {name: today.get(name) for name in values} == values
 
 
-@each_version
+@each_release
 def test_connection_strings_have_kept_their_meaning(version: str) -> None:
     meanings = recorded(version, "strings.json")
     today = {text: meaning(ConnectionString.parse(text)) for text in meanings}
     assert list(changes(meanings, today)) == []
 
 
-@each_version
+@each_release
 @pytest.mark.parametrize("protocol", ["paxos", "pbft"])
 @pytest.mark.parametrize(("me", "other"), [(SENDER, RECEIVER), (RECEIVER, SENDER)])
 def test_a_node_completes_the_handshake_with_a_recorded_one(

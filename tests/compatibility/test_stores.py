@@ -1,9 +1,10 @@
-"""Today's code serves the data directories of each version, and restores its backups."""
+"""Today's code serves the stores of each version, and restores its backups."""
 
 from __future__ import annotations
 
 import asyncio
 import shutil
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -12,20 +13,24 @@ from msgspec.structs import replace
 
 from compatibility.formats import ROOT_TOKEN
 from compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
-from compatibility.versions import HERE, VERSIONS, changes, recorded
+from compatibility.versions import HERE, RELEASES, VERSIONS, changes, recorded
 from quorate import AsyncClient, PermissionDenied
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment
 from quorate.service.admin.restore import restore
 from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.errors import QuotaExceeded, StoreRetired
 from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
+from quorate.service.targets.kinds import find_target
 from quorate.testing import World
+from servers.server import Database
 from service.counting import stop_server
 from waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
+each_release = pytest.mark.parametrize("version", RELEASES)
 each_cluster = pytest.mark.parametrize("name", ["paxos", "pbft"])
 
 
@@ -76,14 +81,68 @@ def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path
                 assert (await user.get("first/colour")).value == b"blue"
                 with pytest.raises(PermissionDenied):
                     await user.get("second/colour")
+                if version in RELEASES:
+                    with pytest.raises(QuotaExceeded):
+                        await user.put("shared/new", "over the quota")
         return contents
 
     unpack(version, name, tmp_path)
     assert_same(recorded(version, f"{name}.json"), beside_cluster(tmp_path, work))
 
 
-@each_version
-@pytest.mark.parametrize("name", ["folder", "paxos", "pbft"])
+def load_dump(version: str, database: Database) -> None:
+    """Load the stores of a version, as if it had just written them to this very database."""
+    database.sql((HERE / version / "postgres.sql").read_text())
+    # Otherwise the client would see that the rows were copied, and declare a break. And the store's
+    # time would advance by the age of the recording, so that its leases would expire.
+    database.sql(
+        "UPDATE quorate_head SET txid = txid_current(), instance = quorate_instance(), "
+        "timeline = quorate_timeline(), clock_ms = quorate_clock()"
+    )
+
+
+@each_release
+def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None:
+    expected = recorded(version, "postgres.json")
+
+    async def main() -> None:
+        async with AsyncClient(postgres.url(), timeout=WAIT_S) as client:
+            assert_same(expected, await read_and_write(client))
+            async with client.lock("another lock") as lock:
+                assert lock.token > max(expected["fencing tokens"])
+
+    load_dump(version, postgres)
+    [(has_both,)] = postgres.sql(
+        "SELECT snapshot_slot BETWEEN 1 AND slot - 1 FROM quorate_head WHERE store <> 'retired'"
+    )
+    assert has_both, "the recording must have a snapshot, and entries after it"
+    asyncio.run(main())
+
+
+@each_release
+def test_a_retired_store_stays_retired_and_can_still_move(
+    version: str, postgres: Database, tmp_path: Path
+) -> None:
+    async def main() -> None:
+        retired = postgres.url() + "?store=retired"
+        async with AsyncClient(retired, timeout=WAIT_S) as client:
+            with pytest.raises(StoreRetired):
+                await client.put("after", "the retirement")
+        await find_target(retired).backup(tmp_path / "today.backup", WAIT_S)
+        for file in HERE / version / "retired.backup", tmp_path / "today.backup":
+            moved = f"{postgres.url()}?store=from_{file.stem}"
+            await find_target(moved).restore(file)
+            async with AsyncClient(moved, timeout=WAIT_S) as client:
+                assert [item.key for item in await client.range()] == [b"after", b"before"]
+
+    load_dump(version, postgres)
+    asyncio.run(main())
+
+
+@pytest.mark.parametrize(
+    ("version", "name"),
+    [*product(VERSIONS, ["folder", "paxos", "pbft"]), *product(RELEASES, ["postgres"])],
+)
 def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
     async def work(_: World) -> dict[str, Any]:
         async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as client:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import sqlite3
+from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -11,20 +12,23 @@ import pytest
 
 import quorate
 import quorate.sql
-from compatibility.versions import HERE, VERSIONS, recorded
+from compatibility.versions import HERE, RELEASES, VERSIONS, changes, meaning, recorded
 from quorate.service.sql.connection import adapt
+from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.table import MessageTable
 from servers.server import Database
 from service.sql.two_phase.accounts import Accounts
 from waiting import HANG_S
 
-pytestmark = pytest.mark.parametrize("version", VERSIONS)
+each_version = pytest.mark.parametrize("version", VERSIONS)
+each_release = pytest.mark.parametrize("version", RELEASES)
 
 ADD_COLUMN = "ALTER TABLE {} ADD COLUMN later INT"
 
 
-def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
-    outbox = quorate.sql.Outbox("orders")
+@contextlib.contextmanager
+def recorded_tables(version: str) -> Iterator[sqlite3.Connection]:
+    """The tables of a version, with a further column in each, after today's upgrade."""
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
         database.executescript((HERE / version / "sqlite.sql").read_text())
         tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'quorate%'"
@@ -32,7 +36,13 @@ def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
             database.execute(ADD_COLUMN.format(table))
         quorate.sql.create_outbox(database)
         quorate.sql.create_inbox(database)
+        yield database
 
+
+@each_version
+def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
+    outbox = quorate.sql.Outbox("orders")
+    with recorded_tables(version) as database:
         with pytest.raises(quorate.Fenced):
             quorate.fence(database, SimpleNamespace(name="invoices", token=6))
         quorate.fence(database, SimpleNamespace(name="invoices", token=8))
@@ -45,6 +55,36 @@ def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
         assert len(database.execute("SELECT * FROM quorate_outbox_key").fetchall()) == 1
 
 
+@each_release
+def test_scheduled_messages_go_on(version: str) -> None:
+    outbox = quorate.sql.Outbox("reminders")
+    with recorded_tables(version) as database:
+        expected = recorded(version, "scheduled.json")
+        assert list(changes(expected, meaning(outbox.scheduled(database)))) == []
+
+        sql = adapt(database)
+        scheduled = ScheduledTable(sql, "reminders")
+        repeating = sql.run(scheduled.entries(10, repeating=True))
+        assert {
+            it.message.name: (str(it.repetition), it.repetition.catch_up) for it in repeating
+        } == {
+            "yearly": ("0 3 1 1 * (Europe/Paris)", 1),
+            "daily": ("every 86,400s", 3),
+        }
+        # Whether these two are due depends on today's date.
+        assert outbox.cancel(database, "yearly")
+        assert outbox.cancel(database, "daily")
+
+        assert sql.run(scheduled.enqueue_due(10)) == 1
+        due = sql.run(MessageTable(sql, "reminders").due(10))
+        assert [(it.payload, it.headers, it.scheduled.year) for it in due] == [
+            ("enqueued", {"trace": "1"}, 2020),
+            ("due", {"trace": "2"}, 2020),
+        ]
+        assert [it.name for it in outbox.scheduled(database)] == ["once"]
+
+
+@each_release
 def test_atomic_commit_goes_on(
     version: str, postgres: Database, mariadb: Database, tmp_path: Path
 ) -> None:

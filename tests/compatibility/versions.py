@@ -21,6 +21,8 @@ VERSIONS = sorted((path.name for path in HERE.glob("[0-9]*")), key=Version)
 0.1.0.dev0 is a development build from before quotas, scheduled messages and the store on
 PostgreSQL. Its logs, snapshots and tables are the only ones that lack what those features added.
 """
+RELEASES = [name for name in VERSIONS if not Version(name).is_devrelease]
+"""The versions whose recordings are complete. 0.1.0.dev0 has only frames, stores and sqlite.sql."""
 
 
 def recorded(version: str, file: str) -> Any:
