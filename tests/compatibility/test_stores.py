@@ -76,6 +76,9 @@ def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
 def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path) -> None:
     async def work(_: World) -> dict[str, Any]:
         async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as root:
+            # Entries from before quotas are replayed as they were first applied, without owners.
+            has_owners = any(it.user and it.key_bytes for it in await root.users.usage())
+            assert has_owners == (version in RELEASES)
             contents = await read_and_write(root)
             async with AsyncClient(connection_of(tmp_path, "the token of first")) as user:
                 assert (await user.get("first/colour")).value == b"blue"
