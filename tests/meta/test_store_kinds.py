@@ -43,7 +43,7 @@ ALLOWED = {
     "service/admin/cluster_init.py": 4,
     "service/admin/local_cluster.py": 1,
     "service/admin/pbft_rekey.py": 1,
-    "service/admin/restore.py": 2,
+    "service/admin/restore.py": 1,
     "service/admin/rotation.py": 1,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
