@@ -17,7 +17,7 @@ export class Jobs extends Panel {
   }
 
   summary(jobs) {
-    const failing = jobs.filter(({ status }) => status.failures).length;
+    const failing = jobs.filter(({ status }) => isFailing(status)).length;
     return format.plural(jobs.length, "job") + (failing ? `, ${failing} failing` : "");
   }
 
@@ -67,6 +67,9 @@ function scheduleOf({ kind, schedule, tz }) {
   if (kind === "singleton") return kind;
   return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
 }
+
+// A singleton that runs again after one failure has recovered, as it does after each takeover.
+const isFailing = ({ kind, running_since, failures }) => failures > (kind === "singleton" && running_since ? 1 : 0);
 
 const dueText = (time) => (Math.abs(format.age(time)) < 1.5 ? "due now" : `due ${format.relative(time)}`);
 
