@@ -10,7 +10,7 @@ import pytest
 from msgspec.structs import replace
 
 from cli.runner import Quorate
-from quorate import Client, LocalCluster, StoreRetired, fence_file
+from quorate import Client, LocalCluster, StoreRetired, UsageError, fence_file
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.doctor.findings import FindingCode
@@ -103,7 +103,10 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
 
     folder, url, cluster = tmp_path / "folder", role_url(database), tmp_path / "cluster"
     assert use(folder) == 1
+    assert quorate("status", "--endpoints", folder)[0] == 0
     assert quorate("backup", tmp_path / "first", "--retire", "--endpoints", folder)[0] == 0
+    assert findings(quorate, "--endpoints", folder) == (1, ["store_retired"])
+    assert quorate("status", "--endpoints", folder)[0] == UNAVAILABLE
     assert quorate("restore", tmp_path / "first", "env:QUORATE")[0] == 0
     assert use(url) == 2
     assert quorate("restore", tmp_path / "first", url)[0] == BAD_ARGUMENTS
@@ -111,6 +114,11 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
         assert quorate("backup", tmp_path / "second", "--retire")[0] == BAD_ARGUMENTS
     assert quorate("backup", tmp_path / "second", "--retire")[0] == 0
     assert findings(quorate) == (1, ["store_retired"])
+    with pytest.raises(UsageError) as missing:
+        use(cluster / "connection")
+    code, _, error = quorate("jobs", "--endpoints", cluster / "connection")
+    assert code == BAD_ARGUMENTS
+    assert "".join(str(missing.value).split()) in "".join(error.split())
     host = f"127.0.0.1:{free_port()}"
     assert quorate("restore", tmp_path / "second", cluster, host)[0] == 0
     with LocalCluster(cluster, 1):

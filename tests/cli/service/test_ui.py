@@ -47,6 +47,8 @@ def leader_at(url: str) -> str:
 def test_up_and_ui_serve_the_dashboard_and_keep_its_secret(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running("up", "--nodes", "1", "--port", "0", "--dir", data) as output:
+        assert f"{data}/" in (created := output.readline())
+        assert not created[0].isdigit()  # it precedes the number of replicas that are up
         first = next(line.split()[1] for line in output if line.startswith("Dashboard: "))
         assert leader_at(first) == "n1"
         with running("ui", "--endpoints", data, BROWSER="echo") as output:

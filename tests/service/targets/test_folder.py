@@ -41,6 +41,14 @@ def test_other_missing_paths_are_folders(path: str, tmp_path: Path) -> None:
     assert path in repr(AsyncClient(tmp_path / path))
 
 
+def test_a_misspelled_connection_file_is_not_created_as_a_folder(tmp_path: Path) -> None:
+    AsyncClient(tmp_path / "conection")
+    (tmp_path / "connection").touch()
+    AsyncClient(tmp_path / "store")
+    with pytest.raises(UsageError, match="/connection"):
+        AsyncClient(tmp_path / "conection")
+
+
 def test_an_empty_directory_overrides_the_guess_unless_it_is_a_failed_mount(tmp_path: Path) -> None:
     for name in ("locks.db", "connection"):
         (tmp_path / name).mkdir()

@@ -241,7 +241,7 @@ def _restore_new_cluster(
 
 
 def _where_the_data_is(file: Path) -> str:
-    return f"The data is in {file}. Put it next to the data directory of {file.stem}."
+    return f"The data is in {file}. Keep it next to the data directory of {file.stem}."
 
 
 def _restore_to_url(file: Path, url: str) -> None:

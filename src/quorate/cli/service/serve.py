@@ -81,7 +81,10 @@ def up_command(
         _check_adversary(strategy, allow_byzantine)
         options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
     directory = Path(os.path.expanduser(directory)).absolute()
+    is_new = not os.path.exists(directory)
     files = prepare(directory, nodes or 0, port, protocol, signed, etcd=etcd, http=True)
+    if is_new:  # a misspelled --dir, or a restore that failed, must not pass for the user's cluster
+        print(f"Created a new, empty cluster for development in {directory}/", flush=True)
     supervisor = Supervisor(directory, files, options=options)
     try:
         supervisor.spawn()

@@ -104,4 +104,6 @@ def _create(setting: str, create: Callable[..., T], arguments: Iterable[str], ex
     try:
         return create(**{key.lower(): value for key, value in options.items()})
     except (UsageError, TypeError, ValueError) as error:
+        if not hasattr(settings, setting):  # so the bad value is from the environment
+            raise ImproperlyConfigured(str(error)) from error
         raise ImproperlyConfigured(f"settings.{setting} is invalid: {error}") from error

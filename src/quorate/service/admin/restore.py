@@ -217,8 +217,8 @@ def _check_fits_pbft(store: StateMachine) -> None:
 def _check_is_new(folder: Path) -> None:
     if folder.exists():
         raise UsageError(
-            f"{folder} already exists; choose a new folder, or stop the programs that use this one "
-            "and move it away"
+            f"the folder {folder} already exists; choose a new one, or stop the programs that use "
+            "it and move it away"
         )
 
 

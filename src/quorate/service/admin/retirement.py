@@ -30,7 +30,7 @@ async def retire(transport: ClientTransport, timeout_s: float) -> None:
         if not (await transport.write(transaction, timeout_s)).succeeded:
             raise UsageError(
                 "cannot retire the store while locks are held; stop the programs that use it, "
-                "and retry when `quorate locks --namespace ''` lists nothing"
+                "and retry. `quorate locks --namespace ''` lists the holders in all namespaces"
             )
         await transport.read(messages.Get(messages.RETIRED_KEY), timeout_s)
         await transport.write(messages.Delete(messages.RETIRED_KEY), timeout_s)

@@ -8,10 +8,14 @@ import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import msgspec
+
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
+from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
+from quorate.service.targets.base import StatusTable
 from quorate.service.targets.native import NativeTarget
 
 if TYPE_CHECKING:
@@ -33,6 +37,7 @@ FILE_NAME = re.compile(
 """Matches a name that has an extension, or a word that describes a connection string."""
 SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
+STATUS_TIMEOUT_S = 2.0
 
 
 class Folder(NativeTarget):
@@ -61,6 +66,11 @@ class Folder(NativeTarget):
                 "connection string there. To create a store for this machine at that path instead, "
                 f"run `mkdir {shlex.quote(self.path)}`"
             )
+        elif not os.path.lexists(path) and _is_misspelled_connection_file(path):
+            raise UsageError(
+                f"{path} does not exist; did you mean {path.with_name(CONNECTION_FILE)}? To create "
+                f"a store at that path instead, run `mkdir {shlex.quote(self.path)}`"
+            )
 
     def exists(self, *, may_create: bool = False) -> bool:
         try:
@@ -78,8 +88,8 @@ class Folder(NativeTarget):
     def explain_absence(self, given: str) -> str:
         problem = "no store found in" if os.path.exists(self.name) else "no such folder:"
         return (
-            f"{problem} {given}; change to the directory in which your programs run, or specify "
-            "the store with --endpoints or the QUORATE environment variable"
+            f"{problem} {given}; the first program that uses a store creates it. If one has run, "
+            "change to its directory, or put the store's full path or URL in QUORATE or --endpoints"
         )
 
     def unavailable_hint(self) -> str:
@@ -94,6 +104,23 @@ class Folder(NativeTarget):
             await transport.read(messages.Info(), timeout_s)
         finally:
             await transport.close()
+
+    async def status(self) -> StatusTable:
+        status = await super().status()
+        if not status.is_available:
+            return status
+        # The replica of a retired store still leads, so only a read shows that it is retired.
+        transport = self.transport()
+        try:
+            await transport.read(messages.Get(messages.RETIRED_KEY), STATUS_TIMEOUT_S)
+        except StoreRetired as error:
+            warnings = [*status.warnings, str(error)]
+            return msgspec.structs.replace(status, warnings=warnings, is_available=False)
+        except RequestFailed:  # the replica's report is all that is known
+            pass
+        finally:
+            await transport.close()
+        return status
 
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
@@ -110,3 +137,12 @@ def _is_meant_as_file(path: Path) -> bool:
         return False
     in_settings = not SETTINGS_DIRECTORIES.isdisjoint(path.parent.parts[-2:])
     return in_settings or FILE_NAME.search(path.name) is not None
+
+
+def _is_misspelled_connection_file(path: Path) -> bool:
+    """Return whether a connection file with nearly the same name is next to a path."""
+    if not os.path.isfile(path.parent / CONNECTION_FILE):
+        return False
+    import difflib
+
+    return bool(difflib.get_close_matches(path.name, [CONNECTION_FILE], cutoff=0.7))

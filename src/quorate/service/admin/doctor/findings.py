@@ -6,6 +6,7 @@ import enum
 
 import msgspec
 
+from quorate.service.api.errors import Code, error_for
 from quorate.service.api.messages import Report
 
 
@@ -85,6 +86,12 @@ class Finding(msgspec.Struct, frozen=True, omit_defaults=True):
     problem: str
     remedy: str
     is_warning: bool = False
+
+
+def retired_finding() -> Finding:
+    """Return the finding for a store that has been retired."""
+    problem, _, remedy = str(error_for(Code.STORE_RETIRED)).partition("; ")
+    return Finding(FindingCode.STORE_RETIRED, problem, remedy)
 
 
 class Examination(msgspec.Struct, frozen=True):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from quorate.service.admin.doctor.findings import Finding, FindingCode
-from quorate.service.api.errors import RequestFailed
+from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
+from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.jobs.name_clash import CLASH_REMEDY, describe_clash
 from quorate.service.client.jobs.status import JobStatus, RunOutcome, job_argument
@@ -24,6 +24,8 @@ async def examine_jobs(where: Where, namespace: str | None = None) -> list[Findi
             jobs = await client.jobs.list()
             statuses = await read_statuses(core_of(client))
             return [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
+    except StoreRetired:
+        return [retired_finding()]
     except RequestFailed as error:
         problem = f"the jobs could not be checked: {error}"
         return [Finding(FindingCode.JOBS_UNAVAILABLE, problem, "run `quorate jobs`")]

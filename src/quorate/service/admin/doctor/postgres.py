@@ -10,15 +10,13 @@ import msgspec
 
 from quorate._util.sizes import format_size
 from quorate.service.admin.doctor.cluster import CLOCK_SKEW_MAX_S
-from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.api import messages
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
-    Code,
     IncompatibleVersion,
     RequestFailed,
     TlsError,
-    error_for,
 )
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.postgres.admin import DatabaseFacts, describe
@@ -109,8 +107,7 @@ def diagnose_failure(error: RequestFailed) -> Finding:
 def diagnose_database(survey: DatabaseSurvey) -> Iterator[Finding]:
     """Yield all problems, the worst first."""
     if survey.is_retired:
-        problem, _, advice = str(error_for(Code.STORE_RETIRED)).partition("; ")
-        yield Finding(FindingCode.STORE_RETIRED, problem, advice)
+        yield retired_finding()
         return
     if not survey.server.fsync:
         yield Finding(

@@ -93,6 +93,8 @@ async def install_store(url: PostgresUrl, machine: StateMachine) -> None:
         is_new = (await table.exchange(None)).head is None
         if not is_new or not await snapshots.create_store(table, machine, url.failover_grace_s):
             raise UsageError(
-                f"the store at {url} already exists; choose another name with ?store=NAME, or stop "
-                f"its programs and run: DELETE FROM quorate_head WHERE store = '{url.store}'"
+                f"the store at {url} already exists, and was not changed. If you have restored it "
+                "before, it is ready to use. Otherwise, choose another name with ?store=NAME. Or, "
+                "to discard all its data, stop its programs and run: "
+                f"DELETE FROM quorate_head WHERE store = '{url.store}'"
             )
