@@ -130,6 +130,23 @@ def test_a_database_may_be_slow_to_resume(
         asyncio.run(connect())
 
 
+def test_a_server_that_was_fast_gets_the_short_timeout_for_the_next_login(
+    database: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def connect() -> None:
+        (await connection.connect(url)).close()
+
+    monkeypatch.setattr(connection, "CONNECT_S", 600)
+    monkeypatch.setattr(connection, "LOGIN_S", 3_000)
+    monkeypatch.setattr(connection, "_latest_login_s", {})
+    url = PostgresUrl.parse(role_url(database, database.server.port))
+    assert connection._timeouts(url) == (600, 3_000)
+    asyncio.run(connect())
+    assert connection._timeouts(url) == (600, 600)
+    connection._latest_login_s[url] = 400
+    assert connection._timeouts(url) == (600, 3_000)
+
+
 @pytest.mark.parametrize(
     ("setting", "used"), [("off", "on"), ("local", "on"), ("remote_apply", "remote_apply")]
 )

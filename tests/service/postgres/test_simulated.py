@@ -9,11 +9,20 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate import Compacted, HealthReason, IncompatibleVersion, PermissionDenied, Unavailable
+from quorate import (
+    AsyncLock,
+    Compacted,
+    HealthReason,
+    IncompatibleVersion,
+    PermissionDenied,
+    Unavailable,
+)
 from quorate.service.api import messages
 from quorate.service.client.postgres import entries, notifications, snapshots
 from quorate.service.client.postgres.table import Append
+from quorate.service.client.recipes.lock_queue import Contender
 from quorate.service.postgres_url import PostgresUrl
+from quorate.service.replication.watchers import Watchers
 from quorate.testing import World, run_seed, simulate
 from service.postgres import model, seeded
 from service.postgres.guards import Program, started
@@ -128,14 +137,44 @@ async def test_behind_a_pooler_a_long_queue_keeps_moving(world: World) -> None:
 
 
 @simulate(seeds=1)
-async def test_a_waiter_is_notified_even_after_the_one_ahead_has_left(world: World) -> None:
+async def test_a_release_just_before_a_wait_begins_is_not_missed(world: World) -> None:
+    async def acquire(program: Program) -> AsyncLock:
+        semaphore = program.client.semaphore("s", 2, ttl=60)
+        await semaphore.acquire()
+        return semaphore
+
+    async def delay(*_: object) -> None:
+        await asyncio.sleep(0.05)
+
+    with database(world):
+        a, b, c = await started(world, *"abc")
+        holders = [(program, await program(acquire, program)) for program in (a, b)]
+        first = c(acquire, c)
+        await asyncio.sleep(0.2)
+        with mock.patch.object(Contender, "_wait_out_grace", delay):
+            second = c(acquire, c)
+            await asyncio.sleep(0.01)
+            for program, semaphore in holders:
+                await program(semaphore.release)
+                await first
+            await asyncio.wait_for(second, 0.2)
+
+
+@pytest.mark.parametrize("is_busy", [False, True])
+@simulate(seeds=1)
+async def test_a_waiter_is_notified_even_after_the_one_ahead_has_left(
+    world: World, is_busy: bool
+) -> None:
     with database(world):
         a, b, c = await started(world, *"abc")
         lock, _ = await a.acquire(60)
         leaving = b(b.client.lock("it", ttl=60).acquire, timeout=0.2)
         await asyncio.sleep(0.1)
         waiting = c.acquire(60)
-        assert not await leaving
+        await asyncio.sleep(0.05)
+        with mock.patch.object(Watchers, "_may_send", return_value=not is_busy):
+            assert not await leaving
+            await asyncio.sleep(0.02)
         await asyncio.sleep(0.1)
         assert not waiting.done()
         await a(lock.release)

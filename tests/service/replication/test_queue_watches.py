@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import math
 from typing import Any
 from unittest import mock
 
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate import AsyncClient
+from quorate import AsyncClient, Unavailable
 from quorate.service.api import messages
 from quorate.service.api.messages import Delete, Put
+from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.replication.paxos.read_index import PendingReads
 from quorate.service.replication.paxos.replicator import PaxosReplicator
@@ -96,6 +98,20 @@ async def test_a_waiter_keeps_waiting_in_a_store_with_a_new_id() -> None:
 
 
 @in_loop
+async def test_a_waiter_outlasts_an_attempt_to_connect_that_fails() -> None:
+    leader = Leader()
+    first, second = puts(2, QUEUE)
+    leader.apply(first, second)
+    client = Client(leader, room=100)
+    watch = waiting(client, second.key)
+    client.table.expire(math.inf, "the certificate was rejected", Unavailable)
+    client.reconnect()
+    leader.apply(Delete(first.key))
+    client.read()
+    assert responses(watch) == [[second.key]]
+
+
+@in_loop
 async def test_a_release_costs_the_same_however_many_wait() -> None:
     counts = []
     for waiters in 10, 1_000:
@@ -140,3 +156,6 @@ async def test_a_hand_over_needs_a_read_index_only_at_a_leader_that_lags(world: 
             with mock.patch.object(PaxosReplicator, "watch", ahead_of_the_leader):
                 await hand_over(client)
             assert queued.call_count == 1
+            with core_of(client).watching(b"a", b"b\0", permits=1) as not_a_lock:
+                await not_a_lock.next()
+            assert queued.call_count == 2

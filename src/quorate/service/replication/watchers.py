@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable
 from itertools import islice
 from typing import Any
 
@@ -28,6 +28,7 @@ BACKLOG_BYTES = 1 << 20
 """The memory that is charged for a backlog that has been sent in part: its page, and its index."""
 
 _Pages = Generator[messages.Changes, None, None]
+OnQueueChecked = Callable[[Any, messages.QueueWatch, bytes | None], None]
 
 
 def knows_revision(machine: StateMachine, watch: messages.Watch) -> bool:
@@ -90,9 +91,14 @@ class Watchers:
 
     A watch that is in sync costs nothing while other keys change. It is found through an index, and
     one Progress message covers all such watches of a client.
+
+    Attributes:
+        on_queue_checked: Called whenever a QueueWatch has been checked, with the first of the keys
+            for whose deletion it now waits, or with None if it has ended.
     """
 
     def __init__(self, machine: StateMachine, memory: ClientMemory | None = None) -> None:
+        self.on_queue_checked: OnQueueChecked = lambda *_: None
         self._machine = machine
         self._memory = memory or ClientMemory(machine)
         self._charges = Charges(self._memory)
@@ -112,13 +118,6 @@ class Watchers:
     def count(self) -> int:
         """The number of open watches."""
         return sum(map(len, self._watches.values()))
-
-    def queue_watches(self) -> Iterator[tuple[messages.QueueWatch, bytes]]:
-        """Each open QueueWatch, with the first of the keys for whose deletion it is waiting."""
-        for watches in self._watches.values():
-            for watch in watches.values():
-                if isinstance(watch.request, messages.QueueWatch):
-                    yield watch.request, watch.start
 
     def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
         """Send a snapshot or the changes since a revision, and then new ones as they happen. With
@@ -353,13 +352,14 @@ class Watchers:
             self._stop_lagging(watch)
             watch.start = ahead
             self._in_sync.add(ahead, request.end, watch)
-            return
+            return self.on_queue_checked(watch.requester, request, ahead)
         events = [] if item is None else [(key, (b"", *item[1:]), item[MOD_REVISION], None)]
         store_id = self._machine.store_id
         watch.requester.send(
             messages.Changes(request.id, keyspace.revision, True, events, False, store_id)
         )
         self.remove(watch.requester, request.id)
+        self.on_queue_checked(watch.requester, request, None)
 
     def _finish_pages(self, watch: _Watch) -> None:
         request = watch.request

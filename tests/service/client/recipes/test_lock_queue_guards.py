@@ -14,6 +14,7 @@ from quorate.errors import UsageError
 from quorate.service.api.items import Change, KeyEvent
 from quorate.service.api.results import RangeResult
 from quorate.service.client.recipes import lock_queue
+from quorate.service.client.recipes.lease import WATCH_AFTER_S
 from quorate.service.client.recipes.lock_queue import (
     Contender,
     Holder,
@@ -101,6 +102,18 @@ async def test_a_queue_watch_grants_the_lock_only_with_the_waiters_own_key(world
         assert (contender.lost_place, contender.store_id) == (
             (False, 4) if is_granted else (True, 3)
         )
+
+
+@simulate(seeds=1)
+async def test_after_a_long_wait_a_waiter_confirms_that_it_was_not_evicted(world: World) -> None:
+    for now_in_queue, is_granted in ((MINE,), True), ((), False):
+        core = scripted_core()
+        core.target.has_queue_watches = True
+        contender, acquiring = await waiting_behind(core, now_in_queue)
+        await asyncio.sleep(WATCH_AFTER_S)
+        core.deliver(Change(2, (KeyEvent(KEY, MINE),), True))
+        await acquiring
+        assert contender.lost_place is not is_granted
 
 
 @simulate(seeds=1)

@@ -8,6 +8,7 @@ its Sync message would keep the transaction open, and block all other writers.
 from __future__ import annotations
 
 import asyncio
+import math
 import os
 import re
 from collections.abc import Callable
@@ -54,6 +55,8 @@ _DEFAULTS = {
 _LOGIN_FAILED = re.compile(r'authentication failed|no password supplied|role ".*" does not exist')
 _TLS_FAILED = re.compile(r"certificate|server does not support SSL")
 
+_latest_login_s: dict[PostgresUrl, float] = {}
+"""How long the latest successful login at each URL took."""
 _latest_good: dict[PostgresUrl, str] = {}
 """The endpoint to try first, so that a dead host early in a URL does not delay each attempt."""
 
@@ -232,7 +235,9 @@ async def connect(url: PostgresUrl) -> PostgresConnection:
     """
     errors: dict[str, RequestFailed] = {}
     connect_s, login_s = _timeouts(url)
+    loop = asyncio.get_running_loop()
     for address, parameters in await _attempts(url):
+        began_at = loop.time()
         try:
             connection = await _connect_to(address, parameters, connect_s, login_s)
         except RequestFailed as error:
@@ -241,6 +246,7 @@ async def connect(url: PostgresUrl) -> PostgresConnection:
                 errors[address] = error
         else:
             _latest_good[url] = address
+            _latest_login_s[url] = loop.time() - began_at
             return connection
     # One server with a lasting problem must not fail calls while another one is restarting.
     kinds = {type(error) for error in errors.values()}
@@ -259,7 +265,10 @@ def _timeouts(url: PostgresUrl) -> tuple[float, float]:
     """The seconds for the TCP connection to an address, and for the login."""
     given = dict(url.parameters).get("connect_timeout") or os.environ.get("PGCONNECT_TIMEOUT")
     if not given:
-        return CONNECT_S, CONNECT_S if len(url.endpoints) > 1 else LOGIN_S
+        # Once a server is known to be fast, a login that hangs is retried soon. During a failover,
+        # a proxy may accept a connection and never respond, and LOGIN_S would outlast most leases.
+        is_fast = _latest_login_s.get(url, math.inf) < CONNECT_S / 2
+        return CONNECT_S, CONNECT_S if is_fast or len(url.endpoints) > 1 else LOGIN_S
     try:
         timeout_s = timeout_from_conninfo({"connect_timeout": given})
     except psycopg.Error:

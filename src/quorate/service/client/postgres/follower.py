@@ -11,8 +11,7 @@ import asyncio
 import logging
 import math
 from collections import deque
-from collections.abc import Iterable
-from itertools import starmap
+from collections.abc import Callable
 from typing import Any, NamedTuple, Protocol
 
 import msgspec
@@ -85,15 +84,19 @@ class _QueuedWrite(NamedTuple):
 class _Service:
     """The watches and reads of the admitted clients. It lasts until the next interruption."""
 
-    def __init__(self, machine: StateMachine, *, can_listen: bool) -> None:
+    def __init__(
+        self, machine: StateMachine, wake: Callable[[], None], *, can_listen: bool
+    ) -> None:
         self.clients: dict[FollowerClient, None] = {}
         self.can_listen = can_listen
         self.watchers = Watchers(machine)
+        self.watchers.on_queue_checked = self._on_queue_checked
         self.responder = ReadResponder(machine)
         self.reads: list[tuple[FollowerClient, messages.Query | messages.Watch]] = []
         self.listened: frozenset[str] = frozenset()  # the channels as of the latest round
+        self.waits: dict[tuple[FollowerClient, int], notifications.QueueWait] = {}
         self._keyspace = machine.keyspace
-        self._waits: dict[bytes, notifications.QueueWait] = {}  # by the key that waits
+        self._wake = wake
         self._watched: dict[tuple[FollowerClient, int], str] = {}
         self._channels: frozenset[str] | None = None
 
@@ -101,22 +104,15 @@ class _Service:
     def channels(self) -> frozenset[str]:
         """The channels of all watches, including those that have not begun yet."""
         if self._channels is None:
-            self._channels = frozenset(self._watched.values())
-        awaited = starmap(notifications.channel_of_waiter, self.watchers.queue_watches())
-        wanted = self._channels.union(awaited)
-        return wanted and wanted | {notifications.EVERYONE}
-
-    def waits(self, now: float) -> Iterable[notifications.QueueWait]:
-        """The waits for locks. Each is timed from the first call that finds it."""
-        self._waits = {
-            watch.key: self._waits.get(watch.key)
-            or notifications.QueueWait(self._keyspace, watch, now)
-            for watch, _ in self.watchers.queue_watches()
-        }
-        return self._waits.values()
+            wanted = set(self._watched.values())
+            self._channels = frozenset(wanted and {notifications.EVERYONE, *wanted})
+        return self._channels
 
     def watch(self, client: FollowerClient, request: messages.Watch) -> None:
         if isinstance(request, messages.QueueWatch):
+            if not self.can_listen:
+                wait = notifications.QueueWait(self._keyspace, request, clock.now())
+                self.waits[client, request.id] = wait
             # The copy has the waiter's key, since the response to its write came from there.
             return self.watchers.add(client, request)
         channel = notifications.channel_of_range(request.start, request.end)
@@ -124,8 +120,18 @@ class _Service:
         self._channels = None
         self.reads.append((client, request))
 
+    def _on_queue_checked(
+        self, client: FollowerClient, request: messages.QueueWatch, awaited: bytes | None
+    ) -> None:
+        if awaited is None:
+            return self.unwatch(client, request.id)
+        self._watched[client, request.id] = notifications.channel_of_waiter(request, awaited)
+        self._channels = None
+        self._wake()  # to listen to that channel
+
     def unwatch(self, client: FollowerClient, id: int) -> None:
         self._watched.pop((client, id), None)
+        self.waits.pop((client, id), None)
         self._channels = None
         self.watchers.remove(client, id)
 
@@ -140,7 +146,7 @@ class _Service:
         self.clients.pop(client, None)
         self.responder.forget(client)
         self.watchers.forget(client)
-        for _, id in [key for key in self._watched if key[0] is client]:
+        for _, id in [key for key in (*self._watched, *self.waits) if key[0] is client]:
             self.unwatch(client, id)
 
 
@@ -311,7 +317,7 @@ class LogFollower:
         assert copy is not None
         assert head is not None
         if self._service is None:
-            self._service = _Service(copy.machine, can_listen=table.can_listen)
+            self._service = _Service(copy.machine, self._wake, can_listen=table.can_listen)
             self._report_epoch(copy.epoch, head.grace_ms, head.grace_left_ms)
         while self._joining:
             client = self._joining.pop(0)
@@ -359,11 +365,12 @@ class LogFollower:
         if self._notified_slot > machine.slot:
             return -math.inf
         if service.can_listen:
-            if not channels <= service.listened:  # a waiter has a new key directly ahead
+            # A waiter needs another channel whenever the key directly ahead of it changes.
+            if channels is not service.listened and not channels <= service.listened:
                 return -math.inf
             due = polled_at + notifications.POLL_S
         else:
-            waits = service.waits(polled_at)
+            waits = service.waits.values()
             due = polled_at + notifications.poll_interval_s(polled_at, self._active_at, waits)
         # No server expires leases, and a dead holder notifies nobody. Its waiter has to look.
         if machine.leases:
@@ -385,7 +392,9 @@ class LogFollower:
             self._wakeup.set_result(None)
 
     def _on_notification(self, channel: str, slot: int) -> None:
-        if self._service is not None and channel in self._service.channels:
+        # No watch may need the channel just now. But a QueueWatch that arrives later is checked
+        # against the copy as it is, and relies on this notification to bring the copy up to date.
+        if self._service is not None and channel in self._service.listened:
             self._notified_slot = max(self._notified_slot, slot)
             self._wake()
 

@@ -36,7 +36,7 @@ from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, Duration, as_int64, seconds
 from quorate.service.client.core import ClientCore
-from quorate.service.client.recipes.lease import LeasedKey, key_prefix
+from quorate.service.client.recipes.lease import WATCH_AFTER_S, LeasedKey, key_prefix
 from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
 from quorate.service.client.rpc.watch import WatchBuffer
 
@@ -257,13 +257,21 @@ class Contender:
         if not spec.store.target.has_queue_watches:
             return await self._follow_queue(lease, queued.revision)
         place = {"since": queued.revision, "store_id": queued.store_id, "permits": spec.permits}
+        asked_at = clock.now()
         with self._watching(lease, spec.prefix, lease.key, **place) as watch:
             change = await watch.next()
         _require_own_key([event.item for event in change.events if event.item], lease)
+        # The response may be as old as the request. Suppose that a waiter hangs for 5 s, during
+        # which it becomes first, an operator breaks its lock, and the next waiter acquires it. The
+        # old response would then start the guarded code beside that holder. So after a long wait,
+        # confirm with a read. A short one is as safe as the start of any hold, in which a holder
+        # does not watch its key yet either.
+        if clock.now() - asked_at > WATCH_AFTER_S:
+            return await self._follow_queue(lease, queued.revision)
         return change.store_id
 
     async def _follow_queue(self, lease: LeasedKey, revision: int) -> int:
-        """`_wait_until_first` for a store that has only ordinary reads and watches."""
+        """`_wait_until_first` with ordinary reads and watches, which every store has."""
         # A deleted predecessor does not mean that the lock is free, so read the queue again. With
         # the queue A (holder), B, C, waiter C watches only B. If B times out, C must wait for A.
         while True:

@@ -207,7 +207,8 @@ class WatchTable:
         """Begin a watch, which is resumed on each new link."""
         watch = WatchBuffer(next(self._ids), spec)
         self._watches[watch.id] = watch
-        self._unestablished[watch] = None
+        if not spec.permits:  # a QueueWatch gets no response until it ends
+            self._unestablished[watch] = None
         self._send(watch.request(self._progress))
         return watch
 

@@ -18,6 +18,7 @@ from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull, error_for
+from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.messages import MemberRole, ReplicaRole
 from quorate.service.config import Config
 from quorate.service.replication.audit_log import Origin
@@ -282,10 +283,11 @@ class PaxosReplicator(Replicator, RequestServer):
         # writes that its predecessor acknowledged, and would start the watch from an older state
         # than the client has already seen.
         #
-        # A QueueWatch needs only a state in which its key has been created. Keys join a queue at
-        # the end, so those ahead can only become fewer: even a deposed leader, whose state is
-        # outdated, can report late that the key is first, but never early.
-        if isinstance(watch, messages.QueueWatch) and knows_revision(self.machine, watch):
+        # A waiter for a lock needs only a state in which its key has been created. Keys join a
+        # queue at the end, so those ahead can only become fewer: even a deposed leader, whose state
+        # is outdated, can report late that the key is first, but never early.
+        is_waiter = isinstance(watch, messages.QueueWatch) and watch.start.startswith(LOCKS_PREFIX)
+        if is_waiter and knows_revision(self.machine, watch):
             self._watchers.add(requester, watch)
         else:
             self._queue_read(requester, watch)
