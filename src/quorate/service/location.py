@@ -89,10 +89,26 @@ def _warn_in_container() -> None:
         log.warning(
             "QUORATE is not set, so this container uses its own store in %s, and its locks and "
             "jobs do not exclude other containers. Set QUORATE to the store that they share, or "
-            "to %s if that is intended",
+            "to that path if this is intended",
             os.path.abspath(DEFAULT_FOLDER),
-            DEFAULT_FOLDER,
         )
+
+
+def log_new_store(folder: str) -> None:
+    """Log that a store was created in a folder: as a warning, if $QUORATE names it relatively."""
+    # With QUORATE=.quorate, worker A starts in /srv/shop and worker B in /srv/shop/orders. B finds
+    # no store there and creates one, and both workers run the same singleton.
+    where = os.path.expanduser(os.environ.get("QUORATE", "").strip(STRAY_CHARACTERS))
+    if is_path(where) and not os.path.isabs(where) and os.path.abspath(where) == folder:
+        log.warning(
+            "created a new, empty store in %s, because QUORATE is the relative path %s. Programs "
+            "that start in another directory do not share its locks and jobs. Set QUORATE to the "
+            "full path of the store that they should share",
+            folder,
+            where,
+        )
+    else:
+        log.info("created a new, empty store in %s, for this machine only", folder)
 
 
 def _in_container() -> bool:

@@ -83,6 +83,25 @@ def test_the_default_folder_is_logged_when_created_and_warns_once_in_a_container
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("is_relative", "level"), [(True, logging.WARNING), (False, logging.INFO)])
+def test_a_relative_path_in_the_environment_warns_only_when_it_creates_a_store(
+    is_relative: bool,
+    level: int,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    folder = str(tmp_path / ".quorate")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("QUORATE", ".quorate" if is_relative else folder)
+    caplog.set_level(logging.INFO, "quorate")
+    for _ in range(2):
+        with Client(timeout=HANG_S) as client:
+            client.get("key")
+    assert [each.levelno for each in caplog.records if folder in each.getMessage()] == [level]
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folder", "namespace", "error"),
     [("stray", "", "ForeignToken"), ("production", "staging", "DELETE FROM quorate_fence")],

@@ -10,7 +10,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import errno
-import logging
 import os
 import socket
 import subprocess
@@ -22,8 +21,7 @@ from quorate._util.files import check_links
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, data_directories, lock_directory
-
-log = logging.getLogger("quorate")
+from quorate.service.location import log_new_store
 
 NAME_BYTES_MAX = 96
 """The maximum length of a folder's path in a socket address. Together with SOCKET, it must fit in
@@ -115,7 +113,7 @@ def _start_server_once(folder: str) -> None:
             is_new = not data_directories(Path(folder))
             start_server(folder)
             if is_new and data_directories(Path(folder)):
-                log.info("created a new, empty store in %s, for this machine only", folder)
+                log_new_store(folder)
 
 
 def module_command(module: str) -> tuple[list[str], dict[str, str]]:
