@@ -6,11 +6,13 @@ Each lease lasts an hour, so a lock that is free afterwards was released.
 from __future__ import annotations
 
 import signal
+import time
 from collections.abc import Iterator
 
 import pytest
 
 from quorate import Client
+from quorate.service.client.jobs.signals import REPEAT_S
 from service.client.programs import Program
 from waiting import wait_until
 
@@ -92,9 +94,11 @@ def test_a_lock_passes_on_when_its_job_has_ended(way: str, endpoints: str, clien
 def test_a_second_signal_ends_the_grace_period(endpoints: str, client: Client) -> None:
     stubborn = JOB.replace("input()", "time.sleep(3600)")
     with Program(endpoints, BLOCKING, stubborn, RUN) as program:
-        for line in ("working", "stopping"):
-            assert program.read_line() == line
-            program.process.terminate()
+        assert program.read_line() == "working"
+        program.process.terminate()
+        assert program.read_line() == "stopping"
+        time.sleep(REPEAT_S)  # an earlier signal would count as a copy of the first
+        program.process.terminate()
         assert program.finish() == ["job 'mailer' is still running at the end of its grace period"]
     assert held(client) == ["mailer"], "its thread never ended"
 

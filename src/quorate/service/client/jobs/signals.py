@@ -4,13 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import math
 import os
 import signal
 import threading
 from collections.abc import Callable
 from typing import Any, Self
 
+from quorate._util import clock
+
 STOP_SIGNALS = signal.SIGTERM, signal.SIGINT
+REPEAT_S = 0.25
+"""The same signal counts only once within this time."""
 
 
 class StopSignals:
@@ -26,6 +31,7 @@ class StopSignals:
     def __init__(self, on_signal: Callable[[], object]) -> None:
         self.received: int | None = None
         self.main_task: asyncio.Task[Any] | None = None
+        self._received_at = -math.inf
         self._on_signal = on_signal
         self._replaced: dict[int, Any] = {}
 
@@ -50,7 +56,13 @@ class StopSignals:
             _active.remove(self)
 
     def _handle(self, number: int, _frame: object) -> None:
+        # GNU timeout signals its child and then its whole process group, so a worker receives one
+        # request to stop twice. Counting both would end the grace period as soon as it began.
+        now = clock.now()
+        if number == self.received and now < self._received_at + REPEAT_S:
+            return
         self.received = number
+        self._received_at = now
         self._on_signal()
 
 
