@@ -18,6 +18,7 @@ from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Report
 from quorate.service.client.rpc import admin
+from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.config import Members, Replica, load_config, load_members, save_config
 
 NAMES = ("n1", "n2", "n3")
@@ -198,6 +199,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
         return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints)
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
+    monkeypatch.setattr(Dispatcher, "read", AsyncMock(side_effect=Unavailable))
     assert run(["status", "--endpoints", "host1"]) == 0
     assert asked == ["host1", "host2:7001", "host3:7001"]
     assert capsys.readouterr().out.count("no response") == 1

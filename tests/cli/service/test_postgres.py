@@ -103,7 +103,8 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
 
     folder, url, cluster = tmp_path / "folder", role_url(database), tmp_path / "cluster"
     assert use(folder) == 1
-    assert quorate("status", "--endpoints", folder)[0] == 0
+    code, output, _ = quorate("status", "--endpoints", folder)
+    assert (code, str(folder) in output, "n1" in output.split()) == (0, True, False)
     assert quorate("backup", tmp_path / "first", "--retire", "--endpoints", folder)[0] == 0
     assert findings(quorate, "--endpoints", folder) == (1, ["store_retired"])
     assert quorate("status", "--endpoints", folder)[0] == UNAVAILABLE
@@ -114,6 +115,7 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
         assert quorate("backup", tmp_path / "second", "--retire")[0] == BAD_ARGUMENTS
     assert quorate("backup", tmp_path / "second", "--retire")[0] == 0
     assert findings(quorate) == (1, ["store_retired"])
+    assert quorate("status")[0] == UNAVAILABLE
     with pytest.raises(UsageError) as missing:
         use(cluster / "connection")
     code, _, error = quorate("jobs", "--endpoints", cluster / "connection")
@@ -123,6 +125,14 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     assert quorate("restore", tmp_path / "second", cluster, host)[0] == 0
     with LocalCluster(cluster, 1):
         assert use(cluster / "connection") == 3
+        as_root = "--endpoints", cluster / "connection"
+        assert quorate("role", "set", "shop", "--read", "shop/", *as_root)[0] == 0
+        assert quorate("user", "set", "web", "--role", "shop", *as_root)[0] == 0
+        as_web = "--endpoints", quorate("token", "create", "web", *as_root)[1].strip()
+        assert quorate("status", *as_root)[0] == quorate("status", *as_web)[0] == 0
+        assert quorate("backup", tmp_path / "third", "--retire", *as_root)[0] == 0
+        assert quorate("status", *as_root)[0] == quorate("status", *as_web)[0] == UNAVAILABLE
+        assert findings(quorate, *as_root) == (1, ["store_retired"])
     for left_behind in (folder, url):
         with pytest.raises(StoreRetired):
             use(left_behind)

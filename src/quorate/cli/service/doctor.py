@@ -11,7 +11,7 @@ import typer
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
-from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
@@ -39,7 +39,8 @@ def doctor_command(
     that expire soon, and a low limit on open files. Each replica also verifies its files and
     repairs corrupt ones.
 
-    In a PBFT cluster, reports each replica whose responses or checkpoints differ from the others'.
+    In a Byzantine cluster, reports each replica whose responses or checkpoints differ from the
+    others'.
 
     For a store in PostgreSQL, reports asynchronous standbys, a recent failover, fsync being off,
     notifications that do not arrive, clock skew, and a store or a log that grows too large.
@@ -53,9 +54,12 @@ def doctor_command(
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    examination = asyncio.run(require_store(endpoints).examine())
+    target = require_store(endpoints)
+    examination = asyncio.run(target.examine())
     findings = examination.findings
-    if examination.is_available:
+    if examination.is_available and asyncio.run(target.check_retired()):
+        findings.append(retired_finding())
+    elif examination.is_available:
         findings += asyncio.run(examine_jobs(endpoints, namespace))
     if json:
         terminal.print_json(findings)

@@ -11,7 +11,10 @@ from quorate.service.config import DEFAULT_FOLDER
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
-    """Show the status of each replica, or of the database. Exits with 3 if it is unavailable."""
+    """Show the status of each replica, or of the folder or the database.
+
+    Exits with 3 if the store is unavailable or retired.
+    """
     status = asyncio.run(require_store(endpoints).status())
     if json:
         terminal.print_json(status.details)

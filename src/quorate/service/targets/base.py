@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from quorate._util.progress import OnProgress, no_progress
-from quorate.service.api.errors import Unsupported
+from quorate.service.api.errors import StoreRetired, Unsupported
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.client.rpc.transport import ClientTransport
@@ -114,6 +114,13 @@ class StoreTarget(ABC):
     @abstractmethod
     async def status(self) -> StatusTable:
         """Query the status of each server."""
+
+    async def check_retired(self) -> StoreRetired | None:
+        """Return the error with which the store rejects reads, if a read shows that it is retired.
+
+        A kind whose `status` and `examine` see the store's state directly need not implement this.
+        """
+        return None
 
     def connection_string(self) -> ConnectionString:
         """Return the endpoints, name and credentials of Quorate's own replicas."""

@@ -13,7 +13,6 @@ import msgspec
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
-from quorate.service.api.errors import RequestFailed, StoreRetired
 from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
 from quorate.service.targets.base import StatusTable
 from quorate.service.targets.native import NativeTarget
@@ -37,7 +36,7 @@ FILE_NAME = re.compile(
 """Matches a name that has an extension, or a word that describes a connection string."""
 SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
-STATUS_TIMEOUT_S = 2.0
+HEADINGS = ("folder", "state", "revision", "keys")
 
 
 class Folder(NativeTarget):
@@ -107,20 +106,13 @@ class Folder(NativeTarget):
 
     async def status(self) -> StatusTable:
         status = await super().status()
-        if not status.is_available:
+        if len(status.rows) != 1:  # the folder is growing into a cluster
             return status
-        # The replica of a retired store still leads, so only a read shows that it is retired.
-        transport = self.transport()
-        try:
-            await transport.read(messages.Get(messages.RETIRED_KEY), STATUS_TIMEOUT_S)
-        except StoreRetired as error:
-            warnings = [*status.warnings, str(error)]
-            return msgspec.structs.replace(status, warnings=warnings, is_available=False)
-        except RequestFailed:  # the replica's report is all that is known
-            pass
-        finally:
-            await transport.close()
-        return status
+        # The name, the role and the ballot of the only replica mean nothing to a folder's user.
+        replica = dict(zip(status.headings, status.rows[0], strict=True))
+        state = "available" if status.is_available else "unavailable"
+        row = (self.path, state, replica["revision"], replica["keys"])
+        return msgspec.structs.replace(status, headings=HEADINGS, rows=[row])
 
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress

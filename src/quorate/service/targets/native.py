@@ -9,9 +9,11 @@ import msgspec
 
 from quorate._util.progress import OnProgress, no_progress, percent
 from quorate._util.sizes import format_size
-from quorate.errors import UsageError
+from quorate.errors import QuorateError, UsageError
 from quorate.service.addresses import client_address
-from quorate.service.api.messages import Report, SnapshotTransfer
+from quorate.service.api.errors import StoreRetired
+from quorate.service.api.messages import RETIRED_KEY, Get, Report, SnapshotTransfer, WhoAmI
+from quorate.service.api.users import Identity
 from quorate.service.client.rpc.admin import (
     ReplicaStatus,
     collect_reports,
@@ -31,6 +33,7 @@ if TYPE_CHECKING:
     from quorate.service.admin.doctor.findings import Examination
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
+STATUS_TIMEOUT_S = 2.0
 
 
 class NativeTarget(StoreTarget):
@@ -99,6 +102,8 @@ class NativeTarget(StoreTarget):
             for report in reports
             if report.catching_up is not None
         ]
+        has_leader = any(report.leads for report in reports)
+        retirement = await self.check_retired() if has_leader else None
         return StatusTable(
             headings=HEADINGS,
             rows=[_row(replica.endpoint, replica.report) for replica in replicas],
@@ -110,9 +115,28 @@ class NativeTarget(StoreTarget):
                 *sorted({replica.rejection for replica in replicas if replica.rejection}),
                 *transfers,
                 *sorted({report.warning for report in reports if report.warning}),
+                *([str(retirement)] if retirement else []),
             ],
-            is_available=any(report.leads for report in reports),
+            is_available=has_leader and retirement is None,
         )
+
+    async def check_retired(self) -> StoreRetired | None:
+        # The replicas of a retired store still have a leader, so only a read reveals retirement.
+        # Any key will do. We choose one that the user may read: a denied read would tell us
+        # nothing, and would look like an intrusion to the operator.
+        transport = self.transport()
+        try:
+            user = msgspec.convert(await transport.read(WhoAmI(), STATUS_TIMEOUT_S), Identity)
+            if user.admin or user.read:
+                prefix = b"" if user.admin else user.read[0]
+                await transport.read(Get(prefix or RETIRED_KEY), STATUS_TIMEOUT_S)
+        except StoreRetired as error:
+            return error
+        except QuorateError:  # the reports of the replicas are all that is known
+            pass
+        finally:
+            await transport.close()
+        return None
 
     async def examine(self) -> Examination:
         from quorate.service.admin.doctor.collect import examine_replicas
