@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from cli.runner import Quorate
+from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from waiting import HANG_S, wait_until
 
@@ -55,6 +56,16 @@ def worker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[subproce
         assert process.stdout is not None
         assert process.stdout.readline().startswith(b"ready")
         yield process
+
+
+def test_an_interval_has_no_time_zone_but_its_times_do(tmp_path: Path, quorate: Quorate) -> None:
+    with Client(tmp_path / "store", timeout=HANG_S) as client:
+        client.every(10**9, name="rare")(lambda: None)
+        client.start()
+        wait_until(client.jobs.list)
+        output = quorate("jobs", "--endpoints", tmp_path / "store", "--timeout", HANG_S)[1]
+    assert output.count("UTC") == 1
+    assert re.search(r"\d:\d\d UTC", output)
 
 
 def test_an_operator_sees_and_steers_jobs(

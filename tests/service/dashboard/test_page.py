@@ -92,6 +92,24 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
         expect(page.locator(".details .badge")).to_have_text(["failed"])
 
 
+def test_a_singleton_that_runs_again_is_not_shown_as_failing(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    errors = [ConnectionError()]
+
+    @root.singleton("relay", ttl=HANG_S)
+    def relay(run: Any) -> None:
+        if errors:
+            raise errors.pop()
+        run.sleep(3600)
+
+    root.start()
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job=relay]")
+        expect(row).to_contain_text("ConnectionError")
+        expect(row.locator(".badge")).to_have_text(["running"])
+
+
 def test_a_namespace_is_named_and_shown_alone(
     browser: Browser, cluster: LocalCluster, root: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

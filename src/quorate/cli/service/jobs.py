@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from datetime import UTC, datetime
 from typing import Annotated
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
@@ -28,7 +29,7 @@ def jobs_command(
     """List singletons and scheduled jobs, with their state, next run and last result.
 
     A job is listed once a worker has registered it. Times are in the time zone of the job's
-    schedule. Errors are printed below the table.
+    cron expression, or else in UTC. Errors are printed below the table.
 
     The subcommands show, trigger, pause, resume and forget act on a single job.
     """
@@ -73,8 +74,8 @@ def show_command(
         "job": job.name,
         "schedule": _schedule(job),
         "state": _state(job),
-        "since": _time(job.running_since, job.tz),
-        "next run": _time(job.next_time, job.tz),
+        "since": _time(job.running_since, _zone(job)),
+        "next run": _time(job.next_time, _zone(job)),
         "workers": str(job.workers),
     }
     for label, fact in facts.items():
@@ -83,7 +84,7 @@ def show_command(
     if runs:
         print()
         headings = ("scheduled", "outcome", "took", "attempts", "worker and reason")
-        terminal.table(headings, (_run_row(run, job.tz) for run in runs))
+        terminal.table(headings, (_run_row(run, _zone(job)) for run in runs))
 
 
 def trigger_command(
@@ -170,7 +171,7 @@ def _job_row(job: JobStatus) -> tuple[str, ...]:
         streak = f" {job.failures}×" if job.failures > 1 else ""
         is_failure = job.last_run.outcome is RunOutcome.FAILED
         last = f"{job.last_run.outcome}{streak if is_failure else ''}\n{_ago(job.last_run.ended)}"
-    next_time = _time(job.next_time, job.tz).replace(" ", "\n")
+    next_time = _time(job.next_time, _zone(job)).replace(" ", "\n", 1)
     return escaped(job.name), _schedule(job), _state(job), next_time, last
 
 
@@ -186,7 +187,12 @@ def _run_row(run: RunRecord, tz: str) -> tuple[str, ...]:
 
 
 def _schedule(job: JobStatus) -> str:
-    return "singleton" if job.kind is JobKind.SINGLETON else f"{job.schedule}\n{job.tz}"
+    return "singleton" if job.kind is JobKind.SINGLETON else f"{job.schedule}\n{_zone(job)}".strip()
+
+
+def _zone(job: JobStatus) -> str:
+    """Return the time zone of a cron expression, or "": intervals and singletons have none."""
+    return job.tz if job.schedule and not job.schedule.startswith("every ") else ""
 
 
 def _state(job: JobStatus) -> str:
@@ -202,10 +208,10 @@ def _state(job: JobStatus) -> str:
 def _time(time: datetime | None, tz: str) -> str:
     if time is None:
         return ""
-    try:
-        return f"{time.astimezone(UTC if tz == 'UTC' else ZoneInfo(tz)):%Y-%m-%d %H:%M:%S}"
-    except (ZoneInfoNotFoundError, ValueError, OSError):  # unknown on this machine, or no zone
-        return f"{time:%Y-%m-%d %H:%M:%S} UTC"
+    if tz:  # the schedule names the zone, which may be unknown on this machine
+        with contextlib.suppress(ZoneInfoNotFoundError, ValueError, OSError):
+            return f"{time.astimezone(UTC if tz == 'UTC' else ZoneInfo(tz)):%Y-%m-%d %H:%M:%S}"
+    return f"{time:%Y-%m-%d %H:%M:%S} UTC"
 
 
 def _ago(time: datetime) -> str:

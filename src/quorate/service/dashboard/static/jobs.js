@@ -8,6 +8,7 @@ import { badge, code, empty, note, row, table } from "./widgets.js";
 const HEADINGS = ["Job", "State", "Recent runs", "Last run", "Next run", ""];
 const TONES = { done: "good", failed: "bad", skipped: "plain" };
 const BAR = { width: 5, step: 8, height: 22, minimum: 7, count: 20 };
+const STABLE_S = 15; // as in the health checks of a worker
 
 export class Jobs extends Panel {
   #opened = null;
@@ -34,11 +35,12 @@ export class Jobs extends Panel {
     };
     const name = html("button", { class: "disclosure", "aria-expanded": `${isOpen}`, onclick }, status.name);
     const last = status.last_run;
+    const outcome = last?.outcome === "failed" ? failedText(status.failures) : last?.outcome;
     const cells = [
       [name, note(scheduleOf(status))],
       [stateOf(status), note(workersOf(status))],
       bars(runs),
-      last && [`${last.outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
+      last && [`${outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
       status.next_time && [dueText(status.next_time), note(format.clock(status.next_time))],
       this.#buttons(status, may_control),
     ];
@@ -68,17 +70,24 @@ function scheduleOf({ kind, schedule, tz }) {
   return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
 }
 
-// A singleton that runs again after one failure has recovered, as it does after each takeover.
-const isFailing = ({ kind, running_since, failures }) => failures > (kind === "singleton" && running_since ? 1 : 0);
+// A takeover from a killed process counts as a failure, but the singleton has recovered when it runs
+// again. After several failures in a row, it must first keep running for a while.
+function isFailing({ kind, running_since, failures }) {
+  if (kind !== "singleton" || !running_since) return failures > 0;
+  return failures > 1 && format.age(running_since) < STABLE_S;
+}
+
+const failedText = (failures) => (failures > 1 ? `failed ${failures}×` : "failed");
 
 const dueText = (time) => (Math.abs(format.age(time)) < 1.5 ? "due now" : `due ${format.relative(time)}`);
 
-function stateOf({ paused, running_since, overdue, workers, failures }) {
+function stateOf(status) {
+  const { paused, running_since, overdue, workers, failures } = status;
   const states = [
     paused && badge("paused", "warn"),
     running_since && (overdue ? badge("overdue", "bad") : badge("running", "accent")),
     !workers && badge("no worker", "warn"),
-    failures > 0 && badge(failures > 1 ? `failed ${failures}×` : "failed", "bad"),
+    isFailing(status) && badge(failedText(failures), "bad"),
   ];
   return states.some(Boolean) ? states : badge("idle");
 }
