@@ -49,11 +49,12 @@ TESTS = """
 import io
 from unittest import mock
 
+from msgspec.structs import replace
 from django.contrib.admin.models import LogEntry
 from django.contrib.admin.utils import quote
 from django.contrib.auth.models import Permission, User
 from django.contrib.messages import ERROR, WARNING, get_messages
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.test import Client, TestCase
 
 import quorate
@@ -134,6 +135,21 @@ class Pages(TestCase):
         assert [each.level for each in get_messages(response.wsgi_request)] == [WARNING]
         assert LogEntry.objects.get().object_id == NAME
 
+    def test_the_holder_of_the_lock_of_a_singleton_that_does_not_run_is_named(self):
+        idle = replace(client.jobs.list()[0], kind="singleton", schedule="", running_since=None)
+        browser = self.log_in("view_job")
+        for holder, count in ("web-7:4242", 1), (None, 0):
+            jobs = [replace(idle, holder=holder)]
+            with mock.patch.object(type(client.jobs), "list", return_value=jobs):
+                self.assertContains(browser.get(LIST), str(holder), count=count)
+
+    def test_the_grace_period_of_a_worker_takes_units(self):
+        with mock.patch.object(quorate.Client, "run") as run:
+            call_command("quorate_worker", "--grace", "2m", verbosity=0)
+            with self.assertRaisesMessage(CommandError, "'2x'"):
+                call_command("quorate_worker", "--grace", "2x", verbosity=0)
+        run.assert_called_once_with(grace=120)
+
     def test_the_model_needs_no_table_and_no_further_migration(self):
         call_command("dumpdata", "--all", stdout=io.StringIO())
         call_command("makemigrations", "quorate", "--check", "--dry-run")
@@ -174,7 +190,7 @@ pytestmark = pytest.mark.slow
 
 def test_permissions_logging_and_failures(tmp_path: Path) -> None:
     write_project(tmp_path, SETTINGS, urls=URLS, tests=TESTS)
-    assert "Ran 8 tests" in manage(tmp_path, "test")
+    assert "Ran 10 tests" in manage(tmp_path, "test")
 
 
 def test_an_operator_runs_pauses_and_resumes_jobs(

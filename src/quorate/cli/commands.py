@@ -242,7 +242,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "recover": Command(
             f"{SERVICE}.recover:recover_command",
-            "Replace the keys of a PBFT replica.",
+            "Replace the keys of a Byzantine cluster's replica.",
             ["quorate recover n2", "quorate recover n2 --dir quorate-data"],
         ),
     },
@@ -373,7 +373,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "cert sign": Command(
             f"{SERVICE}.recover:sign_command",
-            "Sign the edited configuration of a PBFT cluster.",
+            "Sign the edited configuration of a Byzantine cluster.",
             ["quorate cert sign"],
         ),
         "rotate": Command(

@@ -21,11 +21,16 @@ BYTES = {
 }
 
 
+def parse_time(text: object) -> float:
+    """Return the seconds of a duration such as 90 or 2m. Raises typer.BadParameter."""
+    return _parse(text, SECONDS, "expected seconds, or a duration such as 30m, 12h or 90d")
+
+
 def time_option(help: str, *, least_s: float = 0.0, show_default: bool | str = True) -> Any:
     """Declare an option whose value is a float of seconds."""
 
     def parse(text: object) -> float:
-        time_s = _parse(text, SECONDS, "expected seconds, or a duration such as 30m, 12h or 90d")
+        time_s = parse_time(text)
         if time_s < least_s:
             raise typer.BadParameter(f"must be at least {least_s:g} seconds, got {text!r}")
         return time_s

@@ -2,7 +2,7 @@
 
     quorate://TOKEN@host1:7001,host2:7001/CLUSTER?ca=sha256:FINGERPRINT
 
-Every part except the hosts is optional. The string for a PBFT cluster also has
+Every part except the hosts is optional. The string for a Byzantine cluster also has
 `operator=EPOCH:KEY`.
 """
 
@@ -22,8 +22,8 @@ from quorate.service.config import Members
 SCHEME = "quorate://"
 FILE_OPTIONS = "ca_file", "cert", "key"
 NO_CLIENT_CERTIFICATES = (
-    "client certificates are not supported by a PBFT cluster, because a replica cannot prove to "
-    "the others that it has seen one; use a token instead"
+    "client certificates are not supported by a Byzantine cluster, because a replica cannot prove "
+    "to the others that it has seen one; use a token instead"
 )
 
 _PARTS = re.compile(
@@ -44,7 +44,7 @@ class Credentials(Redacted, msgspec.Struct, frozen=True, kw_only=True):
         cert: A PEM file with a client certificate, which identifies the user.
         key: The file with the certificate's private key, unless that is in `cert`.
         insecure: Whether other hosts may be reached without TLS.
-        operator: For a PBFT cluster, the public key that signs its configuration. The token is
+        operator: For a Byzantine cluster, the public key that signs its configuration. The token is
             then never sent.
         epoch: The oldest version of that configuration that is accepted.
     """

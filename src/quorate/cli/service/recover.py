@@ -1,4 +1,4 @@
-"""Commands that require the operator key of a PBFT cluster: `recover` and `cert sign`."""
+"""Commands that require the operator key of a Byzantine cluster: `recover` and `cert sign`."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def recover_command(
     timeout: Annotated[float, time_option("How long to wait for the replica.", least_s=1)] = 600.0,
     json: terminal.Json = False,
 ) -> int:
-    """Replace the keys of a PBFT replica, and verify its state.
+    """Replace the keys of a Byzantine cluster's replica, and verify its state.
 
     The other replicas reject the old keys immediately. The command then waits until you have copied
     the new files to the replica's host and restarted it, and until it has the same checkpoint as
@@ -74,7 +74,7 @@ async def _recover(
 
 
 def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
-    """Sign the cluster.toml of a PBFT cluster after you have edited its settings.
+    """Sign the cluster.toml of a Byzantine cluster after you have edited its settings.
 
     This also writes the settings into each replica's file. Copy each to its host, and restart all
     replicas.

@@ -34,7 +34,7 @@ def rebuild(directory: Path) -> None:
 
     Raises:
         UsageError: If these files are missing or do not fit together.
-        Unsupported: For a PBFT cluster.
+        Unsupported: For a Byzantine cluster.
     """
     if (directory / CA_KEY_FILE).exists():
         raise UsageError(f"{directory} has {CA_KEY_FILE}, so it does not have to be rebuilt")
@@ -73,8 +73,8 @@ def _read_configs(directory: Path) -> list[Config]:
     for config in configs:
         if config.protocol == "pbft":
             raise Unsupported(
-                "the directory of a PBFT cluster cannot be rebuilt, because no replica has the "
-                "operator's key; move the data to a new cluster with `quorate backup` and "
+                "the directory of a Byzantine cluster cannot be rebuilt, because no replica has "
+                "the operator's key; move the data to a new cluster with `quorate backup` and "
                 "`quorate restore`"
             )
         pem = f"{config.node}.pem"

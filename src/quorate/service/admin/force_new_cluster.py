@@ -194,7 +194,7 @@ def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseExcepti
     initial = Replica(header.node, Flexible(quorum, quorum), served=True)
     if fields and fields.isdisjoint((*plan_of(Replica).stable, *plan_of(Replica).lazy)):
         raise UsageError(
-            f"{directory} belongs to a PBFT cluster, in which no single replica can be trusted"
+            f"{directory} belongs to a Byzantine cluster, in which no single replica can be trusted"
         )
     damage = None
     try:

@@ -64,7 +64,7 @@ async def reconfigure(where: Where, request: Reconfigure) -> None:
 
     Raises:
         UsageError: If the change is invalid, or the cluster is the wrong one. Nothing changes.
-        Unsupported: If this kind of store has no membership changes, such as a PBFT cluster.
+        Unsupported: If this kind of store has no membership changes, such as a Byzantine cluster.
         Unavailable: If there is no leader, or too few members respond. Nothing changes.
         OutcomeUnknown: If the change may have been made, or may still be made.
     """

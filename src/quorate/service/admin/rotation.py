@@ -104,7 +104,7 @@ class Rotation:
         Raises:
             Unavailable: If a replica has not taken a step in time.
             UsageError: If the files are unsuitable, or a step has to be confirmed.
-            Unsupported: For the secret of a PBFT cluster, which has none.
+            Unsupported: For the secret of a Byzantine cluster, which has none.
         """
         plan = self._unfinished(ca=ca, secret=secret)
         is_new = plan is None
@@ -144,8 +144,8 @@ class Rotation:
     def _plan_secret(self) -> SecretPlan:
         if self._rollout.members.protocol == "pbft":
             raise Unsupported(
-                "a PBFT cluster has no shared secret; replace the key of one replica after another "
-                "with `quorate recover NODE`"
+                "a Byzantine cluster has no shared secret; replace the key of one replica after "
+                "another with `quorate recover NODE`"
             )
         known = {config.secret for config in self._rollout.configs()}
         if len(known) != 1:

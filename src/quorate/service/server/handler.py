@@ -270,6 +270,6 @@ def _unsupported(request: messages.Request) -> Unsupported:
     if isinstance(request, messages.Reconfigure):
         return Unsupported("membership changes are not supported with protocol pbft")
     return Unsupported(
-        "a single replica of a PBFT cluster cannot be trusted to serve requests: connect with the "
-        "cluster's connection string or cluster.toml"
+        "a single replica of a Byzantine cluster cannot be trusted to serve requests: connect "
+        "with the cluster's connection string or cluster.toml"
     )

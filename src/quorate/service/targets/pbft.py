@@ -59,7 +59,9 @@ class PbftCluster(NativeTarget):
 
     def check_reconfigurable(self) -> None:
         # Reject this in the client: a faulty replica could claim to have made the change.
-        raise Unsupported("the members of a PBFT cluster cannot be changed; see `quorate recover`")
+        raise Unsupported(
+            "the members of a Byzantine cluster cannot be changed; see `quorate recover`"
+        )
 
     async def replicas(self) -> list[ReplicaStatus]:
         credentials = self._connection.credentials

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import logging
-from argparse import ArgumentParser
+from argparse import ArgumentParser, ArgumentTypeError
 from typing import Any
 
+import typer
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from quorate._util.escaping import stderr_handler
+from quorate.cli.units import parse_time
 from quorate.contrib.django import client, coordinator
 from quorate.errors import QuorateError
 from quorate.service.client.jobs.shutdown import GRACE_S
@@ -26,10 +28,11 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument(
             "--grace",
-            type=float,
+            type=_parse_grace,
             default=GRACE_S,
-            metavar="SECONDS",
-            help="Time for running jobs to finish when the worker stops (default: %(default)g).",
+            metavar="TIME",
+            help="How long running jobs may take to finish after a signal: seconds, or a duration "
+            "such as 2m (default: %(default)g).",
         )
 
     def handle(self, *, grace: float, verbosity: int, **options: Any) -> None:
@@ -43,3 +46,10 @@ class Command(BaseCommand):
             client.run(grace=grace)
         except QuorateError as error:
             raise CommandError(error) from error
+
+
+def _parse_grace(text: str) -> float:
+    try:
+        return parse_time(text)
+    except typer.BadParameter as error:
+        raise ArgumentTypeError(error.message) from None
