@@ -16,6 +16,7 @@ from quorate.testing import World, simulate
 from quorate.testing.service import start_service
 from service.audit_events import AuditEvents
 from service.fakes import first_write
+from service.simulated_pbft import SimulatedCluster, beside_cluster
 
 
 def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
@@ -63,6 +64,16 @@ def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -
 
     simulate(main, seeds=2)
     assert len(audit_events.find("store.retired")) == 2  # once for each seed
+
+
+def test_a_retired_byzantine_cluster_rejects_each_kind_of_read() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await find_target(cluster.members).retire(10)
+        for read in client.get("colour"), client.range(prefix="c"):
+            with pytest.raises(StoreRetired):
+                await read
+
+    beside_cluster(work)
 
 
 def test_a_plain_put_that_retires_the_store_is_reported() -> None:

@@ -35,10 +35,10 @@ def _at_revision(
     query: Query, response: ReadResponse, revision: int, typed: Callable[[Any], RangeResult]
 ) -> ReadResponse:
     results = response.results
-    if shows_revision(query):
+    if shows_revision(query):  # a number among the results is an error code
         results = [
             replace(typed(result), revision=revision)
-            if type(read) is Range and read.revision is None
+            if type(read) is Range and read.revision is None and not isinstance(result, int)
             else result
             for read, result in zip(query.reads, results, strict=False)
         ]
