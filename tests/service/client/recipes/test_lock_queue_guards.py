@@ -154,6 +154,21 @@ async def test_a_lease_that_expires_during_a_read_of_the_queue_is_noticed(world:
 
 
 @simulate(seeds=1)
+async def test_a_waiter_whose_lease_expires_in_an_outage_stops_reading(world: World) -> None:
+    async def unavailable(*_: object) -> RangeResult:
+        await asyncio.sleep(0.3)
+        raise Unavailable("no leader")
+
+    core = scripted_core()
+    core.positions = [1]
+    core.keep_alive.side_effect = never
+    core.read_queue.side_effect = unavailable
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    await asyncio.wait_for(contender.acquire(), TTL_S + 1)
+    assert contender.lost_place
+
+
+@simulate(seeds=1)
 async def test_a_waiter_keeps_its_place_through_an_outage_but_not_in_a_closed_client(
     world: World,
 ) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import threading
+import traceback
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -343,9 +344,12 @@ def test_a_forked_child_has_its_own_counter(accounts: Accounts, coordinator: Coo
     if not (child := os.fork()):
         try:
             transfer()
-        finally:
             os._exit(0)
-    os.waitpid(child, 0)
+        except BaseException:
+            traceback.print_exc()
+        finally:
+            os._exit(1)
+    assert os.waitpid(child, 0)[1] == 0
     transfer()
     assert accounts.moved() == (3, 3)
     assert len(accounts.client.range(prefix=PREFIX)) == 2
