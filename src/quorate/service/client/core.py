@@ -13,6 +13,7 @@ import os
 import sys
 from collections.abc import AsyncIterator, Container, Iterator, Mapping
 from typing import Any, Self
+from weakref import WeakKeyDictionary
 
 import msgspec
 
@@ -42,6 +43,10 @@ from quorate.service.targets.kinds import find_target
 TEST_STORE_VARIABLE = "QUORATE_TEST_STORE"
 """The environment variable through which `quorate.testing` overrides the endpoints of all clients,
 including those in child processes."""
+
+_in_use: WeakKeyDictionary[ClientCore, ClientTransport] = WeakKeyDictionary()
+"""Lets a transport outlive its core. If both were collected as one reference cycle, Python would
+close the coroutines of the transport's tasks, and report an error when those are cancelled."""
 
 
 def store_is_temporary() -> bool:
@@ -212,6 +217,7 @@ class ClientCore:
         if self._namespace:
             self._transport = NamespacedTransport(self._transport, self._namespace)
         self._transports.set(self._transport)
+        _in_use[self] = self._transport
         return self._transport
 
     def timeout_s(self, timeout: Duration | None) -> float:
