@@ -28,7 +28,7 @@ REPLICA = re.compile(r"(\w+):70\d1 +(\S+) +(quorate serve .*)")
 def from_guide(name: str, pattern: str) -> str:
     """Return the first command in a guide that matches a pattern."""
     guide = Path(sys.argv[1], f"{name}.md").read_text()
-    return re.findall(rf"^ *\$ (quorate {pattern})$", guide, re.MULTILINE)[0]
+    return re.findall(rf"^ *(?:\$ )?(quorate {pattern})$", guide, re.MULTILINE)[0]
 
 
 def start_replicas(printed: str) -> list[subprocess.Popen[bytes]]:

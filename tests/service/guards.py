@@ -215,14 +215,14 @@ GUARDS = {
         {"kinds": ("emptied",), "at_once": 2}
     ),
     "a new segment of the log takes over what was forced while it was written": by_seed(
-        (wal.Wal, "_switch_to", forgets_what_came_meanwhile), OUTAGES, seed=3
+        (wal.Wal, "_switch_to", forgets_what_came_meanwhile), OUTAGES, seed=4
     ),
     "a copy of a disk does not vote while the original may": by_seed(
         (reconfigurable_paxos.Replica, "copied", replaced_by(property(lambda _: False))),
         {"kinds": ("older",), "at_once": 2}
     ),
     "a replica that cannot use what it is told waits before it asks again": by_seed(
-        (reconfigurable_paxos, "Replica", asks_again), LOST, seed=86
+        (reconfigurable_paxos, "Replica", asks_again), LOST, seed=13
     ),
     "a write that is sent again takes effect once": by_seed(
         (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=3

@@ -223,7 +223,7 @@ def test_an_unusable_disk_is_refused_with_the_reason(tmp_path: Path) -> None:
     refused(r"\.wal", tmp_path / "none")
     refused("c, d", good, disk(tmp_path / "other", whole, "d"))
     byzantine = pbft.Replica("r1", pbft.group_of(4, False, 1, 2, 1, False))
-    refused("PBFT", disk(tmp_path / "pbft", byzantine))
+    refused("Byzantine", disk(tmp_path / "pbft", byzantine))
     (log,) = good.glob("*.wal")
     data = log.read_bytes()
     log.write_bytes(data.replace(b"n1", b"n2"))

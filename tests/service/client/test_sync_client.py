@@ -143,6 +143,8 @@ async def fork():
         await client.put("colour", "red")
         await anext(news)
         if not os.fork():
+            if asyncio._get_running_loop() is None:  # newer Pythons cannot end this loop in a child
+                os._exit(0)
             sys.exit()
         os.wait()
         await client.delete("colour")

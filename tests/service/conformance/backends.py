@@ -40,13 +40,16 @@ class Differences:
         unsupported: The calls that raise `Unsupported`.
         has_sessions: Whether a write is repeated safely when its answer is lost. If not, it raises
             `OutcomeUnknown` even if the service is back long before the timeout.
+        may_revoke_leases: Whether a leader that resumes after a pause may revoke live leases. etcd
+            does before version 3.4.31, and Debian 12 has an earlier one.
     """
 
     unsupported: frozenset[Feature] = frozenset()
     has_sessions: bool = True
+    may_revoke_leases: bool = False
 
 
-ETCD = Differences(unsupported=frozenset(Feature), has_sessions=False)
+ETCD = Differences(unsupported=frozenset(Feature), has_sessions=False, may_revoke_leases=True)
 ETCD_PROXIES = {"grpc_proxy": GrpcProxy, "nginx": Nginx}
 DIFFERENCES = {
     "folder": Differences(),

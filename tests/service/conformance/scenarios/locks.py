@@ -81,7 +81,10 @@ async def a_lock_is_renewed_beyond_its_ttl(stage: Stage) -> None:
     async def hold(ttl_s: float) -> None:
         async with stage.client.lock(stage.name, ttl=ttl_s) as lock:
             await asyncio.sleep(2 * ttl_s)
-            assert [entry.token for entry in await stage.queue()] == [lock.token]
+            tokens = [entry.token for entry in await stage.queue()]
+            if not tokens and stage.differences.may_revoke_leases:
+                raise LockLost("the former leader has revoked the lease")
+            assert tokens == [lock.token]
 
     await asyncio.gather(with_short_ttl(hold), stage.outage())
 

@@ -208,10 +208,11 @@ def test_a_database_that_hangs_delays_no_other(accounts: Accounts) -> None:
 
 
 def test_an_ordinary_user_of_postgresql_can_recover(accounts: Accounts) -> None:
+    role = f"app_{accounts.postgres.name}"  # the databases of a server share its roles
     accounts.postgres.sql(
-        "CREATE ROLE app LOGIN", "GRANT ALL ON ALL TABLES IN SCHEMA public TO app"
+        f"CREATE ROLE {role} LOGIN", f"GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}"
     )
-    url = accounts.postgres.url().replace("postgres@", "app@")
+    url = accounts.postgres.url().replace("postgres@", f"{role}@")
     sources = {"orders": url, "ledger": accounts.mariadb.url() + "?ssl_disabled=true"}
     with (
         Coordinator(accounts.client, sources, recover=False) as coordinator,

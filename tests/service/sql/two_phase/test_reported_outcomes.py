@@ -186,7 +186,7 @@ def test_a_key_that_cannot_be_inserted_is_no_doubt(
 def test_a_missing_grant_is_unsuitable(
     accounts: Accounts, coordinator: Coordinator, table: str
 ) -> None:
-    role = f"without_{table}"
+    role = f"{accounts.postgres.name}_without_{table}"
     accounts.postgres.sql(
         f"CREATE ROLE {role} LOGIN",
         f"GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}",
