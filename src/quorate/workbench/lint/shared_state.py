@@ -87,6 +87,8 @@ def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
     for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
         for name, value in list(vars(kind).items()) if is_user_module(kind.__module__) else ():
             member = f"{kind.__name__}.{name}"
+            if name == "__annotate_func__":  # since Python 3.14; it refers to the class's namespace
+                continue
             if isinstance(value, FunctionType):
                 for place, each in _variables(value):
                     yield place, each, _SHARED_BY_ROLES.format(member, place[1])
