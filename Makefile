@@ -33,14 +33,17 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
-	nightly-campaigns nightly-seeds nightly-live nightly-soak nightly-commit nightly-etcd \
-	nightly-postgres nightly-byzantine nightly-floods nightly-mutation nightly-package first-hour
+	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
+	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods nightly-mutation \
+	nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
 SERVICE := tests/service
 APPLICATIONS := tests/service/applications
+CONFORMANCE := tests/service/conformance
+GUARDS := tests/service/test_guards.py
 PACKAGE := tests/meta/test_packages.py
 FIRST_HOUR := tests/meta/test_first_hour.py
 .PHONY: $(NIGHTLY) mysql fuzz-floods
@@ -56,7 +59,11 @@ nightly-simulator: $(READY)
 mysql:
 	bash scripts/mysql
 nightly-service: $(READY) mysql
-	$(LARGE) $(SERVICE) --ignore=$(APPLICATIONS)
+	$(LARGE) $(SERVICE) $(addprefix --ignore=,$(APPLICATIONS) $(CONFORMANCE) $(GUARDS))
+nightly-conformance: $(READY)
+	$(LARGE) $(CONFORMANCE)
+nightly-guards: $(READY)
+	$(LARGE) $(GUARDS)
 nightly-rest: $(READY) mysql
 	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR))
 nightly-package: $(READY)
