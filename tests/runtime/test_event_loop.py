@@ -14,7 +14,7 @@ from quorate.runtime.event_loop import listen
 
 
 def test_a_server_without_a_socket_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    """asyncio returns a server that does not listen."""
+    """Older versions of asyncio return a server that does not listen."""
 
     def no_files(*_: Any) -> None:
         raise OSError(errno.EMFILE, "no files")
@@ -23,5 +23,5 @@ def test_a_server_without_a_socket_is_an_error(monkeypatch: pytest.MonkeyPatch) 
         monkeypatch.setattr(socket, "socket", no_files)
         await listen(asyncio.Protocol, "127.0.0.1", 0)
 
-    with pytest.raises(OSError, match=os.strerror(errno.EMFILE)):
+    with pytest.raises(OSError, match=rf"{os.strerror(errno.EMFILE)}|127\.0\.0\.1"):
         asyncio.run(start())

@@ -35,12 +35,14 @@ class FaultProxy:
         self._servers: dict[Link, asyncio.Server] = {}
         self._ports = dict.fromkeys(links, 0)
         self._connections: set[asyncio.Task[None]] = set()
+        self._is_stopped = False
 
     async def start(self) -> None:
         """Listen on one port for each link. The ports stay the same after a restart."""
         loop = asyncio.get_running_loop()
         self._addresses = {node: loop.create_future() for node in self._nodes}
         self._open = {link: asyncio.Event() for link in self._ports}  # for this event loop
+        self._is_stopped = False
         self.cut(())
         for link, port in self._ports.items():
             server = await asyncio.start_server(self._acceptor(link), HOST, port)
@@ -75,6 +77,7 @@ class FaultProxy:
 
     async def stop(self) -> None:
         """Close everything."""
+        self._is_stopped = True
         for server in self._servers.values():
             server.close()
         for task in self._connections:
@@ -83,6 +86,8 @@ class FaultProxy:
 
     def _acceptor(self, link: Link) -> _Acceptor:
         def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            if self._is_stopped:  # accepted just before `stop`
+                return writer.close()
             task = asyncio.ensure_future(self._connect(link, reader, writer))
             self._connections.add(task)
             task.add_done_callback(self._connections.discard)
