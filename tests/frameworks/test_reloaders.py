@@ -48,6 +48,8 @@ def test_an_edited_job_takes_effect(server: str, tmp_path: Path) -> None:
     source, command = SERVERS[server]
     file = tmp_path / "app.py"
     file.write_text(source)
+    # Flask uses watchdog if it is installed, as it is for the site, but sees no edit with 7.1.
+    (tmp_path / "watchdog.py").write_text("raise ImportError")
 
     def written() -> list[bytes]:
         item = project.client.get("mailer")
