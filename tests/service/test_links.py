@@ -86,7 +86,9 @@ def test_a_link_is_refused_and_its_target_stays_as_it_is(action: str, link: str)
 
 
 @pytest.mark.parametrize("action", ACTIONS)
-def test_without_a_link_the_same_succeeds(action: str) -> None:
+def test_without_a_link_the_same_succeeds(action: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    if action == "salvage":  # it creates a link of its own, which is root's only if root runs this
+        monkeypatch.setattr(files, "is_root", lambda: os.geteuid() == 0)
     ACTIONS[action]()
 
 

@@ -57,7 +57,7 @@ def test_a_replica_that_reads_its_own_store_is_caught(monkeypatch: pytest.Monkey
         if method is not Method.RANGE or request.range_end:
             return await answer(self, method, request, caller)
         found = schema.KeyValue()
-        if (stored := self._backend.machine.keyspace.get(request.key)) is None:
+        if (stored := self._replicator.machine.keyspace.get(request.key)) is None:
             return schema.RangeResponse()
         range_reader.fill(found, Item(request.key, *stored))
         return schema.RangeResponse(kvs=[found])

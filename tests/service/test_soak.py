@@ -34,9 +34,9 @@ def test_only_lasting_growth_is_a_leak(resource: str) -> None:
 
 LEAK_WITH_EACH_CLIENT = """
 import os, sys
-from quorate.service.server.native import Connection
+from quorate.service.server.native import NativeConnection
 
-connection_lost = Connection.connection_lost
+connection_lost = NativeConnection.connection_lost
 kept = []
 
 
@@ -49,7 +49,7 @@ def leak(self, error):
         file.write(kept[-1][1])
 
 
-Connection.connection_lost = leak
+NativeConnection.connection_lost = leak
 """
 
 
