@@ -106,7 +106,7 @@ first-hour: $(READY) # follows the README in a new virtual environment
 
 # `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
-BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-postgres \
+BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-lock-costs \
 	bench-etcd-watch bench-jobs bench-floods bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
@@ -140,9 +140,9 @@ bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(call record,locks,$(PY) benchmarks/locks.py)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
-bench-postgres: $(READY)
+bench-lock-costs: $(READY)
 	bash scripts/lock-peers
-	$(call record,locks-postgres,$(PY) benchmarks/locks.py postgres)
+	$(call record,lock-costs,$(PY) benchmarks/locks.py costs)
 bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)

@@ -5,13 +5,14 @@ The processes are forked, because starting a hundred interpreters would take mos
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import multiprocessing
 import statistics
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
 import psutil
@@ -21,6 +22,8 @@ from lock_services import Service
 import quorate
 
 FREE_S = 2.0
+ROUNDS = 21
+CALLS_PER_ROUND = 48
 CONTENDED_S = 4.0
 PROCESSES = (4, 16)
 IDLE_WORKERS = 100
@@ -90,6 +93,98 @@ def _contend(new_lock: NewLock, count: int, seconds: float) -> tuple[list[list[f
 
     with processes(count, contend):
         return [results.get(timeout=60) for _ in range(count)], hand_overs.value
+
+
+def of_calls(place: str) -> dict[str, Any]:
+    """The times of single calls through both clients and of hand-overs, and where a blocking call
+    spends its time. All take turns, and ratios are taken within a round, because the speed of many
+    machines changes from minute to minute."""
+    results = FORK.Queue()
+    with processes(1, lambda _: results.put(_time_calls(place))):
+        return {"calls": results.get(timeout=300)}
+
+
+def _time_calls(place: str) -> dict[str, dict[str, float]]:
+    client, async_client = quorate.Client(place), quorate.AsyncClient(place)
+    value = bytes(VALUE_BYTES)
+
+    def lock() -> None:
+        with client.lock("calls"):
+            pass
+
+    async def async_lock() -> None:
+        async with async_client.lock("calls"):
+            pass
+
+    calls = {
+        "put": (lambda: client.put("a", value), lambda: async_client.put("a", value)),
+        "get": (lambda: client.get("a"), lambda: async_client.get("a")),
+        "lock": (lock, async_lock),
+    }
+    rounds = []
+    with _contenders(lock) as time_hand_over, asyncio.Runner() as runner:
+        for _ in range(ROUNDS):
+            times = {}
+            for name, (call, async_call) in calls.items():
+                async_ms = runner.run(_time_async_call(async_call))
+                own = times[name] = _time_call(call) | {"asyncio_ms": async_ms}
+                own["to_asyncio"] = own["blocking_ms"] / async_ms
+            for count in PROCESSES:
+                times[f"hand_over_{count}"] = {"blocking_ms": time_hand_over(count)}
+            for own in times.values():
+                own["in_puts"] = own["blocking_ms"] / times["put"]["blocking_ms"]
+            rounds.append(times)
+        client.close()
+    return {
+        name: {key: round(statistics.median(it[name][key] for it in rounds), 3) for key in own}
+        for name, own in rounds[0].items()
+    }
+
+
+@contextlib.contextmanager
+def _contenders(hold: Callable[[], None]) -> Iterator[Callable[[int], float]]:
+    """A function that lets so many processes contend, and returns the milliseconds for one hold."""
+    pipes = [FORK.Pipe() for _ in range(max(PROCESSES))]
+
+    def contend(number: int) -> None:
+        _, pipe = pipes[number]
+        while True:
+            for _ in range(pipe.recv()):
+                hold()
+            pipe.send(None)
+
+    def time_hold(count: int) -> float:
+        holds = 2 * CALLS_PER_ROUND // count
+        began = time.perf_counter()
+        for pipe, _ in pipes[:count]:
+            pipe.send(holds)
+        for pipe, _ in pipes[:count]:
+            pipe.recv()
+        return 1000 * (time.perf_counter() - began) / (holds * count)
+
+    with processes(len(pipes), contend):
+        time_hold(len(pipes))  # connects
+        yield time_hold
+
+
+def _time_call(call: Callable[[], object]) -> dict[str, float]:
+    """The time of one call, and the processor time of its thread and of all other threads."""
+    clocks = time.perf_counter, time.thread_time, time.process_time
+    before = [clock() for clock in clocks]
+    for _ in range(CALLS_PER_ROUND):
+        call()
+    took, thread, process = (
+        1000 * (clock() - began) / CALLS_PER_ROUND
+        for clock, began in zip(clocks, before, strict=True)
+    )
+    return {"blocking_ms": took, "caller_ms": thread, "background_ms": process - thread}
+
+
+async def _time_async_call(call: Callable[[], Awaitable[object]]) -> float:
+    began = time.perf_counter()
+    for _ in range(CALLS_PER_ROUND):
+        await call()
+    return 1000 * (time.perf_counter() - began) / CALLS_PER_ROUND
 
 
 def of_store(service: Service) -> dict[str, Any]:

@@ -106,6 +106,11 @@ def postgresql(_: Path, *, pooled: bool = False) -> Iterator[Service]:
         yield Service([role_url(created, port)] * 2, database.restart, database.pid)
 
 
+def path(directory: Path) -> AbstractContextManager[Service]:
+    """No server, but a path for a lock file or for Quorate's folder."""
+    return contextlib.nullcontext(Service([str(directory / "locks")], None))
+
+
 def zookeeper(directory: Path) -> AbstractContextManager[Service]:
     """One ZooKeeper server."""
     port, settings = free_port(), directory / "zoo.cfg"
@@ -141,4 +146,5 @@ SERVICES: dict[str, Callable[[Path], AbstractContextManager[Service]]] = {
     "quorate": quorate, "redis_py": redis, "pottery": redis, "postgresql": postgresql,
     "kazoo": zookeeper, "pysyncobj": pysyncobj, "lock_table": postgresql,
     "quorate_postgres": postgresql, "quorate_pgbouncer": partial(postgresql, pooled=True),
+    "filelock": path, "quorate_folder": path,
 }  # fmt: skip

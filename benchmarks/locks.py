@@ -3,10 +3,10 @@
 Shows who holds the lock when the holder pauses, dies or works for longer than its lease, and when
 the service restarts. Also measures how long it takes to acquire and release the lock.
 
-With the argument `postgres`, it measures instead what Quorate costs on PostgreSQL, beside the other
-locks that a team with that database would consider. See lock_costs.py.
+With the argument `costs`, it measures instead what a lock costs through the blocking client, on
+each kind of store, beside the other locks that a Python program would use. See lock_costs.py.
 
-Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [postgres] [SYSTEM…]
+Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [costs] [SYSTEM…]
 """
 
 from __future__ import annotations
@@ -57,6 +57,13 @@ def quorate_blocking(place: str) -> Callable[[], Any]:
 
     q = Client(place)
     return lambda: q.lock("ledger", ttl=TTL_S)
+
+
+def filelock(place: str) -> Callable[[], Any]:
+    from filelock import FileLock
+
+    lock = FileLock(place)
+    return lambda: lock
 
 
 def redis_py(place: str) -> Callable[[], Any]:
@@ -147,9 +154,11 @@ def pysyncobj(place: str) -> Callable[[], Any]:
 SYSTEMS = {"quorate": quorate, "quorate_postgres": quorate} | {
     each.__name__: each for each in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)
 }
-BESIDE_POSTGRES = {
-    **{each.__name__: each for each in (postgresql, lock_table, redis_py)},
-    **dict.fromkeys(("quorate", "quorate_postgres", "quorate_pgbouncer"), quorate_blocking),
+BLOCKING = {
+    **{each.__name__: each for each in (filelock, redis_py, postgresql, lock_table)},
+    **dict.fromkeys(
+        ("quorate_folder", "quorate_postgres", "quorate_pgbouncer", "quorate"), quorate_blocking
+    ),
 }
 PACKAGES = {
     "quorate_postgres": "quorate",
@@ -356,13 +365,13 @@ def measured(system: str) -> dict[str, Any]:
 
 
 def costs(system: str) -> dict[str, Any]:
-    """What one of the systems beside PostgreSQL costs."""
+    """What the lock of one system costs in blocking programs."""
     import lock_costs
 
     with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
-        row = lock_costs.of_lock(partial(BESIDE_POSTGRES[system], service.places[0]))
-        if BESIDE_POSTGRES[system] is quorate_blocking:
-            row |= lock_costs.of_store(service)
+        row = lock_costs.of_lock(partial(BLOCKING[system], service.places[0]))
+        if BLOCKING[system] is quorate_blocking:
+            row |= lock_costs.of_calls(service.places[0]) | lock_costs.of_store(service)
     return {"system": system, **row}
 
 
@@ -371,8 +380,8 @@ def main(words: list[str]) -> None:
     from benchmarks.machine import describe_machine
 
     measure, names = measured, words or list(SYSTEMS)
-    if words[:1] == ["postgres"]:
-        measure, names = costs, words[1:] or list(BESIDE_POSTGRES)
+    if words[:1] == ["costs"]:
+        measure, names = costs, words[1:] or list(BLOCKING)
     rows, load = [], round(os.getloadavg()[0], 1)
     for name in names:
         rows.append(measure(name))

@@ -19,10 +19,12 @@ from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
 STUDIES = "quorate.workbench.studies"
 RESULTS = ROOT / "benchmarks" / "results"
 LOCK_SYSTEMS = {
+    "filelock": "filelock",
     "redis_py": "redis-py",
     "postgresql": "advisory lock, psycopg",
     "lock_table": "lock table, psycopg",
     "quorate": "**Quorate's cluster**",
+    "quorate_folder": "**Quorate on a folder**",
     "quorate_postgres": "**Quorate on PostgreSQL**",
     "quorate_pgbouncer": "**Quorate behind PgBouncer**",
 }
@@ -37,7 +39,7 @@ def pages() -> dict[str, str]:
         "speed": _speed(),
         "sizing": _sizing(),
         "etcd-api": _etcd_api(),
-        "locks": _locks() | _locks_beside_postgres(),
+        "locks": _locks() | _lock_costs(),
         "hand-over": _hand_over(),
         "outbox": _outbox(),
         "floods": _floods(),
@@ -308,8 +310,8 @@ def _outbox() -> Parts:
     }
 
 
-def _locks_beside_postgres() -> Parts:
-    found = load_result("locks-postgres")
+def _lock_costs() -> Parts:
+    found = load_result("lock-costs")
     rows = {row["system"]: row for row in found["rows"]}
     ours, cluster = rows["quorate_postgres"], rows["quorate"]
 
@@ -351,11 +353,53 @@ def _locks_beside_postgres() -> Parts:
         ("memory beyond that of a cluster's client, MB", "at most 30", added_mb, added_mb <= 30),
     ]
     verdicts = [(*text, f"{it:.3g}", "yes" if is_met else "**no**") for *text, it, is_met in aims]
-    return {
-        "postgres_speed": of_systems(speed),
+    return _blocking_calls(rows) | {
+        "lock_speed": of_systems(speed),
         "postgres_load": of_systems(load),
         "postgres_aims": table(("", "aim", "measured", "met"), verdicts),
-        "postgres_load_average": found["load"],
+        "costs_load": found["load"],
+    }
+
+
+def _blocking_calls(rows: dict[str, Any]) -> Parts:
+    before = {row["system"]: row for row in load_result("lock-costs-before")["rows"]}
+    stores = {
+        "quorate_folder": "folder",
+        "quorate_postgres": "PostgreSQL",
+        "quorate": "cluster",
+    }
+
+    singles = "put", "get", "lock"
+    aims = [
+        ("a free lock, in puts", 2.2, "lock", "in_puts"),
+        ("a hand-over among 4, in puts", 1.5, "hand_over_4", "in_puts"),
+        ("a hand-over among 16, in puts", 1.5, "hand_over_16", "in_puts"),
+        *((f"blocking ÷ asyncio: {call}", 1.3, call, "to_asyncio") for call in singles),
+    ]
+
+    def change(system: str, call: str, ratio: str) -> str:
+        old, new = (found[system]["calls"][call][ratio] for found in (before, rows))
+        return f"{old:.2f} → **{new:.2f}**"
+
+    changes = [
+        (title, aim, *(change(system, call, ratio) for system in stores))
+        for title, aim, call, ratio in aims
+    ]
+    profile = [
+        (
+            f"{store}, {name}",
+            *(f"{call[key]:.2f}" for key in ("asyncio_ms", "blocking_ms", "caller_ms")),
+            f"{call['background_ms']:.2f}",
+            f"{call['blocking_ms'] - call['caller_ms'] - call['background_ms']:.2f}",
+        )
+        for system, store in stores.items()
+        for name, call in rows[system]["calls"].items()
+        if name in singles
+    ]
+    parts = ("asyncio", "blocking", "calling thread", "background threads", "the rest")
+    return {
+        "lock_aims": table(("", "aim", *stores.values()), changes),
+        "lock_profile": table(("ms", *parts), profile),
     }
 
 
