@@ -84,6 +84,14 @@ async def test_an_iteration_has_one_slice_however_many_connections_are_busy(port
 
 
 @on_port
+async def test_no_connection_waits_if_the_loop_does_other_work_in_between(port: Port) -> None:
+    clients = [Client(port, account=str(number)) for number in range(3)]
+    for rounds in range(1, 10):
+        assert [client.send(1).served for client in clients] == [rounds] * 3
+        port.clock.work(2 * scheduling.PAUSE_S)
+
+
+@on_port
 async def test_an_account_gains_nothing_from_more_connections(port: Port) -> None:
     many = [Client(port, account="mallory").send(1_000) for _ in range(50)]
     one = Client(port, account="alice").send(100)

@@ -31,6 +31,9 @@ from quorate._util.net import limit_read_size
 SLICE_S = 0.005
 """The time for all authenticated connections in one iteration, and again for all others. A step
 that has begun is completed, so each protocol must also bound the work for one request."""
+PAUSE_S = 0.001
+"""After this long without a turn, the event loop has had time for other work, and a new slice
+begins. Under ordinary load, connections thus never wait, which would cost two system calls."""
 TURNS_MAX = 256
 """The number of turns after which a slice ends, however short they were."""
 UNAUTHENTICATED_SHARE = 0.1
@@ -89,6 +92,7 @@ class _RunQueue:
 
     def __init__(self, budget: _TimeBudget | None) -> None:
         self.used_s = 0.0  # of the current slice
+        self.last_turn_ended_at = -math.inf
         self.is_scheduled = False
         self._budget = budget
         self._accounts: WeakValueDictionary[Hashable, _Account] = WeakValueDictionary()
@@ -265,7 +269,8 @@ class Meter(asyncio.Protocol, asyncio.Transport):
             raise
         finally:
             self._turn_ends_at = math.inf
-            queue.used_s += time.monotonic() - started_s
+            queue.last_turn_ended_at = time.monotonic()
+            queue.used_s += queue.last_turn_ended_at - started_s
             if stopwatch is not None and not self.is_authenticated:
                 cost_s = stopwatch.read_s()
                 self._account.budget.charge(cost_s)
@@ -336,6 +341,8 @@ class Meter(asyncio.Protocol, asyncio.Transport):
             return self._protocol.data_received(data)
         queue = self._queue
         started_s = time.monotonic()
+        if started_s - queue.last_turn_ended_at >= PAUSE_S:
+            queue.used_s = 0.0
         must_wait = self._is_waiting or queue.is_scheduled or queue.used_s >= SLICE_S
         if must_wait or self._account.budget.available_at > started_s:
             self._backlog += data
@@ -349,7 +356,8 @@ class Meter(asyncio.Protocol, asyncio.Transport):
                 self._protocol.data_received(data)
             finally:
                 self._turn_ends_at = math.inf
-                queue.used_s += time.monotonic() - started_s
+                queue.last_turn_ended_at = time.monotonic()
+                queue.used_s += queue.last_turn_ended_at - started_s
             if self._deferred:
                 self._wait()
 
