@@ -105,7 +105,7 @@ class Sessions:
 
     Attributes:
         memory_bytes: The approximate memory that all sessions and their results use.
-        memory_by_owner: The same for each owner.
+        memory_by_owner: The same for each owner that has a session.
         has_evicted: Whether `evict_idle` has ever evicted a session.
     """
 
@@ -114,7 +114,7 @@ class Sessions:
     ) -> None:
         self._sessions = dict(sessions)  # the least recently used first
         self.memory_bytes = 0
-        self.memory_by_owner = Counter[str]()
+        self.memory_by_owner: dict[str, int] = {}  # a Counter is slower to update
         self.has_evicted = False
         for session in self._sessions.values():
             self._charge(session.owner, _memory_of(session))
@@ -211,7 +211,7 @@ class Sessions:
 
     def _charge(self, owner: str, size: int) -> None:
         self.memory_bytes += size
-        self.memory_by_owner[owner] += size
+        self.memory_by_owner[owner] = self.memory_by_owner.get(owner, 0) + size
         if not self.memory_by_owner[owner]:
             del self.memory_by_owner[owner]
 
@@ -270,7 +270,7 @@ class Sessions:
                 raise error_for(Code.QUOTA_EXCEEDED)
             # One user may have filled the table. The others can still use their reserves.
             is_named = quota is not None and bool(quota.user)
-            is_reserved = is_named and self.memory_by_owner[owner] <= SESSION_RESERVE_BYTES
+            is_reserved = is_named and self.memory_by_owner.get(owner, 0) <= SESSION_RESERVE_BYTES
             self._make_room(now_ms, may_overflow=is_reserved)
             session = Session(now_ms, owner=owner)
             self._charge(owner, SESSION_BYTES)
@@ -338,7 +338,7 @@ class Sessions:
             if (payer := self._payer(id, number)) is not None:
                 recount[payer] += details.memory_bytes
         require(
-            self.memory_by_owner == recount and self.memory_bytes == recount.total(),
+            Counter(self.memory_by_owner) == recount and self.memory_bytes == recount.total(),
             "the memory of each user's sessions equals a recount",
         )
 

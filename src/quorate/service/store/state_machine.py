@@ -9,7 +9,6 @@ from __future__ import annotations
 import contextlib
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from functools import partial
 from itertools import chain, zip_longest
 from typing import Any, get_args
 
@@ -226,8 +225,10 @@ class StateMachine:
     def has_room_for_sessions(self) -> bool:
         """Whether the sessions of the user may use more memory."""
         sessions = self.sessions
-        is_anonymous = self._caller is None  # then all sessions share one reserve
-        own_bytes = sessions.memory_bytes if is_anonymous else sessions.memory_by_owner[self.user]
+        if self._caller is None:  # without authentication, all sessions share one reserve
+            own_bytes = sessions.memory_bytes
+        else:
+            own_bytes = sessions.memory_by_owner.get(self.user, 0)
         return own_bytes <= SESSION_RESERVE_BYTES or self.check_room(reserved=False) is None
 
     def apply(
@@ -265,10 +266,14 @@ class StateMachine:
         self.is_metered = entry.kind is not EntryKind.WRITES
         budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
+
+        def report(user: str, change: AuditedChange) -> None:
+            if on_change is not None:
+                on_change(len(outcomes), user, change)
+
         for batch, caller in zip_longest(entry.batches, entry.callers):
             try:
-                report = None if on_change is None else partial(on_change, len(outcomes))
-                outcomes.append(self.write(batch, budget=budget, caller=caller, on_change=report))
+                outcomes.append(self.write(batch, "", budget, caller, report))
             except RequestFailed as error:
                 outcomes.append(error)
         return outcomes

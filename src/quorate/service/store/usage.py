@@ -45,7 +45,7 @@ def all_usage(machine: MeteredStore) -> list[Usage]:
             machine.quota_of(name),
             key_bytes[name],
             LEASE_BYTES * machine.leases.counts[name],
-            machine.sessions.memory_by_owner[name],
+            machine.sessions.memory_by_owner.get(name, 0),
             is_removed=name not in machine.users.users,
         )
         for name in sorted(names)

@@ -9,7 +9,8 @@ from __future__ import annotations
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Sequence
-from typing import NamedTuple
+
+import msgspec
 
 from quorate.kernel import Message
 from quorate.protocols import multi_paxos
@@ -39,7 +40,7 @@ QUEUE_SHARE = 8
 """One user may fill an eighth of the queue. Other users' renewals wait behind all of that."""
 
 
-class _Pending(NamedTuple):
+class _Pending(msgspec.Struct, frozen=True):
     requester: Requester
     write: Write
     encoded: bytes
@@ -229,13 +230,14 @@ class Proposals:
         completed = self._proposed  # empty after `abort`
         self._proposed = []
         self.in_flight = False
-        for (requester, write, _, _, _), outcome in zip(completed, outcomes, strict=False):
+        for pending, outcome in zip(completed, outcomes, strict=False):
+            write = pending.write
             if isinstance(outcome, RequestFailed):
                 if outcome.code in (Code.OVERLOADED, Code.QUOTA_EXCEEDED):
                     self._purge_sessions()
-                requester.send(ErrorResponse.of(write, outcome))
+                pending.requester.send(ErrorResponse.of(write, outcome))
             else:
-                requester.send(Written(write.session, write.first, outcome))
+                pending.requester.send(Written(write.session, write.first, outcome))
         self.batcher.end(time.monotonic(), len(completed), len(self._queue))
 
     def _purge_sessions(self) -> None:
