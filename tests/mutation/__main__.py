@@ -92,7 +92,9 @@ def main() -> int:
     plugin = Plugin(options)
     # pytest blames an exception in a finalizer or a thread on whichever test runs at that time.
     unrelated = ["-p", "no:unraisableexception", "-p", "no:threadexception"]
-    status = pytest.main(["-qq", "--tb=no", "--capture=sys", *unrelated, *tests], plugins=[plugin])
+    status = pytest.main(
+        ["-qq", "--tb=short", "--capture=sys", *unrelated, *tests], plugins=[plugin]
+    )
     print(*plugin.problems, sep="\n")
     return int(status or bool(plugin.problems))
 

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 import psutil
 import pytest
 from _pytest.runner import runtestprotocol
+from _pytest.warnings import catch_warnings_for_item
 
 from mutation.injection import Probes, SourceFile
 from mutation.mutants import Mutant
@@ -125,8 +126,11 @@ class Worker:
                 item: Any = self._items[test]
                 fixtures.teardown_exact(item)  # those of another module
                 probes.reached.clear()
-                reports = runtestprotocol(item, log=False, nextitem=item.parent)
+                with catch_warnings_for_item(item.config, item.ihook, "runtest", item):
+                    reports = runtestprotocol(item, log=False, nextitem=item.parent)
                 has_passed = all(report.passed for report in reports)
+                if change is Probes and not has_passed:  # nothing is mutated, so show the cause
+                    print(*(report.longreprtext for report in reports), sep="\n", flush=True)
                 outcome = Outcome.PASSED if has_passed else Outcome.FAILED
                 connection.send((outcome, frozenset(probes.reached)))
         fixtures.teardown_exact(None)
