@@ -12,6 +12,7 @@ import sys
 import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
 
 import uvloop
 
@@ -47,7 +48,8 @@ def main() -> None:
     seeds = range(first, first + int(sys.argv[1]))
     shares = [seeds[n::WORKERS] for n in range(min(WORKERS, len(seeds)))]
     began_s = time.monotonic()
-    with ProcessPoolExecutor(WORKERS) as pool:
+    # Only a forked worker finds `_work`: other kinds do not import a package's `__main__`.
+    with ProcessPoolExecutor(WORKERS, mp_context=get_context("fork")) as pool:
         counts = sum(pool.map(_work, range(WORKERS), shares), Counter())
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
     print(json.dumps({"first_seed": first, **took, **counts}, indent=1))
