@@ -78,6 +78,12 @@ def test_a_watch_outlives_its_request_and_ends_with_its_connection() -> None:
     on_simulated_host(test)
 
 
+@pytest.mark.parametrize("key", [b"+/+/", b"-_-_"])
+def test_both_alphabets_of_base64_are_accepted(key: bytes) -> None:
+    request: Any = json_messages.decode(b'{"key": "%s"}' % key, schema.RangeRequest)
+    assert request.key == b"\xfb\xff\xbf"
+
+
 REFUSED = {
     "unknown method": (post("/v3/maintenance/hash", b"{}"), 501, StatusCode.UNIMPLEMENTED),
     "unknown path": (get("/v2/keys"), 404, StatusCode.NOT_FOUND),

@@ -127,12 +127,21 @@ def _known(value: Any, descriptor: Any) -> Any:
         field = descriptor.fields_by_name.get(name) or descriptor.fields_by_camelcase_name.get(name)
         if field is None:
             continue
-        if field.type == field.TYPE_BYTES and isinstance(each, str) and not _BASE64.fullmatch(each):
-            raise json_format.ParseError(f"{name} must be base64")
         if field.type == field.TYPE_ENUM and isinstance(each, bool):  # protobuf only warns
             raise json_format.ParseError(f"{name} must be an enum name or number, got a boolean")
-        known[field.name] = _known(each, field.message_type)
+        if field.type == field.TYPE_BYTES and isinstance(each, str):
+            known[field.name] = _url_safe_base64(name, each)
+        else:
+            known[field.name] = _known(each, field.message_type)
     return known
+
+
+def _url_safe_base64(name: str, text: str) -> str:
+    if not _BASE64.fullmatch(text):
+        raise json_format.ParseError(f"{name} must be base64")
+    # Clients may use either alphabet, but protobuf decodes both with `urlsafe_b64decode`. Python
+    # 3.15 warns that this function will come to skip "+" and "/", which would change the key.
+    return text.replace("+", "-").replace("/", "_")
 
 
 def fields_of(message: Message) -> dict[str, Any]:
