@@ -47,7 +47,7 @@ from service.hostile.payloads import (
     http,
     pack,
 )
-from waiting import HANG_S
+from waiting import HANG_S, wait_until
 
 SOURCE = "127.0.0.2"
 """The attacker's address. A flood may delay new logins from its own address without a bound."""
@@ -320,6 +320,8 @@ def attacked_cluster(directory: Path, protocol: Any, *, dashboard: bool) -> Iter
     with contextlib.ExitStack() as stack:
         stack.enter_context(mock.patch.dict(os.environ, environment))
         cluster = stack.enter_context(LocalCluster(directory))
+        logs = [directory / f"{node}.log" for node in cluster.processes]
+        wait_until(lambda: all(" serves " in log.read_text() for log in logs))  # not just a quorum
         served = None
         if dashboard:
             command = [sys.executable, "-c", _DASHBOARD]
