@@ -68,7 +68,7 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
         with with_token(cluster, token.secret) as stale, pytest.raises(Unauthenticated):
             stale.put("colour", "green")
         wait_until(
-            lambda: events(cluster, "n1", audit="login.refused", token=token.id, address=HOST)
+            lambda: events(cluster, "n1", audit="login.rejected", token=token.id, address=HOST)
         )
         wait_until(lambda: events(cluster, "n1", audit="role.removed"))
         written = events(cluster, "n1", user="root", address=HOST)
@@ -123,7 +123,7 @@ def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
             root.users.revoke_token(token.id)
         wait_until(lambda: call("/v3/kv/range", {"key": "YQ=="}, token.secret) == 401)
         assert events(
-            cluster, follower, audit="login.refused", port="etcd", token=token.id, address=source
+            cluster, follower, audit="login.rejected", port="etcd", token=token.id, address=source
         )
         assert not events(cluster, follower, audit="user.set")
 
@@ -146,11 +146,11 @@ def test_a_flood_of_failed_logins_takes_few_lines_and_is_counted(
         log = AuditLog("orders", "n1")
         for number in range(3000):
             origin = Origin(token_id=f"{number}", address=f"10.0.0.{number % 200}")
-            log.login_refused(LoginPort.CLIENT, origin, "unknown token")
+            log.login_rejected(LoginPort.CLIENT, origin, "unknown token")
         await asyncio.sleep(2 * audit_log.WINDOW_S)
 
     assert run_seed(scenario, 0).error is None
-    written = audit_events.find("login.refused")
+    written = audit_events.find("login.rejected")
     assert len(written) <= 3 * audit_log.SOURCES_MAX + 1
     assert sum(event["count"] for event in written) == 3000
     assert sum(event["token"] is not None for event in written) == audit_log.SOURCES_MAX

@@ -144,7 +144,7 @@ async def test_a_relayed_connection_is_checked_and_ended(
             await asyncio.sleep(0.1)
         await root.users.revoke_token(token.id)
         await asyncio.wait_for(done, 30)
-    (relayed, *_), (refused, *_) = map(audit_events.find, ("connection.relayed", "login.refused"))
+    (relayed, *_), (refused, *_) = map(audit_events.find, ("connection.relayed", "login.rejected"))
     assert relayed["address"] not in (None, refused["address"])  # the leader sees the follower
 
 

@@ -381,7 +381,7 @@ def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
         assert kept.is_open
         loaded = audit_events.find("certificates.loaded", node="n1")
         assert [event["revoked"] for event in loaded] == [[], sorted(ids)]
-        assert not audit_events.find("login.refused")
+        assert not audit_events.find("login.rejected")
 
         site.world.host("n1").crash()
         await asyncio.sleep(2)
@@ -390,7 +390,7 @@ def test_a_revoked_certificate_is_rejected_on_all_ports_even_after_a_restart(
         await asyncio.sleep(2)
         for use in (*uses, (PEER, replica)):
             assert not (await site.open(*use)).is_open, use
-        refused = audit_events.find("login.refused", node="n1")
+        refused = audit_events.find("login.rejected", node="n1")
         assert {event["port"] for event in refused if event["address"]} == {
             "client",
             "etcd",

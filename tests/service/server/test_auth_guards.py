@@ -121,4 +121,4 @@ def test_a_failed_login_is_reported_in_the_events_and_in_the_audit_log(
         assert replica.replicator.events.count(m.EventKind.LOGIN) == 1
 
     asyncio.run(main())
-    assert [it["address"] for it in audit_events.find("login.refused")] == ["10.0.0.9"]
+    assert [it["address"] for it in audit_events.find("login.rejected")] == ["10.0.0.9"]

@@ -38,7 +38,7 @@ TEXT_MAX = 200
 class AuditEvent(enum.StrEnum):
     """What has happened."""
 
-    LOGIN_REFUSED = "login.refused"
+    LOGIN_REJECTED = "login.rejected"
     CONNECTION_RELAYED = "connection.relayed"
     USER_SET = "user.set"
     USER_REMOVED = "user.removed"
@@ -124,9 +124,9 @@ class AuditLog:
         event, details = _describe(change)
         self.record(event, origin, slot=slot, **details)
 
-    def login_refused(self, port: LoginPort, origin: Origin, reason: str) -> None:
+    def login_rejected(self, port: LoginPort, origin: Origin, reason: str) -> None:
         """Write a failed login, or count it for a later line."""
-        self._record_limited(_Source(AuditEvent.LOGIN_REFUSED, port, origin, reason[:TEXT_MAX]))
+        self._record_limited(_Source(AuditEvent.LOGIN_REJECTED, port, origin, reason[:TEXT_MAX]))
 
     def connection_relayed(self, address: str) -> None:
         """Write the address of a client that the leader will see under this replica's address."""

@@ -234,7 +234,7 @@ class Replicator(abc.ABC):
         """Report a failed login in the replica's events, in its metrics and in the audit log."""
         text = f"rejected a login from {origin.address or 'a client'}: {reason}"
         self.events.warn(messages.EventKind.LOGIN, text)
-        self.audit.login_refused(port, origin, reason)
+        self.audit.login_rejected(port, origin, reason)
 
     def audit_change(self, change: AuditedChange, origin: Origin, slot: int) -> None:
         """Write a change to the audit log, unless it needs no permission."""
