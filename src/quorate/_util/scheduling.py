@@ -33,7 +33,7 @@ SLICE_S = 0.005
 that has begun is completed, so each protocol must also bound the work for one request."""
 PAUSE_S = 0.001
 """After this long without a turn, the event loop has had time for other work, and a new slice
-begins. Under ordinary load, connections thus never wait, which would cost two system calls."""
+begins. Under ordinary load, connections thus seldom wait, which costs two system calls."""
 TURNS_MAX = 256
 """The number of turns after which a slice ends, however short they were."""
 UNAUTHENTICATED_SHARE = 0.1
