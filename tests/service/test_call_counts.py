@@ -17,12 +17,12 @@ from service.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {
-    ("write", 1): 1_200,
-    ("write", 64): 121,
-    ("read", 1): 656,
-    ("read", 64): 40,
-    ("lock", 1): 2_718,
-    ("lock", 64): 547,
+    ("write", 1): 1_165,
+    ("write", 64): 111,
+    ("read", 1): 633,
+    ("read", 64): 37,
+    ("lock", 1): 2_673,
+    ("lock", 64): 528,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05

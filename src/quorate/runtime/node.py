@@ -14,7 +14,6 @@ import random
 import time
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
-from functools import cached_property
 from pathlib import Path
 
 from quorate._util.net import Address
@@ -284,7 +283,7 @@ class Node:
 
     # The log.
 
-    @cached_property
+    @property  # a cached_property would slow down access to all attributes of the node
     def _wal(self) -> Wal | NoWal:
         if self._opened_wal is None:
             raise UsageError(f"node {self.actor.me} has not been started; call start() first")

@@ -23,9 +23,11 @@ def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObjec
     assert found == bodies
 
 
-def test_a_frame_beyond_the_limit_is_rejected_by_its_length_alone() -> None:
+def test_a_frame_beyond_the_limit_is_rejected_before_or_after_its_body_arrives() -> None:
     with pytest.raises(BadMessage, match=r"4194304 .* 4294967295"):
         messages.FrameReader().feed(b"\xff\xff\xff\xff")
+    with pytest.raises(BadMessage, match="at most 2 bytes, got 3"):
+        messages.FrameReader(2).feed(b"\0\0\0\3abc")
 
 
 @pytest.mark.parametrize(

@@ -460,9 +460,9 @@ def may_grow_store(command: Command) -> bool:
 
 def validate(command: Command | Range, depth: int = 0) -> None:
     """Raise InvalidArgument if no store would accept a command. `depth` is its nesting level."""
+    if type(command) is Put:  # the most frequent command; a class pattern takes longer
+        return _validate_put(command)
     match command:
-        case Put():
-            _validate_put(command)
         case Delete():
             _validate_keys(command.key, command.end)
             _validate_number("limit", command.limit)
@@ -1254,9 +1254,11 @@ class FrameReader:
                 return []
             data = bytes(self._rest)
             self._rest = bytearray()
+        end = len(data)
+        if end - LENGTH_BYTES == int.from_bytes(data[:LENGTH_BYTES]) <= self._bytes_max:
+            return [data[LENGTH_BYTES:]]  # the usual case: exactly one frame
         bodies = []
         at = 0
-        end = len(data)
         while (body := at + LENGTH_BYTES) <= end:
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:

@@ -28,6 +28,7 @@ class DiskQuota:
         self._snapshots = snapshots
         self._spare_bytes = 0  # free space beyond the next snapshot, at the last measurement
         self._used_bytes = 0  # an upper bound on the space used since that measurement
+        self._fitting_bytes = 0  # the largest write that was found to fit since the log last grew
 
     @property
     def entry_bytes_max(self) -> int:
@@ -43,11 +44,17 @@ class DiskQuota:
         Writes that may grow the store are rejected, large ones first, before the next snapshot
         would no longer fit. Other writes, such as deletes, are accepted while the log has room.
         """
-        if self._node.disk_is_full and size > self.entry_bytes_max:
-            return False
+        if self._node.disk_is_full:
+            if size > self.entry_bytes_max:
+                return False
+        elif size <= self._fitting_bytes:
+            return True
         reserved = RESERVED_BYTES + RESERVED_BYTES_PER_KEY * len(self._machine.keyspace)
         needed = size * FULL_DISK_SHARE + reserved - self._node.room_bytes
-        return self.fits(needed) or not any(map(may_grow_store, write.commands))
+        if self.fits(needed):
+            self._fitting_bytes = size
+            return True
+        return not any(map(may_grow_store, write.commands))
 
     def fits(self, size: int) -> bool:
         """Whether the disk has room for `size` bytes in addition to the next snapshot."""
@@ -61,3 +68,4 @@ class DiskQuota:
     def log_grew(self, size: int) -> None:
         """Record that the log has grown by `size` bytes."""
         self._used_bytes += 2 * size  # the store may have grown as much
+        self._fitting_bytes = 0

@@ -348,9 +348,6 @@ class StateMachine:
             RequestFailed: If the session is unknown, belongs to someone else, or cannot be opened;
                 or if the user has lost a permission or token since the batch was authorized.
         """
-        self._caller = caller
-        self._on_change = on_change
-        self.user = "" if caller is None else caller.user
         if caller is not None:
             # The leader checks permissions before it proposes a write. If a revocation of Alice's
             # token is already queued at that moment, her write passes the check but follows the
@@ -359,11 +356,12 @@ class StateMachine:
             if not self.users.is_current(caller):
                 raise Overloaded("the user's permissions changed while the write was in flight")
             owner = caller.user
+        if caller is not None or self._caller is not None:
+            self._set_caller(caller)
+        self._on_change = on_change
         self._budget = budget or WorkLimit()
         keyspace = self.keyspace
         sessions = self.sessions
-        keyspace.writer = self.user if self.is_metered else ""
-        self._user_quota = self.quota_of(self.user) if keyspace.writer else None
         if self.is_metered and (
             REMOVED_OWNER in sessions.memory_by_owner
             or (sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(reserved=False))
@@ -378,6 +376,13 @@ class StateMachine:
         if keyspace.memory_bytes < 0 or self.leases.memory_bytes < 0:
             raise violation("memory is never negative")
         return results
+
+    def _set_caller(self, caller: Caller | None) -> None:
+        """Apply the following commands with the permissions and the quota of a user."""
+        self._caller = caller
+        self.user = "" if caller is None else caller.user
+        self.keyspace.writer = self.user if self.is_metered else ""
+        self._user_quota = self.quota_of(self.user) if self.keyspace.writer else None
 
     def _release(self, user: str) -> None:
         """Free the sessions and the unused leases of a user who has been removed."""
@@ -765,7 +770,10 @@ class StateMachine:
     def install(self, other: StateMachine) -> None:
         """Replace this object's state with a restored one, so that all references to the object
         see the new state. Open cursors continue to read the previous keyspace."""
-        vars(self).update(vars(other))
+        # Not `vars(self).update`: once an object's __dict__ has been requested, CPython no longer
+        # specializes access to its attributes, and each write would take noticeably longer.
+        for name, value in vars(other).items():
+            setattr(self, name, value)
 
 
 _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {

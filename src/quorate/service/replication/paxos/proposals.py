@@ -109,7 +109,7 @@ class Proposals:
 
     def admit(self, requester: Requester, write: Write, caller: Caller | None) -> None:
         """Raise RequestFailed if the write's deadline has passed, or the queue has no room."""
-        if _has_expired(write):
+        if 0 < write.expires_ms < clock_ms():
             raise _deadline_exceeded()
         if caller is not None:
             own_bytes = self._queued_by_user.get(caller.user, 0)
@@ -145,6 +145,7 @@ class Proposals:
         """Propose an entry with the oldest writes. Only the last may exceed the size limit."""
         taken = []
         size = 0
+        now_ms = clock_ms()
         while self._queue and (not size or size < entry_bytes_max):
             # A follower whose disk has just filled up has only the log's spare space, 4 MiB, for
             # this entry, and stops if it needs more. The largest write fits only if it goes alone.
@@ -154,7 +155,7 @@ class Proposals:
             size += pending.weight
             if pending.caller is not None:
                 self._charge(pending.caller.user, -pending.weight)
-            if _has_expired(pending.write):
+            if 0 < pending.write.expires_ms < now_ms:
                 pending.requester.send(ErrorResponse.of(pending.write, _deadline_exceeded()))
             else:
                 taken.append(pending)
@@ -263,10 +264,6 @@ class Proposals:
         for user, size in list(self._queued_by_user.items()):
             self._charge(user, -size)
         self._queued_bytes = 0
-
-
-def _has_expired(write: Write) -> bool:
-    return 0 < write.expires_ms < clock_ms()
 
 
 def _deadline_exceeded() -> ServiceError:
