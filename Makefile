@@ -104,7 +104,7 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 first-hour: $(READY) # follows the README in a new virtual environment
 	QUORATE_SEEDS=1 $(PY) -m pytest -v $(FIRST_HOUR)
 
-# `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
+# `make bench` measures the figures of the README and the site again, which takes about an hour on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-lock-costs \
 	bench-etcd-watch bench-jobs bench-floods bench-outbox bench-commit
@@ -139,10 +139,10 @@ bench-byzantine: $(READY)
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(call record,locks,$(PY) benchmarks/locks.py)
-	PYTHONPATH=. $(PY) scripts/figures.py benchmark
 bench-lock-costs: $(READY)
 	bash scripts/lock-peers
 	$(call record,lock-costs,$(PY) benchmarks/locks.py costs)
+	PYTHONPATH=. $(PY) scripts/figures.py benchmark
 bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)

@@ -150,7 +150,7 @@ def benchmark() -> str:
             axes.set_xticks([])
             axes.tick_params(length=0)
             axes.invert_yaxis()
-            axes.margins(x=0.25)
+            axes.margins(x=0.4)
         writes.legend(frameon=False, loc="upper right")
         svg = io.StringIO()
         picture.savefig(svg, format="svg", transparent=True, metadata={"Date": None})
@@ -175,14 +175,17 @@ def _plot_throughput(axes: Axes, operation: str, title: str) -> None:
 
 def _plot_lock_latency(axes: Axes) -> None:
     names = {
-        "postgresql": "PostgreSQL",
+        "filelock": "filelock",
         "redis_py": "Redis",
-        "quorate": "Quorate",
-        "kazoo": "ZooKeeper",
+        "postgresql": "advisory lock",
+        "lock_table": "lock table",
+        "quorate_folder": "Quorate, folder",
+        "quorate_postgres": "Quorate, PostgreSQL",
+        "quorate": "Quorate, cluster",
     }
-    medians = {row["system"]: row["median_ms_1"] for row in load_result("locks")["rows"]}
-    colours = [BLUE if system == "quorate" else GREY for system in names]
-    bars = axes.barh(list(names.values()), [medians[each] for each in names], 0.5, color=colours)
+    medians = {row["system"]: row["free_ms"] for row in load_result("lock-costs")["rows"]}
+    colours = [BLUE if system.startswith("quorate") else GREY for system in names]
+    bars = axes.barh(list(names.values()), [medians[each] for each in names], 0.65, color=colours)
     axes.bar_label(bars, fmt="{:.2f} ms", padding=3, fontsize=8)
     axes.set_title("Acquire and release a lock\n(less is better)", fontsize=10)
 

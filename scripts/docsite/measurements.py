@@ -271,7 +271,7 @@ def _locks() -> Parts:
     ]
     website = load_result("website")
     gaps = [
-        (row["how"], website["strikes"], row["median_s"], row["longest_s"])
+        (row["how"], website["strikes"], f"{row['median_s']:.2f}", f"{row['longest_s']:.2f}")
         for row in website["rows"]
     ]
     return {
