@@ -15,7 +15,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorate import AsyncClient, AsyncLock, OutcomeUnknown, WritesLost
+from quorate import AsyncClient, AsyncLock, OutcomeUnknown, Unavailable, WritesLost
 from quorate.service.client.postgres import breaks, link, log_reader, notifications
 from quorate.service.client.postgres.connection import SILENCE_S
 from quorate.service.client.postgres.store_clock import StoreClock
@@ -105,7 +105,10 @@ async def lost_holder(world: World, ttl_s: float = GRACE_S) -> None:
         lock, token = await a.acquire(ttl_s)
         a.host.isolate()
         fail_over(world, server, standby)
-        _, next_token = await b.acquire(ttl_s)
+        try:
+            _, next_token = await b.acquire(ttl_s)
+        except Unavailable:  # B sent the request before it noticed the failover
+            _, next_token = await b.acquire(ttl_s)
         require(not await a.holds(lock), "exclusion")
         require(next_token > token, "tokens")
 
