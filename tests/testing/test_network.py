@@ -270,6 +270,27 @@ def test_a_process_cannot_open_more_files_than_its_limit() -> None:
     run(scenario)
 
 
+def test_a_server_can_be_closed_while_it_waits_for_a_free_descriptor() -> None:
+    async def scenario(world: World) -> bool:
+        host = world.host("a")
+
+        async def serve() -> bool:
+            server = await asyncio.start_server(print, port=PORT)
+            host.files_max = host.files_open
+            await asyncio.sleep(0.5)
+            server.close()
+            await asyncio.sleep(2)  # asyncio tries to accept again after one second
+            return server.is_serving()
+
+        serving = host.run(serve)
+        await asyncio.sleep(0.1)
+        _, writer = await asyncio.open_connection("a", PORT)
+        writer.close()
+        return await serving
+
+    assert run(scenario) is False
+
+
 def test_a_process_without_memory_loses_its_connections() -> None:
     async def scenario(world: World) -> list[bytes]:
         world.host("server").run(echo)

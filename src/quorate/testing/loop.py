@@ -245,6 +245,12 @@ class Loop(asyncio.SelectorEventLoop):
             raise OSError(errno.EAFNOSUPPORT, "a simulated host supports only TCP over IPv4")
         return server
 
+    def _start_serving(self, factory: Any, sock: Socket, *args: Any, **options: Any) -> None:
+        # After EMFILE, asyncio listens again a second later, even if the server has been closed in
+        # the meantime. A real event loop only logs the resulting error, so it must not end the run.
+        if not sock.closed:
+            super()._start_serving(factory, sock, *args, **options)  # type: ignore[misc]
+
     async def _make_subprocess_transport(self, *_: Any, **__: Any) -> Any:
         raise NotImplementedError(CANNOT_SPAWN)
 
