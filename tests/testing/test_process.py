@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import logging
 import os
 import signal
 import socket
 import sys
 import time
+import warnings
 from collections.abc import AsyncIterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -388,3 +390,23 @@ def test_a_program_continues_after_a_logging_error() -> None:
         return world.events[-1].what
 
     assert run(scenario).startswith("warning: %d rows (")
+
+
+def test_a_task_that_a_killed_process_would_have_created_causes_no_warning() -> None:
+    async def program() -> None:
+        loop = asyncio.get_running_loop()
+        try:
+            await asyncio.Event().wait()
+        finally:
+            loop.create_task(asyncio.sleep(0))  # noqa: RUF006
+
+    async def scenario(world: World) -> None:
+        world.host("a").run(program)
+        await asyncio.sleep(1)
+        world.host("a").crash()
+
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        run(scenario)
+        gc.collect()
+    assert [str(each.message) for each in caught if "'sleep'" in str(each.message)] == []

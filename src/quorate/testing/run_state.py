@@ -7,6 +7,7 @@ import contextlib
 import random
 import sys
 import threading
+import warnings
 from collections.abc import Coroutine, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
@@ -106,11 +107,14 @@ class Simulation:
         hook = sys.unraisablehook
         sys.unraisablehook = lambda _: None
         try:
-            for loop in [loop for process in processes for loop in process.ended_loops]:
-                for task in asyncio.all_tasks(loop):
-                    task._log_destroy_pending = False  # type: ignore[attr-defined]
-                    _close(task.get_coro())
-                loop.discard()
+            with warnings.catch_warnings():
+                # Those blocks may also create tasks, which will never run.
+                warnings.filterwarnings("ignore", "coroutine .* was never awaited")
+                for loop in [loop for process in processes for loop in process.ended_loops]:
+                    for task in asyncio.all_tasks(loop):
+                        task._log_destroy_pending = False  # type: ignore[attr-defined]
+                        _close(task.get_coro())
+                    loop.discard()
         finally:
             self.queue.current = None
             sys.unraisablehook = hook
