@@ -165,7 +165,7 @@ class _Timetable:
 
     def check(self, records: Sequence[RunRecord], until: float) -> None:
         before = self._journal.stints[0].start
-        seconds = range(int(before), int(max(until, *map(_last, records))) + 1)
+        seconds = range(int(before), int(max([until, *map(_last, records)])) + 1)
         times = {each for each in seconds if any(it.is_due(each) for it in self._versions)}
         bounds = {time for record in records for time in (_first(record), _last(record))}
         if invented := bounds - times:
