@@ -16,9 +16,11 @@ from quorate import (
     IncompatibleVersion,
     PermissionDenied,
     Unavailable,
+    WritesLost,
 )
 from quorate.service.api import messages
 from quorate.service.client.postgres import entries, notifications, snapshots
+from quorate.service.client.postgres.link import DatabaseLink
 from quorate.service.client.postgres.table import Append
 from quorate.service.client.recipes.lock_queue import Contender
 from quorate.service.postgres_url import PostgresUrl
@@ -56,6 +58,33 @@ async def test_a_restart_and_a_failover_without_loss_cost_no_lock(world: World) 
         await a(lock.release)
         async with asyncio.timeout(0.1):  # within the grace period
             assert (await waiting)[1] > token
+
+
+@simulate(seeds=1)
+async def test_lost_writes_are_reported_even_if_the_link_closes_meanwhile(world: World) -> None:
+    write = DatabaseLink.write
+    closed = []
+
+    def write_and_close_once(link: DatabaseLink, message: Any) -> None:
+        write(link, message)
+        if isinstance(message, messages.Query) and not closed:
+            closed.append(link)
+            link.close()  # as a second failover would
+
+    with database(world) as server:
+        (a,) = await started(world, "a")
+        standby = server.tables.backup()
+        await a.put("lost")
+        fail_over(world, server, standby)
+        await asyncio.sleep(1)
+        await a(a.client.info)  # over a new link
+        with (
+            mock.patch.object(DatabaseLink, "write", write_and_close_once),
+            pytest.raises(WritesLost),
+        ):
+            await a.get("lost")
+        assert closed
+        assert await a.get("lost") is None
 
 
 @simulate(seeds=1)

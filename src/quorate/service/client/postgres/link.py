@@ -72,7 +72,7 @@ class DatabaseConnector(Connector):
 
     async def connect(self, receiver: Receiver) -> DatabaseLink | None:
         host = self._host = self._host or self._acquire(self)
-        link = DatabaseLink(host, receiver, self._check)
+        link = DatabaseLink(host, receiver, self._check, self._report_loss_again)
         try:
             admission = await link.admission
         except BaseException as error:
@@ -119,6 +119,9 @@ class DatabaseConnector(Connector):
                 "that this client has read or written may be gone; read them again, and retry"
             )
 
+    def _report_loss_again(self) -> None:
+        self._must_report_loss = True
+
 
 def _names_own_key(request: messages.Command | messages.Read) -> bool:
     parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
@@ -128,6 +131,12 @@ def _names_own_key(request: messages.Command | messages.Read) -> bool:
 
 class DatabaseLink(Link, FollowerClient):
     """A `Link` on the client's event loop, and a `FollowerClient` on the follower's.
+
+    Args:
+        host: The host of the process's follower.
+        receiver: Called with each response.
+        check: Raises RequestFailed to reject a request.
+        on_unreported_loss: Called if a WritesLost from `check` could not be delivered.
 
     Attributes:
         admission: The result of attaching to the follower.
@@ -140,6 +149,7 @@ class DatabaseLink(Link, FollowerClient):
         host: FollowerHost,
         receiver: Receiver,
         check: Callable[[messages.Write | messages.Query], None],
+        on_unreported_loss: Callable[[], None],
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self.admission: asyncio.Future[LinkTerms] = self._loop.create_future()
@@ -151,6 +161,7 @@ class DatabaseLink(Link, FollowerClient):
         self._host = host
         self._receiver = receiver
         self._check = check
+        self._on_unreported_loss = on_unreported_loss
         self._process = this_process()
         self._sent = 0  # only the follower's thread writes this
         self._delivered = 0  # and only the client's thread this
@@ -172,7 +183,7 @@ class DatabaseLink(Link, FollowerClient):
             if type(message) in (messages.Write, messages.Query):
                 self._check(message)
         except RequestFailed as error:
-            self._loop.call_soon(self._receive, messages.ErrorResponse.of(message, error))
+            self._loop.call_soon(self._reject, message, error)
         else:
             self._host.call_soon(self._host.follower.submit, self, message, size)
 
@@ -183,6 +194,14 @@ class DatabaseLink(Link, FollowerClient):
             self._host.release(self)
 
     abort = close
+
+    def _reject(self, request: messages.Write | messages.Query, error: RequestFailed) -> None:
+        # A second failover may have closed this link since the request was checked. The response is
+        # then dropped, and the dispatcher resends the request over the next link. If the loss
+        # counted as reported, the program would find its acknowledged write gone, without an error.
+        if self.lost.is_set() and isinstance(error, WritesLost):
+            self._on_unreported_loss()
+        self._receive(messages.ErrorResponse.of(request, error))
 
     def _deliver(self, message: Any) -> None:
         self._delivered += 1
