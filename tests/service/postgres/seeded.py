@@ -170,7 +170,9 @@ class Failovers:
         return recorded
 
     async def hold(self, client: AsyncClient) -> None:
-        lock = client.lock("it", ttl=random.choice((1.0, 2.0, 60.0)))
+        # A client that is cut off when it ends leaves its key until the TTL is over. The longest
+        # TTL must therefore stay below the time within which the others have to make progress.
+        lock = client.lock("it", ttl=random.choice((1.0, GRACE_S, 5 * GRACE_S)))
         async with asyncio.timeout(WAIT_MAX_S):
             await lock.acquire()
         try:
