@@ -240,9 +240,9 @@ def test_a_primary_need_not_execute_more_than_was_requested() -> None:
 
 def test_a_request_that_has_just_come_is_no_reason_to_replace_the_primary() -> None:
     table = Cast(swapped(world(clients=0), Paced))
-    table.say("c1", "r1", Request(A))
-    table.ring("r1", "throughput")
-    assert table.actors["r1"].leads
+    table.say("c1", "r2", Request(A))
+    table.ring("r2", "throughput")
+    assert table.actors["r2"].leaving is None
 
 
 def test_the_required_rate_leaves_a_primary_time_for_long_delays() -> None:

@@ -201,6 +201,13 @@ def test_a_slow_cluster_requires_no_minimum_throughput(delays: Delays, view: int
     assert after(backup, "throughput").view == view
 
 
+def test_a_primary_does_not_leave_its_view_for_its_own_throughput() -> None:
+    throughput = MinThroughput(required=10, was_pending=True)
+    primary = waiting_backup(view=2, throughput=throughput, state=Snapshot(count=1))
+    assert primary.leads
+    assert after(primary, "throughput").leads
+
+
 @pytest.mark.parametrize(("delays", "is_progress"), [(Delays(), False), (SLOW, True)])
 def test_a_slow_cluster_tolerates_longer_queues(delays: Delays, is_progress: bool) -> None:
     running = Host(1, (Operation("c2", 1, b"op"),))

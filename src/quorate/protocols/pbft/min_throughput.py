@@ -4,7 +4,8 @@ A faulty primary that delays each request until just before the view timeout is 
 a primary must reach half of the best throughput of earlier periods, and the requirement rises from
 period to period until the primary is replaced. An idle period does not raise the requirement much
 above the actual throughput. A period in which nothing at all is executed is left to the view timer,
-whose timeout grows until it exceeds the delays of the network.
+whose timeout grows until it exceeds the delays of the network. Unlike in the paper, a primary that
+serves all requests promptly is not replaced, however few they are.
 
 Source: Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults, NSDI
 2009, section 4.2.
@@ -19,6 +20,8 @@ from msgspec.structs import replace
 
 PERIOD_TIMEOUTS = 2
 """The length of a measurement period, in view timeouts."""
+PROMPT_DELAYS = 0.25
+"""For how long a request may be pending before it counts as waiting, in maximum message delays."""
 
 
 class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -35,7 +38,7 @@ class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     was_pending: bool = False
 
     def is_missed(self, count: int, is_pending: bool) -> bool:
-        """Return whether the primary had work throughout the period, and did too little of it."""
+        """Return whether requests waited at both ends of the period, and too few were executed."""
         return self.was_pending and is_pending and 0 < count - self.count_before < self.required
 
     def adjust(self, count: int, is_pending: bool) -> Self:

@@ -66,7 +66,7 @@ from quorate.protocols.pbft.messages import (
     ViewStart,
     ViewStarted,
 )
-from quorate.protocols.pbft.min_throughput import PERIOD_TIMEOUTS, MinThroughput
+from quorate.protocols.pbft.min_throughput import PERIOD_TIMEOUTS, PROMPT_DELAYS, MinThroughput
 from quorate.protocols.pbft.new_view import (
     ViewChangeBodies,
     are_valid,
@@ -1171,17 +1171,24 @@ class Replica(Actor):
     def check_throughput(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
         count = self.state.count
-        # The throughput of an overloaded cluster varies from period to period whoever leads it,
-        # and each view change adds to the load. The view timer still limits the primary's delays.
-        if (clock := self.group.clock) and self.expected_delay_ms > clock.delay_ms:
-            self.throughput = self.throughput.skip_to(count)
         is_pending = bool(self.pending)
+        if clock := self.group.clock:
+            # The throughput of an overloaded cluster varies from period to period whoever leads it,
+            # and each view change adds to the load. The view timer still limits the delays.
+            if self.expected_delay_ms > clock.delay_ms:
+                self.throughput = self.throughput.skip_to(count)
+            # While the primary keeps up, the clients determine the throughput, and the requirement
+            # soon exceeds it. Now and then, a request has just arrived at both ends of a period.
+            # If such requests counted, a correct primary would be replaced every few minutes.
+            is_pending = self.pending.waited_ms(self.now_ms(ctx)) > PROMPT_DELAYS * clock.delay_ms
         is_slow = not self.leaving and self.throughput.is_missed(count, is_pending)
         if not self.leaving:
             self.throughput = self.throughput.adjust(count, is_pending)
         self.throughput = self.throughput.next_period(count, is_pending)
         self.start_period(ctx)
-        if is_slow:
+        # Only backups judge the primary. A primary that left its own view alone would stop the
+        # cluster until the view timers of the backups expired.
+        if is_slow and not self.leads:
             self.start_view_change(ctx, self.view + 1)
 
 
