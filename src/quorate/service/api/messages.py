@@ -1255,8 +1255,10 @@ class FrameReader:
             data = bytes(self._rest)
             self._rest = bytearray()
         end = len(data)
+        # The usual case is exactly one frame. The limit applies here too: otherwise a frame that
+        # is too long would be accepted whenever it arrives in one piece.
         if end - LENGTH_BYTES == int.from_bytes(data[:LENGTH_BYTES]) <= self._bytes_max:
-            return [data[LENGTH_BYTES:]]  # the usual case: exactly one frame
+            return [data[LENGTH_BYTES:]]
         bodies = []
         at = 0
         while (body := at + LENGTH_BYTES) <= end:

@@ -68,4 +68,7 @@ class DiskQuota:
     def log_grew(self, size: int) -> None:
         """Record that the log has grown by `size` bytes."""
         self._used_bytes += 2 * size  # the store may have grown as much
+        # `admits` accepts writes up to this size without looking at the disk. Without the reset,
+        # writes of one size would be accepted until the disk is full, and the snapshot that lets
+        # the log be truncated would no longer fit.
         self._fitting_bytes = 0
