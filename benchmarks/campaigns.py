@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
-       [jobs] [liars]
+       [jobs] [postgres_seeds] [liars]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
