@@ -31,7 +31,7 @@ from quorate.protocols.pbft.messages import (
     Request,
 )
 from quorate.protocols.pbft.state import batch_digest
-from quorate.workbench.adversary import with_adversaries
+from quorate.workbench.adversary import delayer, with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.pbft_read_worlds import isolation, stale_reads, versions
@@ -250,9 +250,16 @@ def test_the_required_rate_leaves_a_primary_time_for_long_delays() -> None:
 
 
 @pytest.mark.slow
-def test_p4_a_slow_primary_is_replaced_if_a_rate_is_required() -> None:
-    assert throughput() < 10
-    assert throughput(Paced) > 30
+def test_p4_a_slow_primary_is_replaced_if_a_rate_is_required(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    # The backups learn of a request when its client retries, and time out 500 ms later. The
+    # primary has no view timer, with which it would leave the view of its own accord.
+    start_timer = Replica.start_timer
+    monkeypatch.setattr(Replica, "start_timer", lambda it, ctx: it.leads or start_timer(it, ctx))
+    monkeypatch.setattr(delayer, "DELAY_MS", (700, 750))
+    assert throughput() < 3  # two clients, and 0.7 s for each request: r1 stays
+    assert throughput(Paced) > 6
 
 
 # Weak synchrony.
