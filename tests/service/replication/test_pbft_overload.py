@@ -196,13 +196,13 @@ def test_a_running_view_timer_is_extended_once_for_each_rise_of_the_delay() -> N
 
 @pytest.mark.parametrize(("delays", "view"), [(Delays(), 1), (SLOW, 0)])
 def test_a_slow_cluster_requires_no_minimum_throughput(delays: Delays, view: int) -> None:
-    throughput = MinThroughput(required=10, was_pending=True)
+    throughput = MinThroughput(required=10, was_waiting=True)
     backup = waiting_backup(delays=delays, throughput=throughput, state=Snapshot(count=1))
     assert after(backup, "throughput").view == view
 
 
 def test_a_primary_does_not_leave_its_view_for_its_own_throughput() -> None:
-    throughput = MinThroughput(required=10, was_pending=True)
+    throughput = MinThroughput(required=10, was_waiting=True)
     primary = waiting_backup(view=2, throughput=throughput, state=Snapshot(count=1))
     assert primary.leads
     assert after(primary, "throughput").leads

@@ -30,31 +30,31 @@ class MinThroughput(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     Attributes:
         count_before: The count when the period began.
         required: The number of operations that the primary must execute in a period.
-        was_pending: Whether requests were pending as the period began, in this view.
+        was_waiting: Whether requests were waiting as the period began, in this view.
     """
 
     count_before: int = 0
     required: int = 1
-    was_pending: bool = False
+    was_waiting: bool = False
 
-    def is_missed(self, count: int, is_pending: bool) -> bool:
+    def is_missed(self, count: int, is_waiting: bool) -> bool:
         """Return whether requests waited at both ends of the period, and too few were executed."""
-        return self.was_pending and is_pending and 0 < count - self.count_before < self.required
+        return self.was_waiting and is_waiting and 0 < count - self.count_before < self.required
 
-    def adjust(self, count: int, is_pending: bool) -> Self:
+    def adjust(self, count: int, is_waiting: bool) -> Self:
         """Raise the requirement if the primary met it, and halve it for the next one if not."""
-        if self.is_missed(count, is_pending):
+        if self.is_missed(count, is_waiting):
             return replace(self, required=max(self.required // 2, 1))
         done = count - self.count_before
         return replace(self, required=min(max(self.required, done // 2), done) + 1)
 
-    def next_period(self, count: int, is_pending: bool) -> Self:
+    def next_period(self, count: int, is_waiting: bool) -> Self:
         """Begin a period."""
-        return replace(self, count_before=count, was_pending=is_pending)
+        return replace(self, count_before=count, was_waiting=is_waiting)
 
     def next_view(self) -> Self:
         """Do not judge a new primary by the period in which it took over."""
-        return replace(self, was_pending=False)
+        return replace(self, was_waiting=False)
 
     def skip_to(self, count: int) -> Self:
         """Reset after a state transfer, whose skipped operations must not count as throughput."""

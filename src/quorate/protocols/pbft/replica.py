@@ -1171,7 +1171,7 @@ class Replica(Actor):
     def check_throughput(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
         count = self.state.count
-        is_pending = bool(self.pending)
+        is_waiting = bool(self.pending)
         if clock := self.group.clock:
             # The throughput of an overloaded cluster varies from period to period whoever leads it,
             # and each view change adds to the load. The view timer still limits the delays.
@@ -1180,11 +1180,11 @@ class Replica(Actor):
             # While the primary keeps up, the clients determine the throughput, and the requirement
             # soon exceeds it. Now and then, a request has just arrived at both ends of a period.
             # If such requests counted, a correct primary would be replaced every few minutes.
-            is_pending = self.pending.waited_ms(self.now_ms(ctx)) > PROMPT_DELAYS * clock.delay_ms
-        is_slow = not self.leaving and self.throughput.is_missed(count, is_pending)
+            is_waiting = self.pending.waited_ms(self.now_ms(ctx)) > PROMPT_DELAYS * clock.delay_ms
+        is_slow = not self.leaving and self.throughput.is_missed(count, is_waiting)
         if not self.leaving:
-            self.throughput = self.throughput.adjust(count, is_pending)
-        self.throughput = self.throughput.next_period(count, is_pending)
+            self.throughput = self.throughput.adjust(count, is_waiting)
+        self.throughput = self.throughput.next_period(count, is_waiting)
         self.start_period(ctx)
         # Only backups judge the primary. A primary that left its own view alone would stop the
         # cluster until the view timers of the backups expired.
