@@ -28,7 +28,8 @@ class Clinging(TimedReplica):
             TimedReplica.on_timer(self, ctx, timer)
 
 
-def _becomes(server: Server, kind: type[TimedReplica]) -> None:
+def becomes(server: Server, kind: type[TimedReplica]) -> None:
+    """Replace the replica of `server` by one of the class `kind`, with the same state."""
     server.node.actor = kind(**asdict(server.node.actor))
 
 
@@ -42,7 +43,7 @@ def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int =
             now_ms = self.now_ms(ctx)
             return self.group.clock.stamp(instead(now_ms, time_ms(now_ms, is_tick)))
 
-    _becomes(server, Bending)
+    becomes(server, Bending)
     ticker = replicator_of(server).ticker
     late_ms = ticker._late_ms
     ticker._late_ms = lambda: late_ms() + early_ms  # type: ignore[method-assign]
@@ -80,7 +81,7 @@ def extended(server: Server) -> None:
             assert self.group.clock is not None
             return self.group.clock.stamp(self.now_ms(ctx), instead(0, HOUR_MS))
 
-    _becomes(server, Extending)
+    becomes(server, Extending)
 
 
 def feigns_delays(server: Server) -> None:
@@ -98,7 +99,7 @@ def feigns_delays(server: Server) -> None:
             queue = Clinging.queue(self)
             return instead(queue, []) if self.leads else queue
 
-    _becomes(server, Feigning)
+    becomes(server, Feigning)
 
 
 def no_ticks(server: Server) -> None:
@@ -111,7 +112,7 @@ def no_ticks(server: Server) -> None:
                 return queue
             return instead(queue, [it for it in queue if it.content.op != TICK])
 
-    _becomes(server, Timeless)
+    becomes(server, Timeless)
 
 
 def starves(server: Server) -> None:
@@ -126,7 +127,7 @@ def starves(server: Server) -> None:
             starved = first.setdefault("client", self.state.latest[-1].client)
             return instead(queue, [it for it in queue if it.content.client != starved])
 
-    _becomes(server, Unfair)
+    becomes(server, Unfair)
 
 
 LIARS = {

@@ -5,14 +5,12 @@ from __future__ import annotations
 import asyncio
 from unittest import mock
 
-from msgspec.structs import asdict
-
 from quorate import AsyncClient
 from quorate.kernel import Context
 from quorate.protocols.pbft.replica import TimedReplica
 from quorate.service.server.replica import Server
 from quorate.testing import World
-from service.liars.time import LIARS, Clinging
+from service.liars.time import LIARS, Clinging, becomes
 from service.replication.test_pbft_overload import slow_links
 from service.replication.test_pbft_time import simulated, views
 from service.simulated_pbft import SimulatedCluster
@@ -40,7 +38,7 @@ class Slow(Clinging):
 
 
 def proposes_slowly(server: Server) -> None:
-    server.node.actor = Slow(**asdict(server.node.actor))
+    becomes(server, Slow)
 
 
 def test_a_light_load_does_not_replace_a_correct_primary() -> None:
