@@ -18,6 +18,7 @@ from servers.pgbouncer import PgBouncer
 from servers.postgres import Postgres, role_url
 from servers.process import Process, ProcessFault
 from service.counting import server_of
+from waiting import HANG_S
 
 PAUSES_S = {ProcessFault.PAUSE: 12.0, ProcessFault.BLINK: 1.0}
 """How long a database is paused. Clients abandon their connections during the longer pause."""
@@ -94,6 +95,9 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
             server = stack.enter_context(Postgres(max_connections=200))
             entrance = stack.enter_context(PgBouncer(server)) if name == "pgbouncer" else server
             url = role_url(server.create_role_database(), entrance.port)
+            # The grace period also limits how long a holder relies on one renewal. With the
+            # default, a lock whose ttl is HANG_S may be lost in an outage of only 11.3 s.
+            url += f"?failover_grace={HANG_S}"
             yield Backend(url, differences, lambda: server.pid, partial(_interrupt, server))
     elif name == "etcd":
         with Etcd(3) as etcd:
