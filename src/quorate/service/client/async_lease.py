@@ -156,7 +156,14 @@ class AsyncLease:
         if self._is_revoked:
             return
         with contextlib.suppress(ServiceError):  # the lease will expire by itself
-            self._has_expired = not await self.revoke()
+            if self._core.target.has_sessions:
+                self._has_expired = not await self.revoke()
+            else:
+                # If the response to a revocation is lost, the retry finds no lease. A store
+                # without sessions responds to that retry as it does for an expired lease, and a
+                # block whose keys existed to its end would fail. So the lease is read first.
+                self._has_expired = await self.time_to_live() is None
+                await self.revoke()
         if self._has_expired and kind is None:
             raise LeaseExpired(f"lease {self._id} expired during the block; its keys were deleted")
 

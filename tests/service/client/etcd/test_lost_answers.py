@@ -92,6 +92,19 @@ async def test_a_contender_joins_a_queue_once_and_keeps_its_place(etcd: Etcd) ->
 
 
 @run
+async def test_a_lease_that_its_block_revokes_is_not_reported_as_expired(etcd: Etcd) -> None:
+    async with connect(etcd.url) as client:
+        with losing_answers(lambda method, _: method is Method.LEASE_REVOKE) as lost:
+            async with client.lease(600) as lease:
+                await client.put("a", "", lease=lease)
+        assert lost
+        assert await client.get("a") is None
+        with pytest.raises(quorate.LeaseExpired, match="expired during the block"):
+            async with client.lease(600) as lease:
+                await core_of(client).revoke(lease.id, HANG_S)
+
+
+@run
 async def test_a_contender_that_gives_up_leaves_no_key_behind(etcd: Etcd) -> None:
     async with quorate.AsyncClient(etcd.url, timeout=60) as client:
         await client.get("connected")
