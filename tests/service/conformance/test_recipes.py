@@ -85,9 +85,14 @@ def test_the_recipes_keep_their_promises(
 def test_holders_that_are_paused_at_random_double_rows_unless_they_are_fenced(
     name: str, tmp_path: Path
 ) -> None:
+    # A row is doubled only if a pause falls between the holder's read and its write, and another
+    # worker takes over in time. On a busy machine, a minute can pass without that. The fenced run
+    # is repeated with the control, so that it always has twice the control's time to fail.
     with running(name, tmp_path / "service") as backend:
-        fenced = keep_pausing_holders(backend.where, minutes=2, fenced=True)
-        control = keep_pausing_holders(backend.where, minutes=1, fenced=False)
-    assert fenced["rows"] > fenced["pauses"]
-    assert fenced["doubled"] == 0
-    assert control["doubled"] > 0
+        for _ in range(5):
+            fenced = keep_pausing_holders(backend.where, minutes=2, fenced=True)
+            assert fenced["rows"] > fenced["pauses"]
+            assert fenced["doubled"] == 0
+            if keep_pausing_holders(backend.where, minutes=1, fenced=False)["doubled"]:
+                return
+    pytest.fail("the control without a fence doubled no row, so the fenced runs show nothing")
