@@ -121,9 +121,13 @@ def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
                 cluster, leader, audit="lease.revoked", user="ada", token=token.id, address=source
             )
             root.users.revoke_token(token.id)
-        wait_until(lambda: call("/v3/kv/range", {"key": "YQ=="}, token.secret) == 401)
-        assert events(
-            cluster, follower, audit="login.rejected", port="etcd", token=token.id, address=source
+        # The call is repeated until the follower itself has logged a rejection.
+        rejected = {"audit": "login.rejected", "port": "etcd", "token": token.id}
+        wait_until(
+            lambda: (
+                call("/v3/kv/range", {"key": "YQ=="}, token.secret) == 401
+                and events(cluster, follower, address=source, **rejected)
+            )
         )
         assert not events(cluster, follower, audit="user.set")
 
