@@ -310,10 +310,11 @@ def test_django_reconnects_for_a_retry(
 @pytest.mark.filterwarnings("ignore")  # drivers complain about what a cancellation leaves half done
 @pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
 def test_a_cancellation_at_any_await_leaves_the_pools_usable(
-    accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch, driver: str
+    accounts: Accounts, coordinator: Coordinator, request: pytest.FixtureRequest, driver: str
 ) -> None:
-    # Captured log records would keep connections alive.
-    monkeypatch.setattr(logging.root.manager, "disable", logging.CRITICAL)
+    # The traceback in a captured log record would keep a connection alive, and so checked out.
+    logging.disable()
+    request.addfinalizer(lambda: logging.disable(logging.NOTSET))
 
     class CancelledAt:
         """Cancels the current task the nth time that a coroutine suspends."""
