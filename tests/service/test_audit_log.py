@@ -121,7 +121,8 @@ def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
                 cluster, leader, audit="lease.revoked", user="ada", token=token.id, address=source
             )
             root.users.revoke_token(token.id)
-        # The call is repeated until the follower itself has logged a rejection.
+        # Until the follower has applied the revocation, it forwards the call, and the leader is the
+        # one that rejects and logs it.
         rejected = {"audit": "login.rejected", "port": "etcd", "token": token.id}
         wait_until(
             lambda: (
