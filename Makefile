@@ -35,7 +35,7 @@ check: $(READY)
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods nightly-mutation \
-	nightly-package first-hour
+	nightly-ablation nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
@@ -69,7 +69,9 @@ nightly-rest: $(READY) mysql
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
-	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
+	$(PY) -m benchmarks.campaigns seeds traitors coverage
+nightly-ablation: $(READY)
+	$(PY) -m benchmarks.campaigns ablation
 nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs postgres_seeds
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
