@@ -41,7 +41,7 @@ CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
 SERVICE := tests/service
-APPLICATIONS := tests/service/applications
+APPLICATIONS := tests/service/server/etcd/applications
 CONFORMANCE := tests/service/conformance
 GUARDS := tests/service/test_guards.py
 PACKAGE := tests/meta/test_packages.py
@@ -77,29 +77,29 @@ nightly-seeds: $(READY)
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
 	$(PY) -m benchmarks.campaigns liars
 nightly-mutation: $(READY) # ARGS="--resume lease.py" continues a run, for one file
-	PYTHONPATH=tests $(PY) -m mutation $(ARGS)
+	PYTHONPATH=tests $(PY) -m campaigns.mutation $(ARGS)
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
-	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
+	PYTHONPATH=tests $(PY) -m campaigns.live_faults 1800 $(SEED)
 nightly-commit: $(READY) mysql
-	PYTHONPATH=tests $(PY) -m service.sql.two_phase.harness.campaigns
+	PYTHONPATH=tests $(PY) -m campaigns.two_phase
 nightly-floods: $(READY)
-	PYTHONPATH=.:tests $(PY) -m service.hostile.flood 120
+	PYTHONPATH=.:tests $(PY) -m campaigns.hostile.flood 120
 fuzz-floods: $(READY) # rewrites the corpus of expensive requests
-	PYTHONPATH=tests $(PY) -m service.hostile.fuzzer
+	PYTHONPATH=tests $(PY) -m campaigns.hostile.fuzzer
 nightly-soak: $(READY)
-	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
+	PYTHONPATH=tests $(PY) -m campaigns.soak 1800 $(SEED)
 nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 	bash scripts/postgres-versions
 	for version in oldest newest; do \
 		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
-		tests/service/conformance tests/service/postgres_live \
+		tests/service/conformance tests/service/client/postgres/live \
 		-k "postgres-calm or pgbouncer-calm or postgres_live" || exit; \
 	done
-	$(call record,postgres-faults,$(PY) -m service.postgres_live.faults 1200 $(SEED))
-	$(call record,postgres-soak,$(PY) -m service.postgres_live.soak 800)
+	$(call record,postgres-faults,$(PY) -m campaigns.postgres.faults 1200 $(SEED))
+	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 800)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
-	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
+	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m campaigns.differential 2000 $(SEED)
 	bash scripts/kube-apiserver
 	bash scripts/etcd-clients
 	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
@@ -146,11 +146,11 @@ bench-lock-costs: $(READY)
 	$(call record,lock-costs,$(PY) benchmarks/locks.py costs)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
 bench-jobs: $(READY)
-	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
-	$(call record,website,$(PY) tests/service/client/website.py 10)
-	$(call record,hand-over,$(PY) -m frameworks.servers 5)
+	$(call record,ledger,$(PY) tests/campaigns/ledger.py 2)
+	$(call record,website,$(PY) tests/campaigns/website.py 10)
+	$(call record,hand-over,$(PY) -m support.frameworks.servers 5)
 bench-floods: $(READY)
-	$(call record,floods,$(PY) -m service.hostile.flood)
+	$(call record,floods,$(PY) -m campaigns.hostile.flood)
 bench-outbox: $(READY)
 	$(call record,outbox,$(PY) -m benchmarks.outbox)
 bench-commit: $(READY)

@@ -98,23 +98,23 @@ def simulated() -> dict[str, Any]:
     """Seeds of the shipped service on simulated hosts, and the lines of it that run."""
     rows = []
     for at_once in (1, 2):
-        parts = in_parts("tests/service/seeded_faults.py", SERVICE_SEEDS, str(at_once))
+        parts = in_parts("tests/campaigns/seeded_faults.py", SERVICE_SEEDS, str(at_once))
         rows.append({"at_once": at_once} | added(parts))
-    [lines] = beside_each_other([["tests/service/lines.py", str(LINES_SEEDS)]])
+    [lines] = beside_each_other([["tests/campaigns/lines.py", str(LINES_SEEDS)]])
     return {"machine": describe_machine(), "rows": rows, "lines": json.loads(lines)}
 
 
 def jobs() -> dict[str, Any]:
     """Seeds of a scheduled job under deployments and faults, and of each of its guards removed."""
-    row = added(in_parts("tests/service/seeded_jobs.py", JOB_SEEDS))
-    [found] = beside_each_other([["tests/service/job_guards.py"]])
+    row = added(in_parts("tests/campaigns/seeded_jobs.py", JOB_SEEDS))
+    [found] = beside_each_other([["tests/campaigns/job_guards.py"]])
     removed = [json.loads(line) for line in found.splitlines()]
     return {"machine": describe_machine(), **row, "guards": removed}
 
 
 def postgres_seeds() -> dict[str, Any]:
     """Seeds of the store on a model of PostgreSQL's tables, half of them with lossy failovers."""
-    row = added(in_parts("tests/service/postgres/seeded.py", POSTGRES_SEEDS))
+    row = added(in_parts("tests/campaigns/postgres/seeded.py", POSTGRES_SEEDS))
     return {"machine": describe_machine(), **row}
 
 
@@ -129,12 +129,12 @@ def liars() -> dict[str, Any]:
         if (recorded := result["rows"][0]["seeds"]) != begin:
             raise SystemExit(f"the recorded seeds end at {recorded}: begin there, or at 0")
     else:
-        [found] = beside_each_other([["tests/service/pbft_guards.py"]])
+        [found] = beside_each_other([["tests/campaigns/pbft_guards.py"]])
         removed = [json.loads(line) for line in found.splitlines()]
         result = {"machine": describe_machine(), "guards": removed, "rows": []}
     for first in range(begin, end, LIAR_SEEDS_AT_ONCE):
         count = min(LIAR_SEEDS_AT_ONCE, end - first)
-        parts = in_parts("tests/service/seeded_liars.py", count, first=first)
+        parts = in_parts("tests/campaigns/seeded_liars.py", count, first=first)
         result["rows"] = [added(result["rows"] + parts)]
         record("liars", result)
         print(f"the seeds below {first + count} are recorded", file=sys.stderr)
@@ -175,7 +175,7 @@ def added(parts: list[dict[str, Any]]) -> dict[str, Any]:
 
 def guards() -> dict[str, Any]:
     """How many seeds it takes to find that a guard of the service is missing."""
-    [found] = beside_each_other([["tests/service/guards.py"]])
+    [found] = beside_each_other([["tests/campaigns/guards.py"]])
     return {
         "machine": describe_machine(),
         "rows": [json.loads(line) for line in found.splitlines()],

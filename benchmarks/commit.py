@@ -24,9 +24,9 @@ from typing import Any, NamedTuple
 import quorate
 import quorate.sql
 from benchmarks.machine import describe_machine
-from servers.mariadb import MariaDB
-from servers.postgres import Postgres
-from servers.server import Database, Server
+from support.servers.mariadb import MariaDB
+from support.servers.postgres import Postgres
+from support.servers.server import Database, Server
 
 ROUNDS = 5
 ROUND_S = 1.0

@@ -92,8 +92,8 @@ def redis(directory: Path) -> AbstractContextManager[Service]:
 @contextlib.contextmanager
 def postgresql(_: Path, *, pooled: bool = False) -> Iterator[Service]:
     """PostgreSQL with its own defaults, but for more connections; perhaps behind PgBouncer."""
-    from servers.pgbouncer import PgBouncer
-    from servers.postgres import Postgres, role_url
+    from support.servers.pgbouncer import PgBouncer
+    from support.servers.postgres import Postgres, role_url
 
     with contextlib.ExitStack() as stack:
         database = stack.enter_context(Postgres(shared_buffers="128MB", max_connections=200))

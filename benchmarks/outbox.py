@@ -25,9 +25,9 @@ from benchmarks.commit import cpu_s
 from benchmarks.machine import describe_machine
 from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.schema import SCHEDULED
-from servers.mariadb import MariaDB
-from servers.postgres import Postgres
-from servers.server import Database
+from support.servers.mariadb import MariaDB
+from support.servers.postgres import Postgres
+from support.servers.server import Database
 
 ROUNDS = 3
 MESSAGES = 1500

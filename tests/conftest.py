@@ -18,12 +18,12 @@ from hypothesis import settings
 from quorate.protocols import names
 from quorate.service.admin import local_cluster_configs
 from quorate.service.config import ETCD_PORT_OFFSET
-from servers.ports import CLUSTER_PORTS
+from support.servers.ports import CLUSTER_PORTS
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-    from servers.server import Database, Server
+    from support.servers.server import Database, Server
 
 # The same examples in every run, and no time limit for each: a loaded machine or an unlucky draw
 # must not decide whether a change passes. `make nightly` draws new ones, and more.
@@ -140,7 +140,7 @@ def golden(request: pytest.FixtureRequest) -> Callable[[str, str], None]:
 @pytest.fixture(scope="session")
 def postgres_server() -> Iterator[Server]:
     """The PostgreSQL server of this pytest worker. It starts when a test first needs it."""
-    from servers.postgres import Postgres  # importing a driver takes time
+    from support.servers.postgres import Postgres  # importing a driver takes time
 
     with Postgres() as server:
         yield server
@@ -149,7 +149,7 @@ def postgres_server() -> Iterator[Server]:
 @pytest.fixture(scope="session")
 def mariadb_server() -> Iterator[Server]:
     """The MariaDB server of this pytest worker. It starts when a test first needs it."""
-    from servers.mariadb import MariaDB
+    from support.servers.mariadb import MariaDB
 
     with MariaDB() as server:
         yield server
@@ -158,7 +158,7 @@ def mariadb_server() -> Iterator[Server]:
 @pytest.fixture(scope="session")
 def mysql_server() -> Iterator[Server]:
     """The MySQL server of this pytest worker. It starts when a test first needs it."""
-    from servers.mysql import MySQL
+    from support.servers.mysql import MySQL
 
     assert "QUORATE_SEEDS" in os.environ, "only nightly tests may use MySQL"
     with MySQL() as server:

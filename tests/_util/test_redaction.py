@@ -7,7 +7,6 @@ import ast
 import pytest
 from rich.pretty import pretty_repr
 
-from meta.source import files, label, tree
 from quorate._util.redaction import SECRET_FIELDS
 from quorate.runtime import Cluster
 from quorate.service.admin.cluster_init import NewCluster
@@ -16,6 +15,7 @@ from quorate.service.client.async_users import NewToken
 from quorate.service.config import Members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd_url import EtcdUrl
+from support.meta.source import files, label, tree
 
 SECRET = "open-sesame-0123456789"
 MEMBERS = Members(cluster="orders", replicas={})

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from cli.runner import Quorate
 from quorate.cli import run
+from support.cli.runner import Quorate
 
 
 @pytest.fixture

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from cli.runner import Quorate
-from meta.source import ROOT
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.commands import load, split_command
 from quorate.errors import UsageError
 from quorate.workbench import display
+from support.cli.runner import Quorate
+from support.meta.source import ROOT
 
 
 def test_without_arguments_it_shows_its_help(quorate: Quorate) -> None:

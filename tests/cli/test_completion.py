@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.runner import Quorate
+from support.cli.runner import Quorate
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 import quorate.cli.workbench.protocols as protocols_module
-from cli.runner import Quorate
 from quorate.cli import CRASH, INTERRUPTED
+from support.cli.runner import Quorate
 
 
 def explode(*_: Any) -> None:

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS, hang_detector
 from quorate.workbench.sim import parallel
+from support.cli.runner import Quorate
 
 ENDLESS = """
 from quorate.kernel import Actor, World

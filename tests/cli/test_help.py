@@ -7,9 +7,9 @@ import shlex
 
 import typer
 
-from cli.runner import Quorate
-from meta.source import ROOT
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
+from support.cli.runner import Quorate
+from support.meta.source import ROOT
 
 PAGES = ["", *GROUPS, *all_commands()]
 

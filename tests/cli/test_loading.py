@@ -11,7 +11,7 @@ import pytest
 
 from quorate.cli.commands import EXTRAS
 from quorate.cli.hang_detector import watch
-from servers.ports import free_port
+from support.servers.ports import free_port
 
 
 def loaded_by(*arguments: str) -> tuple[int, str, set[str]]:

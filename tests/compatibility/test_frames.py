@@ -7,12 +7,12 @@ from typing import Any
 import msgspec
 import pytest
 
-from compatibility import formats, record
-from compatibility.formats import FORMATS
-from compatibility.samples import RECEIVER, SENDER
-from compatibility.versions import RELEASES, VERSIONS, changes, meaning, recorded
 from quorate.service.api import messages
 from quorate.service.connection_string import ConnectionString
+from support.compatibility import formats, record
+from support.compatibility.formats import FORMATS
+from support.compatibility.samples import RECEIVER, SENDER
+from support.compatibility.versions import RELEASES, VERSIONS, changes, meaning, recorded
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
 each_release = pytest.mark.parametrize("version", RELEASES)

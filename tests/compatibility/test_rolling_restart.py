@@ -22,16 +22,17 @@ import msgspec
 import pytest
 
 import quorate
+from campaigns.live_faults import POLL_S, WAIT_MAX_S, check_logs, check_processes
 from quorate.service.admin.reconfigure import reports_by_node
 from quorate.service.api.messages import ReplicaRole, Report
-from servers.ports import free_port
-from service.live_faults import POLL_S, WAIT_MAX_S, check_logs, check_processes
-from service.workload.clients import Workload
-from service.workload.setting import Setting
+from support.paths import SUPPORT
+from support.servers.ports import free_port
+from support.service.workload.clients import Workload
+from support.service.workload.setting import Setting
 
 pytestmark = pytest.mark.slow
 
-PROGRAM = Path(__file__).with_name("program.py")
+PROGRAM = SUPPORT / "compatibility/program.py"
 WRITES = 5
 """How many writes each program makes, at least, in each state of the cluster."""
 SERVING = ReplicaRole.FOLLOWER, ReplicaRole.LEADER, ReplicaRole.BACKUP, ReplicaRole.PRIMARY

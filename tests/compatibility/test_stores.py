@@ -11,9 +11,7 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from compatibility.formats import ROOT_TOKEN
-from compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
-from compatibility.versions import HERE, RELEASES, VERSIONS, changes, recorded
+from campaigns.counting import stop_server
 from quorate import AsyncClient, PermissionDenied
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment
@@ -25,9 +23,11 @@ from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World
-from servers.server import Database
-from service.counting import stop_server
-from waiting import HANG_S
+from support.compatibility.formats import ROOT_TOKEN
+from support.compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
+from support.compatibility.versions import RECORDINGS, RELEASES, VERSIONS, changes, recorded
+from support.servers.server import Database
+from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
 each_release = pytest.mark.parametrize("version", RELEASES)
@@ -35,7 +35,7 @@ each_cluster = pytest.mark.parametrize("name", ["paxos", "pbft"])
 
 
 def unpack(version: str, name: str, directory: Path) -> None:
-    shutil.unpack_archive(HERE / version / f"{name}.zip", directory)
+    shutil.unpack_archive(RECORDINGS / version / f"{name}.zip", directory)
     assert any(directory.rglob("*.state"))
     assert any(directory.rglob("*.wal"))
 
@@ -95,7 +95,7 @@ def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path
 
 def load_dump(version: str, database: Database) -> None:
     """Load the stores of a version, as if it had just written them to this very database."""
-    database.sql((HERE / version / "postgres.sql").read_text())
+    database.sql((RECORDINGS / version / "postgres.sql").read_text())
     # Otherwise the client would see that the rows were copied, and declare a break. And the store's
     # time would advance by the age of the recording, so that its leases would expire.
     database.sql(
@@ -132,7 +132,7 @@ def test_a_retired_store_stays_retired_and_can_still_move(
             with pytest.raises(StoreRetired):
                 await client.put("after", "the retirement")
         await find_target(retired).backup(tmp_path / "today.backup", WAIT_S)
-        for file in HERE / version / "retired.backup", tmp_path / "today.backup":
+        for file in RECORDINGS / version / "retired.backup", tmp_path / "today.backup":
             moved = f"{postgres.url()}?store=from_{file.stem}"
             await find_target(moved).restore(file)
             async with AsyncClient(moved, timeout=WAIT_S) as client:
@@ -152,7 +152,7 @@ def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
             return await read_and_write(client)
 
     folder = tmp_path / "n1"
-    asyncio.run(restore(HERE / version / f"{name}.backup", folder))
+    asyncio.run(restore(RECORDINGS / version / f"{name}.backup", folder))
     # Served as a cluster of one, because a folder does not show its users.
     replicas = {"n1": Replica("n1:7101", "n1:7001")}
     config = replace(folder_config(folder), replicas=replicas, auth=Auth(hash_token(ROOT_TOKEN)))

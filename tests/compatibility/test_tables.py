@@ -12,13 +12,20 @@ import pytest
 
 import quorate
 import quorate.sql
-from compatibility.versions import HERE, RELEASES, VERSIONS, changes, meaning, recorded
 from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.table import MessageTable
-from servers.server import Database
-from service.sql.two_phase.accounts import Accounts
-from waiting import HANG_S
+from support.compatibility.versions import (
+    RECORDINGS,
+    RELEASES,
+    VERSIONS,
+    changes,
+    meaning,
+    recorded,
+)
+from support.servers.server import Database
+from support.service.sql.two_phase.accounts import Accounts
+from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
 each_release = pytest.mark.parametrize("version", RELEASES)
@@ -30,7 +37,7 @@ ADD_COLUMN = "ALTER TABLE {} ADD COLUMN later INT"
 def recorded_tables(version: str) -> Iterator[sqlite3.Connection]:
     """The tables of a version, with a further column in each, after today's upgrade."""
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
-        database.executescript((HERE / version / "sqlite.sql").read_text())
+        database.executescript((RECORDINGS / version / "sqlite.sql").read_text())
         tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'quorate%'"
         for (table,) in database.execute(tables).fetchall():
             database.execute(ADD_COLUMN.format(table))

@@ -20,12 +20,12 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.trace import StatusCode
 
-from meta.source import BLOCK, ROOT
 from quorate import Client, InvalidType, JobRun, SingletonRun
 from quorate.contrib.opentelemetry import instrument, trace_headers
 from quorate.sql import Outbox, create_outbox
-from service.client.programs import Program
-from waiting import HANG_S, wait_until
+from support.meta.source import BLOCK, ROOT
+from support.service.client.programs import Program
+from support.waiting import HANG_S, wait_until
 
 NEVER = 10**9
 

@@ -16,7 +16,6 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from msgspec.structs import replace
 
-from meta.source import ROOT
 from quorate import AsyncClient, StoreFull
 from quorate.service.admin.doctor.cluster import diagnose_each_replica
 from quorate.service.admin.doctor.jobs import diagnose_statuses
@@ -26,7 +25,8 @@ from quorate.service.config import Tls
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus
 from quorate.service.trust import Trust, to_pem
-from service.monitored import monitored_replica
+from support.meta.source import ROOT
+from support.service.monitored import monitored_replica
 
 HEALTHY = {"role": "leader", "disk_free": 1 << 40, "clients_max": 60_000}
 CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {

@@ -17,17 +17,17 @@ from pathlib import Path
 import pytest
 import yaml
 
-from deploy import files
-from deploy.files import Deployment, Replica
-from meta.source import ROOT
 from quorate import Client, Unauthenticated
 from quorate.cli import run as quorate
 from quorate.service.addresses import DEFAULT_PORT
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.config import load_config
 from quorate.testing import temporary_store
-from servers.ports import free_port
-from waiting import HANG_S, wait_until
+from support.deploy import files
+from support.deploy.files import Deployment, Replica
+from support.meta.source import ROOT
+from support.servers.ports import free_port
+from support.waiting import HANG_S, wait_until
 
 Describe = Callable[[Path], Deployment]
 PROGRAMS = {"quorate": [sys.executable, "-m", "quorate"], "python": [sys.executable]}

@@ -14,13 +14,13 @@ from urllib.parse import urlencode
 
 import pytest
 
-from meta.source import ROOT
 from quorate import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare
-from servers.ports import free_port
-from servers.process import Process
-from service.monitored import fetch, monitored_replica
-from waiting import wait_until
+from support.meta.source import ROOT
+from support.servers.ports import free_port
+from support.servers.process import Process
+from support.service.monitored import fetch, monitored_replica
+from support.waiting import wait_until
 
 MONITORING = ROOT / "deploy" / "monitoring"
 RULES = (MONITORING / "alerts.yml").read_text()

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.files import (
+from support.deploy.files import (
     BACKUP_JOB,
     BACKUP_TIMER,
     BACKUP_UNIT,
@@ -20,7 +20,7 @@ from deploy.files import (
     KUBERNETES,
     UNIT,
 )
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 
 def program(package: str, name: str) -> str:

@@ -11,7 +11,7 @@ import pytest
 
 import quorate
 import quorate.sql
-from meta.source import PACKAGE, tree
+from support.meta.source import PACKAGE, tree
 
 
 @pytest.mark.parametrize("module", [quorate, quorate.sql])

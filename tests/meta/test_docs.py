@@ -8,8 +8,8 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 from quorate.cli.commands import all_commands, load
+from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
 
 DOCS = ROOT / "docs"
 PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])

@@ -25,7 +25,7 @@ import pytest
 import quorate
 import quorate.sql
 from lint_docstrings import public_objects
-from servers.server import Server
+from support.servers.server import Server
 
 OBJECTS = {
     name: thing for name, thing in public_objects().items() if ">>>" in (thing.__doc__ or "")

@@ -24,12 +24,12 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from meta.source import BLOCK, ROOT, tracked
-from servers.ports import free_port
-from servers.postgres import PASSWORD, Postgres, role_url
-from servers.process import Process
-from waiting import wait_until
-from workbench.playground.player import Player
+from support.meta.source import BLOCK, ROOT, tracked
+from support.servers.ports import free_port
+from support.servers.postgres import PASSWORD, Postgres, role_url
+from support.servers.process import Process
+from support.waiting import wait_until
+from support.workbench.playground.player import Player
 
 pytestmark = pytest.mark.slow
 

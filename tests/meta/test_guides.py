@@ -23,12 +23,12 @@ from unittest import mock
 
 import pytest
 
-from meta.source import BLOCK, ROOT
 from quorate import protocols
 from quorate.cli import run
 from quorate.workbench import mutants
-from servers.etcd import Etcd
-from servers.ports import free_port
+from support.meta.source import BLOCK, ROOT
+from support.servers.etcd import Etcd
+from support.servers.ports import free_port
 
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
 PORT = re.compile(r"\b73\d\d\b")

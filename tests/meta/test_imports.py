@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import NEED_A_PROJECT, files, label, module, tree
+from support.meta.source import NEED_A_PROJECT, files, label, module, tree
 
 EVERYWHERE = {"_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}

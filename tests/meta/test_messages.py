@@ -10,7 +10,7 @@ import ast
 import re
 from collections.abc import Callable, Iterator
 
-from meta.source import files, module, tree
+from support.meta.source import files, module, tree
 
 
 def templates(node: ast.AST) -> Iterator[str]:

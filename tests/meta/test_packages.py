@@ -24,13 +24,14 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import PACKAGE, ROOT, tracked
 from quorate import __version__
 from quorate.cli.commands import EXTRAS
 from release import Release
-from servers.etcd import Etcd
-from servers.ports import free_port
-from servers.postgres import Postgres, role_url
+from support.meta.source import PACKAGE, ROOT, tracked
+from support.paths import SUPPORT
+from support.servers.etcd import Etcd
+from support.servers.ports import free_port
+from support.servers.postgres import Postgres, role_url
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
@@ -155,7 +156,7 @@ def install(python: str, directory: Path, *arguments: str | Path) -> Path:
 
 def use(python: Path, directory: Path, part: str, *arguments: str | Path) -> None:
     """Run a part of installed.py."""
-    run(python, "-I", Path(__file__).with_name("installed.py"), part, *arguments, cwd=directory)
+    run(python, "-I", SUPPORT / "meta/installed.py", part, *arguments, cwd=directory)
 
 
 @pytest.mark.slow

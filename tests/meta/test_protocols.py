@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from meta import source
-from meta.source import ROOT, tree
 from quorate.kernel import Actor, Header, Message, World, messages_of, roles_of
 from quorate.protocols import Protocol, all_protocols, build_world, names, paragraphs, sources
 from quorate.workbench.sim import Faults, simulate
+from support.meta import source
+from support.meta.source import ROOT, tree
 
 SEEDS = 40
 
@@ -95,7 +95,7 @@ def reasons(path: Path) -> set[str]:
 def test_every_reason_to_ignore_an_event_occurs(protocol: Protocol) -> None:
     """It occurs in a seeded run of one of its worlds, or literally in a test of the protocol."""
     others = {f"test_{name}" for name in names()} - {f"test_{protocol.name}"}
-    found = (ROOT / "tests" / "protocols").glob(f"test_{protocol.name}*.py")
+    found = (ROOT / "tests" / "protocols").rglob(f"test_{protocol.name}*.py")
     tests = [path for path in found if path.stem not in others]
     missing = {reason for path in sources(protocol) for reason in reasons(path)}
     text = "".join(path.read_text() for path in tests)

@@ -20,7 +20,7 @@ from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
-from workbench.playground.player import GAMES, Player
+from support.workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
 TIMEOUT_MS = 120_000

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from meta.source import files, label, tree
+from support.meta.source import files, label, tree
 
 SCOPE = (
     "cli/",

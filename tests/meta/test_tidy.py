@@ -9,7 +9,8 @@ import re
 from collections import defaultdict
 from pathlib import Path
 
-from meta.source import NEED_A_PROJECT, PACKAGE, ROOT, files, label, module, tracked, tree
+from support.meta.source import NEED_A_PROJECT, PACKAGE, ROOT, files, label, module, tracked, tree
+from support.paths import CAMPAIGNS, SUPPORT, TESTS
 
 CATALOGUE = PACKAGE / "protocols"
 
@@ -85,6 +86,14 @@ def test_no_file_mentions_a_machine_or_unfinished_business() -> None:
             if WORDS.search(line):
                 found.append(f"{path.relative_to(ROOT)}:{number}: {line.strip()}")
     assert not found
+
+
+def test_helpers_are_not_among_the_tests() -> None:
+    """Helpers belong in tests/support, and runs that last minutes in tests/campaigns."""
+    modules = [path for path in tracked() if path.suffix == ".py" and TESTS in path.parents]
+    among_tests = [path for path in modules if {SUPPORT, CAMPAIGNS}.isdisjoint(path.parents)]
+    assert among_tests
+    assert [path for path in among_tests if not path.name.startswith(("test_", "conftest"))] == []
 
 
 def test_the_package_tells_type_checkers_that_it_is_typed() -> None:

@@ -17,7 +17,8 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import ROOT
+from support.meta.source import ROOT
+from support.paths import SUPPORT
 
 Errors = dict[tuple[str, int], str]
 """The message for each name of a file and number of a line."""
@@ -59,7 +60,7 @@ def pyright(folder: Path) -> Errors:
 def test_a_type_checker_rejects_the_mistakes_and_nothing_else(
     checker: Callable[[Path], Errors], tmp_path: Path
 ) -> None:
-    folder = shutil.copytree(Path(__file__).with_name("typed_programs"), tmp_path / "programs")
+    folder = shutil.copytree(SUPPORT / "meta/typed_programs", tmp_path / "programs")
     mistakes = {
         (file.name, number)
         for file in folder.glob("*.py")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from pins import pin
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -27,6 +26,7 @@ from quorate.protocols.abcast_by_consensus import (
     Tell,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 SLOTS = ("n1.1", "n1.2")
 

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Context, Emit, Receive, Send, Start, Timeout, Weighted
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
@@ -14,6 +13,7 @@ from quorate.protocols.abcast_by_sequencer import Member, Next
 from quorate.protocols.abcast_by_token import Passer
 from quorate.protocols.views import Data, Group, Payload, View
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NAMES = ("n1", "n2", "n3")
 A, B = Payload("a"), Payload("b")

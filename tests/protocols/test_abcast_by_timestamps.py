@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Context, Emit, Ignore, Receive, Send, Start, Timeout, Weighted
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
 from quorate.protocols.abcast_by_timestamps import Member, Offer, Place, Time
 from quorate.protocols.views import Data, Group, Payload
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NAMES = ("n1", "n2", "n3")
 

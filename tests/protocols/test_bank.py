@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Change, Crash, Emit, Ignore, Network, Persist, Receive, Send, Start
 from quorate.properties.bank import AMOUNT, Deducted, Issued
 from quorate.properties.commit import Outcome
@@ -14,6 +13,7 @@ from quorate.protocols import build_world
 from quorate.protocols.bank import FUNDS, Account, Bank, CashMachine, Deduct, Done, Drawer, First
 from quorate.protocols.two_phase_commit import Commit
 from quorate.workbench.modelcheck import Verdict, check
+from support.pins import pin
 
 BALANCE = "cash issued = money deducted"
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Choice, Choose, Emit, Ignore, Receive, Send, Start
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.protocols.ben_or import COIN, Decision, Node, Phase, Proposal, Repeat, Report
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NODES = ("n1", "n2", "n3", "n4", "n5")
 

@@ -9,9 +9,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from pins import pin
-from protocols.generals import RETREAT as NO
-from protocols.generals import Lie, decisions, slots
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Ignore, Map, Receive, Send, SetTimer, Start, Timeout, View, at_rest
 from quorate.properties.consensus import Commanded, Decided
@@ -28,6 +25,9 @@ from quorate.protocols.byzantine_generals import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
+from support.pins import pin
+from support.protocols.generals import RETREAT as NO
+from support.protocols.generals import Lie, decisions, slots
 
 ALL = frozenset({"p2", "p3", "p4"})
 

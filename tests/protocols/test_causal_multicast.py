@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Context, Emit, Receive, Send, Start, Timeout, Weighted
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
 from quorate.protocols.causal_multicast import Member, Stamped
 from quorate.protocols.views import Data, Group, View
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NAMES = ("p1", "p2", "p3")
 

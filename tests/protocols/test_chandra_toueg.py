@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from pins import pin
 from quorate.kernel import CancelTimer, Emit, Ignore, Majority, Receive, Send, Start, Timeout
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.protocols.chandra_toueg import Ack, Decide, Estimate, Nack, Node, Propose
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NODES = ("n1", "n2", "n3")
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import (
     Effect,
@@ -28,6 +27,7 @@ from quorate.protocols.reliable_link import Give
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.sim import Faults, simulate
+from support.pins import pin
 
 OTHERS = ("n1", "n3")
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     CancelTimer,
     Emit,
@@ -29,6 +28,7 @@ from quorate.protocols.command_consensus import (
     Order,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 COMMANDER = Commander("p1", ("p2", "p3"), "attack")
 

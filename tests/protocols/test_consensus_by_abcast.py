@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Emit, InstanceOutput, Send, Start
 from quorate.properties.consensus import Decided, Proposed
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import build_world
 from quorate.protocols.consensus_by_abcast import Invoke, Node
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 MEMBER = "n1.abcast"
 

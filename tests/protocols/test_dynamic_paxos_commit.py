@@ -6,7 +6,6 @@ from collections import Counter
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, Start, Timeout
 from quorate.properties.commit import Began, Decided, Outcome, ending
 from quorate.protocols import build_world
@@ -30,6 +29,7 @@ from quorate.protocols.dynamic_paxos_commit import (
 from quorate.protocols.paxos_commit import Accept, Promise
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.fault_script import Crash, run_scripted
+from support.pins import pin
 
 TX = Transaction((), Majority(("a1", "a2", "a3")), ("l1", "l2"), "reg")
 SET: Values = (("reg", ("rm1", "rm2")),)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Change,
     Emit,
@@ -46,6 +45,7 @@ from quorate.protocols.failure_detector import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, Task, campaign, simulate
+from support.pins import pin
 
 GROUP = Threshold(("n1", "n2"), 1)
 UNHEARD = Watch()

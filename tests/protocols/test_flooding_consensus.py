@@ -7,7 +7,6 @@ import itertools
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     CancelTimer,
     Effect,
@@ -26,6 +25,7 @@ from quorate.protocols import build_world
 from quorate.protocols.flooding_consensus import Back, Invoke, Node, Patient, Values
 from quorate.workbench.modelcheck import check
 from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, FlpResult, Initial, flp
+from support.pins import pin
 
 GROUP = Threshold(("n1", "n2", "n3"), 1)
 A, B, C = (frozenset(values) for values in ("a", "b", "c"))

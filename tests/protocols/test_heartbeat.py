@@ -5,7 +5,6 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import (
     Emit,
@@ -33,6 +32,7 @@ from quorate.protocols.failure_detector import Back, Patience, Watch
 from quorate.protocols.heartbeat import BEAT, BEAT_MS, Beat, Node, world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, Task, campaign, simulate
+from support.pins import pin
 
 GROUP = Threshold(("n1", "n2"), 1)
 HEARD = Watch(incarnation=1, number=4, answered=4)

@@ -8,7 +8,6 @@ from math import perm
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Actor,
     Emit,
@@ -37,6 +36,7 @@ from quorate.protocols.interactive_consistency import Collector, Selector, roles
 from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.sim import Faults, Run, simulate
+from support.pins import pin
 
 COLLECTOR = Collector("n1", Map({"n1.1": "n1", "n1.2": "n2"}), "a")
 

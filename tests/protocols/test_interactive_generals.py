@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Message, Network, NodeId, Process, runner_of
 from quorate.protocols import build_world
@@ -17,6 +16,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, Task, campaign, simulate
 from quorate.workbench.studies.lockstep import Lockstep, Seat
+from support.pins import pin
 
 
 class Hall:

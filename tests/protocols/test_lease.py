@@ -5,7 +5,6 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     At,
     Ballot,
@@ -52,6 +51,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.lease import WithoutFencing
 from quorate.workbench.sim import Faults, replay, simulate
+from support.pins import pin
 
 ACCEPTORS = ("a1", "a2", "a3")
 TERM_MS, DRIFT_PPM = 1_001, 200_000

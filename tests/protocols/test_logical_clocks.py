@@ -6,7 +6,6 @@ from itertools import combinations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Event, Header, Network, Receive, Send, Timeout
 from quorate.properties.causality import Happened, Past, Step, less
@@ -16,6 +15,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
+from support.pins import pin
 
 NODES = ("n1", "n2", "n3")
 

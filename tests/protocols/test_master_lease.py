@@ -7,7 +7,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     At,
     Ballot,
@@ -48,6 +47,7 @@ from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.master_lease import HoldsOn
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.fault_schedule import SENDER, Act, Action
+from support.pins import pin
 
 NODES = ("n1", "n2", "n3")
 QUORUM = Majority(NODES)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Ballot,
     Emit,
@@ -34,6 +33,7 @@ from quorate.protocols.paxos_commit import (
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepare
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.fault_script import Crash, Moment, run_scripted
+from support.pins import pin
 
 TX = Transaction(("rm1", "rm2"), Majority(("a1", "a2", "a3")), ("l1", "l2"))
 BOTH: Values = (("rm1", "prepared"), ("rm2", "prepared"))

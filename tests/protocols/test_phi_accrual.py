@@ -8,7 +8,6 @@ import statistics
 import pytest
 from scipy.stats import norm
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import At, Emit, Event, Map, Receive, Threshold, Timeout
 from quorate.properties.detection import Suspected, Trusted
@@ -18,6 +17,7 @@ from quorate.protocols.heartbeat import Beat
 from quorate.protocols.phi_accrual import FAR, Node, phi
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Task, campaign
+from support.pins import pin
 
 GROUP = Threshold(("n1", "n2"), 1)
 WINDOW = (900, 1_100, 900, 1_100)  # mean 1,000 ms, deviation 100 ms

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Change, Emit, Ignore, Persist, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Forgotten, Outcome, Released
@@ -22,6 +21,7 @@ from quorate.protocols.two_phase_commit import Inquire, Prepare
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.cost import measure
+from support.pins import pin
 
 BOTH = frozenset({"rm1", "rm2"})
 COMMITTED, ABORTED = Outcome.COMMITTED, Outcome.ABORTED

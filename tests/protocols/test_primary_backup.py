@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Context, Ignore, Map, Receive, Send, Start, Weighted
 from quorate.protocols import build_world
 from quorate.protocols.primary_backup import Answer, Call, Client, Done, Replica, State, View
 from quorate.protocols.views import Data, Group, Settled
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NAMES = ("n1", "n2", "n3")
 ONE = Done("c1", Answer(1, 1))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Ignore, Persist, Receive, Send, Threshold, Timeout
 from quorate.properties.linearizable import Called, Returned
@@ -21,6 +20,7 @@ from quorate.protocols.quorum_register import (
     Version,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 QUORUM = Threshold(("s1", "s2", "s3"), 2)
 ONCE = {"writers": 1, "readers": 1, "writes": 1, "reads": 1}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Ignore, Network, Persist, Receive, Send, Threshold, Timeout
 from quorate.properties.linearizable import History, Returned
@@ -26,6 +25,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.fault_script import Partition, run_scripted
+from support.pins import pin
 
 NODES = ("s1", "s2", "s3")
 ALL = frozenset(NODES)

@@ -7,7 +7,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import (
     Byzantine,
@@ -34,6 +33,7 @@ from quorate.protocols.reliable_broadcast import (
     Ready,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 NODES = ("p1", "p2", "p3", "p4")
 

@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     CancelTimer,
     Emit,
@@ -27,6 +26,7 @@ from quorate.protocols import build_world
 from quorate.protocols.reliable_link import RESEND_MS, Ack, Data, Give, Receiver, Sender
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, Run, simulate
+from support.pins import pin
 
 ITEMS = ("a", "b", "c")
 RESEND = SetTimer("resend", RESEND_MS)

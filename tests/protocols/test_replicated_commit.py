@@ -6,7 +6,6 @@ from collections import Counter
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, SetTimer, Start, Timeout
 from quorate.properties.commit import Decided, Outcome, ending
 from quorate.protocols import build_world
@@ -21,6 +20,7 @@ from quorate.protocols.replicated_commit import (
 from quorate.protocols.two_phase_commit import Commit, Prepared
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.fault_script import Crash, run_scripted
+from support.pins import pin
 
 RMS = ("rm1", "rm2")
 TX = Transaction(RMS, Majority(("a1", "a2", "a3")), ("l1", "l2"), "tm")

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Timeout
 from quorate.properties.exclusion import Asked, Entered, Left
 from quorate.protocols import build_world
 from quorate.protocols.ricart_agrawala import Node, Reply, Request
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 OTHERS = ("n1", "n3")
 

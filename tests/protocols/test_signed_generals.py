@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import Emit, Ignore, Receive, Send, Signed, Start
 from quorate.properties.consensus import Commanded, Decided
@@ -23,6 +22,7 @@ from quorate.protocols.signed_generals import (
 )
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.sim import Faults, replay, simulate
+from support.pins import pin
 
 ALL = frozenset({"p2", "p3", "p4"})
 

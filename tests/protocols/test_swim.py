@@ -7,7 +7,6 @@ import math
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import (
     CancelTimer,
@@ -30,6 +29,7 @@ from quorate.protocols.swim import NEWS_MAX, SPREAD, Ack, News, Node, Ping, Ping
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Task, campaign
 from quorate.workbench.studies.detectors.quality import periods_to_ask
+from support.pins import pin
 
 NAMES = ("n1", "n2", "n3", "n4")
 ALIVE, SUSPECT, FAULTY = Status

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import counts, pin
 from quorate.kernel import Emit, Ignore, Map, Network, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Outcome
 from quorate.protocols import build_world
@@ -21,6 +20,7 @@ from quorate.protocols.three_phase_commit import (
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepared
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Task, campaign
+from support.pins import counts, pin
 
 RMS = ("rm1", "rm2", "rm3")
 ALL = frozenset(RMS)

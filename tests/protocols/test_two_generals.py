@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Start, Timeout
 from quorate.properties.generals import Attacks, Ordered, Waits
 from quorate.protocols import build_world
 from quorate.protocols.two_generals import DAWN_MS, General, Letter
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 
 def general(needs: int = 2, ordered: bool = False, had: int = 0) -> General:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     CancelTimer,
     Change,
@@ -35,6 +34,7 @@ from quorate.protocols.two_phase_commit import (
     Prepared,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 BOTH = frozenset({"rm1", "rm2"})
 TM = Coordinator("tm", BOTH, frozenset({"rm2"}))

@@ -11,7 +11,7 @@ from quorate.protocols.paxos import colocated
 from quorate.runtime import Node, run
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
-from runtime.fixtures import CLUSTER, free_addresses
+from support.runtime.fixtures import CLUSTER, free_addresses
 
 
 def test_three_nodes_decide_over_tcp_and_their_recordings_can_be_replayed(tmp_path: Path) -> None:

@@ -12,7 +12,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.handshake import VERSION, AuthenticatedLink, Cluster
 from quorate.runtime.rejections import Rejection
-from runtime.fixtures import CLUSTER
+from support.runtime.fixtures import CLUSTER
 
 PEERS = frozenset({"a", "b", "c"})
 LIMIT = 10_000

@@ -12,7 +12,7 @@ import pytest
 
 from quorate.kernel import NodeId, Output
 from quorate.runtime import Node, Wal, run
-from runtime.fixtures import CLUSTER, Box, Put, Saved
+from support.runtime.fixtures import CLUSTER, Box, Put, Saved
 
 LIVES = 6
 

@@ -19,7 +19,7 @@ from quorate.runtime.rejections import Rejection
 from quorate.runtime.wal import SPARE_BYTES
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
-from runtime.fixtures import (
+from support.runtime.fixtures import (
     CLUSTER,
     Ask,
     Box,

@@ -28,7 +28,7 @@ from quorate.runtime.keys import Keys, as_x25519, public_of
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.rejections import Rejection
 from quorate.runtime.signing import carries_proofs
-from runtime.fixtures import Put, free_addresses
+from support.runtime.fixtures import Put, free_addresses
 
 NAMES = ("a", "b", "c")
 

@@ -17,8 +17,8 @@ from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.rejections import Rejection
-from runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 from runtime.test_signing import PUBLIC, secret
+from support.runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 
 ELSEWHERE = Cluster("elsewhere", CLUSTER.secret)
 FAST = Limits(redial_s=(0.01, 0.02), frame_bytes=2000, queue_bytes=1000)

@@ -12,7 +12,7 @@ from quorate.protocols import build_world
 from quorate.runtime import Node, run
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
-from runtime.fixtures import CLUSTER, free_addresses
+from support.runtime.fixtures import CLUSTER, free_addresses
 
 
 def test_a_group_continues_without_a_node_and_readmits_it_with_what_it_missed(

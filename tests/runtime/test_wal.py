@@ -22,7 +22,7 @@ from quorate.runtime.disk import Disk
 from quorate.runtime.state_codec import Image, encode_step
 from quorate.runtime.wal import ALLOCATE_BYTES, SPARE_BYTES
 from quorate.runtime.wal_segment import SECTOR_BYTES
-from runtime.fixtures import Box, Drop, FakeDisk, Glance, Put, after
+from support.runtime.fixtures import Box, Drop, FakeDisk, Glance, Put, after
 
 
 def open_wal(directory: Path, disk: FakeDisk | None = None, node: str = "a") -> Wal:

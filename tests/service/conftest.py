@@ -11,7 +11,7 @@ import pytest
 
 import quorate
 from quorate.service.replication import audit_log
-from service.audit_events import AuditEvents
+from support.service.audit_events import AuditEvents
 
 
 @pytest.fixture

@@ -20,9 +20,9 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.replication import audit_log
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.testing import World, run_seed
-from service.audit_events import AuditEvents
-from service.secured import ROOT, SecuredReplica
-from waiting import HANG_S, wait_until
+from support.service.audit_events import AuditEvents
+from support.service.secured import ROOT, SecuredReplica
+from support.waiting import HANG_S, wait_until
 
 HOST = "127.0.0.1"
 

@@ -13,7 +13,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.testing import World, run_seed, start_service
-from service.profiling import CallCounter
+from support.service.profiling import CallCounter
 
 ROUNDS = 20
 PINNED = {

@@ -23,9 +23,9 @@ from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
 from quorate.service.config import save_config
-from servers.ports import free_port
-from service.reports import wait_for_report
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.service.reports import wait_for_report
+from support.waiting import HANG_S
 from workbench.traces.test_export import check_clocks, shiviz_log
 
 KILLS = 8

@@ -18,7 +18,7 @@ from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.connection import ReplicaConnection, connect
 from quorate.service.server import replica as server
 from quorate.testing import World, run_seed, simulate, start_service
-from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
+from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
 def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:

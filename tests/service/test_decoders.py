@@ -23,7 +23,6 @@ from google.protobuf.message import DecodeError
 from h2.connection import H2Connection
 from hypothesis import example, given, settings
 
-from meta.source import ROOT
 from quorate import IncompatibleVersion, InvalidArgument
 from quorate._util.decoding import DECODE_ERRORS, decode_json
 from quorate.errors import BadMessage, StorageError, UsageError
@@ -66,10 +65,11 @@ from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls
 from quorate.service.store.log_entry import Entry, decode_entry
 from quorate.service.store.state_machine import StateMachine
-from service.etcd_wire import Front, grpc_headers, post
-from service.fakes import config_of, first_write
-from service.fuzzing import damaged
-from service.secured import SecuredReplica
+from support.meta.source import ROOT
+from support.service.etcd_wire import Front, grpc_headers, post
+from support.service.fakes import config_of, first_write
+from support.service.fuzzing import damaged
+from support.service.secured import SecuredReplica
 
 pack = msgspec.msgpack.encode
 

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import ROOT
-from servers.hosts import run_in_namespaces
+from support.meta.source import ROOT
+from support.paths import CAMPAIGNS
+from support.servers.hosts import run_in_namespaces
 
 pytestmark = [pytest.mark.slow, pytest.mark.nightly]
 
@@ -17,7 +18,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.nightly]
 def test_a_program_outlasts_a_rotation_and_the_loss_of_all_disks(
     protocol: str, tmp_path: Path
 ) -> None:
-    program = Path(__file__).with_name("drill.py")
+    program = CAMPAIGNS / "drill.py"
     seen = json.loads(run_in_namespaces(tmp_path, program, ROOT / "docs/guides", protocol))
     print(seen)
     assert (seen["new_ca"], seen["held_after_rotation"]) == (True, True)

@@ -13,7 +13,7 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.testing import World
-from service.simulated import ENDPOINTS, NAMES, beside_replicas
+from support.service.simulated import ENDPOINTS, NAMES, beside_replicas
 
 
 async def put(client: AsyncClient, count: int, size: int) -> int:

@@ -22,8 +22,8 @@ from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import Host, World, simulate
-from service.simulated import ENDPOINTS, NAMES
-from waiting import eventually
+from support.service.simulated import ENDPOINTS, NAMES
+from support.waiting import eventually
 
 GENERATION = 7
 

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import pytest
 
+from campaigns import guards, job_guards, pbft_guards
+from campaigns.guard_search import Guard, search
+from campaigns.postgres import guards as postgres_guards
+from campaigns.two_phase import guards as commit_guards
 from quorate.testing import run_seed
-from service import guards, job_guards, pbft_guards
-from service.guard_search import Guard, search
-from service.patches import patched
-from service.postgres import guards as postgres_guards
-from service.sql.two_phase.harness import guards as commit_guards
+from support.service.patches import patched
 
 SEEDS = 30
 JOB_SEEDS = 150  # most guards of jobs need a rare coincidence

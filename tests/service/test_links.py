@@ -24,7 +24,7 @@ from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.replica import initial_state, load_tls
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import config_of
+from support.service.fakes import config_of
 
 REFUSED = "symlink"
 

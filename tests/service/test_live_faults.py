@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from campaigns import live_faults
 from quorate.testing import FaultyCluster
-from service import live_faults
-from service.workload.setting import Violated
+from support.service.workload.setting import Violated
 
 pytestmark = pytest.mark.slow
 

@@ -22,8 +22,8 @@ from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos.member_probe import HealthCheck
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
-from service.members import ADDRESSES, add, change, until
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.members import ADDRESSES, add, change, until
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 def test_a_member_with_an_invalid_address_is_refused() -> None:

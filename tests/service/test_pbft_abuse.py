@@ -26,8 +26,8 @@ from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.replication.pbft import watch_streams
 from quorate.service.server.replica import Server
 from quorate.testing import World
-from service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 from service.test_pbft_users import in_cluster, new_user
+from support.service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 
 
 def poses_as_primary(server: Server) -> None:

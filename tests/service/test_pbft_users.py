@@ -10,6 +10,7 @@ from unittest import mock
 
 import pytest
 
+from campaigns.pbft_guards import without
 from quorate import AsyncClient, PermissionDenied, TlsError, Unauthenticated, Unavailable
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token, signing_key
@@ -19,9 +20,8 @@ from quorate.service.client.rpc.pbft.client_auth import ClientAuth
 from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.replication.pbft import access, replicator
 from quorate.testing import World, run_seed
-from service.liars import operations
-from service.pbft_guards import without
-from service.simulated_pbft import NAMES, Liar, SimulatedCluster
+from support.service.liars import operations
+from support.service.simulated_pbft import NAMES, Liar, SimulatedCluster
 
 T = TypeVar("T")
 

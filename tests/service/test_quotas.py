@@ -20,9 +20,9 @@ from quorate.service.replication import client_memory
 from quorate.service.replication.pbft import replicator
 from quorate.service.store import sessions, state_machine
 from quorate.testing import World, simulate
-from service.simulated_pbft import SimulatedCluster
 from service.test_users import add_user, connect, start_secured
-from waiting import HANG_S
+from support.service.simulated_pbft import SimulatedCluster
+from support.waiting import HANG_S
 
 QUOTA = 20_000
 Connect = Callable[[str], AsyncClient]

@@ -18,8 +18,8 @@ from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
-from service.members import change, until
-from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
+from support.service.members import change, until
+from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
 @pytest.mark.parametrize("blank", [None, "n2"])

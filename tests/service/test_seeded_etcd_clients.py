@@ -9,14 +9,14 @@ from typing import Any
 
 import pytest
 
+from campaigns.seeded_faults import scenario
 from quorate import Change, Item
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd import lock_queue, range_reader, watch
 from quorate.service.server.etcd.api import EtcdApi
 from quorate.testing import run_seed, simulate
-from service.seeded_faults import scenario
-from service.workload.setting import Violated
+from support.service.workload.setting import Violated
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,8 @@ from functools import partial
 
 import pytest
 
+from campaigns.seeded_faults import scenario
 from quorate.testing import FaultKind, run_seed, simulate
-from service.seeded_faults import scenario
 
 SEEDS = 8  # `make nightly-seeds` runs 5,000
 

@@ -6,8 +6,8 @@ from collections import Counter
 
 import pytest
 
+from campaigns.seeded_jobs import scenario
 from quorate.testing import simulate
-from service.seeded_jobs import scenario
 
 SEEDS = 24  # `make nightly-seeds` runs 1,000
 

@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 
-from meta.source import ROOT
 from quorate.errors import UsageError
 from quorate.service import environment
 from quorate.service.admin.cluster_init import init_cluster
@@ -19,7 +18,8 @@ from quorate.service.client.rpc.admin import status
 from quorate.service.config import Config, Limits, Timing, load_config, save_config
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
-from service.fakes import config_of
+from support.meta.source import ROOT
+from support.service.fakes import config_of
 
 NAMES = ("n1", "n2", "n3")
 

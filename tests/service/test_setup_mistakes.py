@@ -15,7 +15,6 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from meta.source import ROOT
 from quorate import AsyncClient, HealthReason, LocalCluster, ServiceError, UsageError
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import VALUE_BYTES_MAX
@@ -24,10 +23,11 @@ from quorate.service.connection_string import ConnectionString
 from quorate.service.server.main import serve
 from quorate.service.store.state_machine import RESERVE_BYTES
 from quorate.testing import World, simulate, start_service
-from service.client.helpers import logged_problems
-from service.mistakes.programs import WAYS, Program, async_lifespan, async_run
-from service.mistakes.table import MISTAKES, Mistake, Site
-from waiting import HANG_S, eventually
+from support.meta.source import ROOT
+from support.service.client.helpers import logged_problems
+from support.service.mistakes.programs import WAYS, Program, async_lifespan, async_run
+from support.service.mistakes.table import MISTAKES, Mistake, Site
+from support.waiting import HANG_S, eventually
 
 LIMIT_S = 20.0
 DEFAULT_TIMEOUT_S = 5.0
@@ -157,7 +157,7 @@ def test_each_mistake_is_named_on_stderr(
             ]
             ran = await asyncio.to_thread(
                 subprocess.run,
-                [sys.executable, "-m", "service.mistakes.programs"],
+                [sys.executable, "-m", "support.service.mistakes.programs"],
                 input=msgspec.json.encode(programs),
                 stdout=subprocess.PIPE,
                 cwd=tmp_path,

@@ -16,7 +16,7 @@ from quorate.service.replication import log_compaction, read_responder
 from quorate.service.store import cursor
 from quorate.testing import World, run_seed, simulate
 from quorate.testing.loop import Loop
-from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
+from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
 @pytest.mark.parametrize(("force_s", "patient_s"), [(0.7, 30), (1.5, 60)])

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from service import soak
-from service.footprints import GROWTH_MAX, Footprint, check_flat, quarters
+from campaigns import soak
 from service.test_live_faults import sabotaged
-from service.workload.setting import Violated
+from support.service.footprints import GROWTH_MAX, Footprint, check_flat, quarters
+from support.service.workload.setting import Violated
 
 SAMPLES = 1_800
 

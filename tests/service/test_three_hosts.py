@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import ROOT
-from servers.hosts import run_in_namespaces
+from support.meta.source import ROOT
+from support.paths import CAMPAIGNS
+from support.servers.hosts import run_in_namespaces
 
 pytestmark = pytest.mark.slow
 GUIDE = ROOT / "docs/guides/run-a-cluster.md"
@@ -18,7 +19,7 @@ DATA = [b"greeting", b"good-morning", b"nightly-report"]
 
 def follow_guide(directory: Path, *options: str) -> tuple[str, bytes, bytes]:
     """Return what the commands have printed, and the traffic of clients and of peers."""
-    program = Path(__file__).with_name("three_hosts.py")
+    program = CAMPAIGNS / "three_hosts.py"
     printed = run_in_namespaces(directory, program, GUIDE, *options)
     assert "locked" in printed.splitlines()
     clients, peers = (directory / f"{port}.capture" for port in (7001, 7101))

@@ -34,7 +34,7 @@ from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls
 from quorate.testing import World, run_seed, simulate, start_service
-from waiting import wait_until
+from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
 EXPIRED = timedelta(hours=-1)

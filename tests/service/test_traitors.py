@@ -25,8 +25,8 @@ from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
-from servers.ports import free_port
-from service.cluster import replicas
+from support.servers.ports import free_port
+from support.service.cluster import replicas
 
 USERS, EACH = 6, 8
 PATIENT_S = 300.0

@@ -14,15 +14,15 @@ import pytest
 from msgspec.structs import replace
 
 import quorate
-from meta.source import ROOT
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import RevokeToken
 from quorate.service.config import Auth, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
-from service.audit_events import AuditEvents
-from service.simulated import ENDPOINTS, NAMES
+from support.meta.source import ROOT
+from support.service.audit_events import AuditEvents
+from support.service.simulated import ENDPOINTS, NAMES
 
 ROOT_TOKEN = "qrt_root"
 AUTH = Auth(hash_token(ROOT_TOKEN))

@@ -29,7 +29,7 @@ from quorate import AsyncClient, Unavailable
 from quorate.errors import UsageError
 from quorate.testing import SimulationError, World
 from quorate.testing.programs import Program
-from testing.programs import here, run
+from support.testing.programs import here, run
 
 
 async def _tasks() -> set[asyncio.Future[int]]:

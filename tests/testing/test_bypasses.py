@@ -21,7 +21,7 @@ import psycopg
 import pytest
 
 from quorate.testing import BypassWarning, Host, World, run_seed
-from testing.programs import here, run
+from support.testing.programs import here, run
 
 LIBC = ctypes.CDLL(None)
 

@@ -19,14 +19,14 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.testing import Failed, World, run_seed, simulate
-from testing.programs import ask, echo
+from support.testing.programs import ask, echo
 
 ROOT = Path(__file__).parents[2]
 SEEDS = 4
 DIGESTS = f"""
 from functools import partial
 from quorate.testing import run_seed
-from service.seeded_faults import scenario
+from campaigns.seeded_faults import scenario
 print(*(run_seed(partial(scenario, faults_s=4.0), seed).digest for seed in range({SEEDS})))
 """
 

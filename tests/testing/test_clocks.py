@@ -25,7 +25,7 @@ from typing import Any
 import pytest
 
 from quorate.testing import World, run_seed
-from testing.programs import here, run
+from support.testing.programs import here, run
 
 
 def test_random_numbers_and_clocks_depend_on_the_seed_and_are_restored() -> None:

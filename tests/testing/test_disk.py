@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from quorate.testing import Host, World
-from testing.programs import append, here, run
+from support.testing.programs import append, here, run
 
 
 def test_numbers_are_written_as_bytes() -> None:

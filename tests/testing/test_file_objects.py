@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from quorate.testing import World
-from testing.programs import here, run
+from support.testing.programs import here, run
 
 SEEDS = range(25)
 

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from quorate.testing import World, run_seed
-from testing.programs import here
+from support.testing.programs import here
 
 PLUGIN = """
 import logging, os, random, uuid

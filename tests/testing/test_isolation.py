@@ -19,7 +19,7 @@ import pytest
 
 import quorate
 from quorate.testing import World, run_seed, start_service, temporary_store
-from waiting import HANG_S, eventually
+from support.waiting import HANG_S, eventually
 
 
 @pytest.fixture

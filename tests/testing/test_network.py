@@ -15,7 +15,7 @@ from quorate.testing.event_queue import EventQueue
 from quorate.testing.host_os import Machine
 from quorate.testing.network import Network
 from quorate.testing.sockets import Socket
-from testing.programs import PORT, ask, echo, run
+from support.testing.programs import PORT, ask, echo, run
 
 
 async def connected(world: World) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:

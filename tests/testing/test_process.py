@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 
 from quorate.testing import SimulationError, World
-from testing.programs import run
+from support.testing.programs import run
 
 
 def test_an_hour_takes_no_real_time() -> None:

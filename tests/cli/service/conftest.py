@@ -8,10 +8,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from cli.service.processes import Spawn
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
-from waiting import HANG_S
+from support.cli.service.processes import Spawn
+from support.waiting import HANG_S
 
 
 @pytest.fixture(scope="module")

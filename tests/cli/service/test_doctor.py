@@ -9,7 +9,7 @@ import pytest
 from quorate.cli import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.messages import Report
-from service.reports import wait_for_report
+from support.service.reports import wait_for_report
 
 
 def is_settled(report: Report) -> bool:

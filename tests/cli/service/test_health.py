@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 
-from cli.runner import Quorate
-from cli.service.processes import Spawn
 from quorate.cli import BAD_ARGUMENTS
-from waiting import HANG_S, wait_until
+from support.cli.runner import Quorate
+from support.cli.service.processes import Spawn
+from support.waiting import HANG_S, wait_until
 
 MODULE = """
 import quorate

@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
-from cli.runner import Quorate
 from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
-from waiting import HANG_S, wait_until
+from support.cli.runner import Quorate
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 

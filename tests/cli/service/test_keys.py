@@ -11,14 +11,14 @@ from datetime import timedelta
 
 import pytest
 
-from cli.service.processes import Spawn, first_line
 from quorate import AsyncClient, Key
 from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.client.sync_client import Client
-from waiting import HANG_S
+from support.cli.service.processes import Spawn, first_line
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.usefixtures("endpoints")
 

@@ -16,12 +16,12 @@ from unittest import mock
 
 import pytest
 
-from cli.service.processes import Spawn, first_line
 from quorate.cli import run
 from quorate.cli.service import watchdog
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.service.client.sync_client import Client
-from waiting import HANG_S, wait_until
+from support.cli.service.processes import Spawn, first_line
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.usefixtures("endpoints")
 

@@ -9,7 +9,7 @@ import pytest
 
 from quorate import Client
 from quorate.cli import run
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 
 @pytest.mark.slow

@@ -12,7 +12,6 @@ from unittest import mock
 
 import pytest
 
-from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import NOT_FOUND, UNAVAILABLE, UNKNOWN
 from quorate.service.sql.connection import adapt
@@ -20,8 +19,9 @@ from quorate.service.sql.outbox import relay_connection
 from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.outbox.table import NEVER, Claim, MessageTable
 from quorate.sql import Outbox, create_outbox
-from servers.drivers import DRIVERS
-from service.sql.outbox.faulty_relay import connect
+from support.cli.runner import Quorate
+from support.servers.drivers import DRIVERS
+from support.service.sql.outbox.faulty_relay import connect
 
 pytestmark = pytest.mark.slow
 

@@ -9,18 +9,18 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 
-from cli.runner import Quorate
 from quorate import Client, LocalCluster, StoreRetired, UsageError, fence_file
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.service.postgres_url import PostgresUrl
-from servers.pgbouncer import PgBouncer
-from servers.ports import free_port
-from servers.postgres import PASSWORD, ROLE, Postgres, Standby, role_url
-from servers.server import Database
-from waiting import HANG_S
+from support.cli.runner import Quorate
+from support.servers.pgbouncer import PgBouncer
+from support.servers.ports import free_port
+from support.servers.postgres import PASSWORD, ROLE, Postgres, Standby, role_url
+from support.servers.server import Database
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

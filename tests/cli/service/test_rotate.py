@@ -23,7 +23,7 @@ from quorate.cli import run
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.connection_string import ConnectionString
-from waiting import HANG_S, wait_until
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 

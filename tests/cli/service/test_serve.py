@@ -5,7 +5,7 @@ from __future__ import annotations
 import signal
 from signal import SIGHUP, SIGINT, SIGTERM
 
-from cli.runner import Quorate
+from support.cli.runner import Quorate
 
 
 def test_up_does_not_end_with_its_terminal_under_nohup(quorate: Quorate) -> None:

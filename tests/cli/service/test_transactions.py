@@ -8,16 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from cli.runner import Quorate
+from campaigns.two_phase.site import Servers, Site
+from campaigns.two_phase.steps import Step
+from campaigns.two_phase.teller import Settings
 from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
-from servers.mysql import with_password
-from servers.server import Database, Server
-from service.sql.two_phase.harness.site import Servers, Site
-from service.sql.two_phase.harness.steps import Step
-from service.sql.two_phase.harness.teller import Settings
-from waiting import wait_until
+from support.cli.runner import Quorate
+from support.servers.mysql import with_password
+from support.servers.server import Database, Server
+from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from typing import IO
 
 import pytest
 
-from cli.runner import Quorate
+from support.cli.runner import Quorate
 
 
 @contextlib.contextmanager

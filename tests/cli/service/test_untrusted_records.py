@@ -12,11 +12,11 @@ from typing import Any
 import msgspec
 import pytest
 
-from cli.runner import Quorate
 from quorate import AsyncClient, LocalCluster
 from quorate.service.api.messages import Put
 from quorate.service.client.async_client import core_of
 from quorate.service.dashboard.views import VIEWS
+from support.cli.runner import Quorate
 
 TEXT = "\x1b[2J\x9b\x07\r\u202e[/bold]"
 TIME = "2030-01-01T00:00:00Z"

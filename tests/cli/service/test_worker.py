@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from cli.runner import Quorate
-from cli.service.processes import Spawn, first_line
 from quorate.cli import BAD_ARGUMENTS
-from waiting import HANG_S
+from support.cli.runner import Quorate
+from support.cli.service.processes import Spawn, first_line
+from support.waiting import HANG_S
 
 MODULE = """
 import time, quorate

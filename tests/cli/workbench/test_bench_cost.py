@@ -6,9 +6,9 @@ import msgspec
 import pytest
 
 import quorate.workbench.studies.cost as cost
-from cli.runner import Quorate
 from quorate.protocols import find
 from quorate.workbench.studies.cost import cost_rows
+from support.cli.runner import Quorate
 
 
 def test_costs_are_shown_beside_their_formulas(quorate: Quorate) -> None:

@@ -10,10 +10,10 @@ import msgspec
 import pytest
 
 import quorate.cli.workbench.check_mutants as mutants_module
-from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
 from quorate.protocols import build_world, names
 from quorate.workbench.mutants import find_mutants
+from support.cli.runner import Quorate
 
 SMALL = ("check", "paxos", "--set", "proposers=1")
 

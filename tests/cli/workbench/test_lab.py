@@ -9,12 +9,12 @@ from xml.etree import ElementTree
 
 import pytest
 
-from cli.runner import Quorate
 from quorate.kernel import messages_of
 from quorate.workbench.labs import NAMES
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.reader import read_header, read_trace
+from support.cli.runner import Quorate
 
 SOLUTION = Path("reliable_link/solution.py")
 SENDS = "pass  # Send m.item to self.receiver."

@@ -8,8 +8,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from cli.runner import Quorate
 from quorate.protocols import names
+from support.cli.runner import Quorate
 
 
 def test_the_protocols_are_listed(quorate: Quorate) -> None:

@@ -7,9 +7,9 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
 from quorate.workbench.traces.export import FORMATS
+from support.cli.runner import Quorate
 
 
 def test_a_trace_file_with_an_unknown_extension_is_refused(quorate: Quorate) -> None:

@@ -7,10 +7,10 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
 from quorate.protocols import names
 from quorate.workbench.sim import parallel
+from support.cli.runner import Quorate
 
 
 def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(

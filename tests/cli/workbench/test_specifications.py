@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import sync_playwright
 
-from cli.runner import Quorate
+from support.cli.runner import Quorate
 
 JUG = '''
 from quorate.workbench.spec import Spec, action, always, eventually, mutant

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from cli.runner import Quorate
+from support.cli.runner import Quorate
 
 TRAP = "open('mark', 'w').close()\n"
 

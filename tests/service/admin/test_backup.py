@@ -26,10 +26,10 @@ from quorate.service.store import cursor
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
-from servers.ports import free_port
-from service.members import ADDRESSES, add, change, until
-from service.simulated import ENDPOINTS, NAMES, start_replicas
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.service.members import ADDRESSES, add, change, until
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.waiting import HANG_S
 
 KEYS = [f"key {number:02}" for number in range(20)]
 

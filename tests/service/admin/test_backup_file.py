@@ -16,7 +16,7 @@ from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.api.messages import Put
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import first_write
+from support.service.fakes import first_write
 
 
 @pytest.fixture

@@ -15,9 +15,9 @@ from quorate.cli import run as quorate
 from quorate.service.api.store_ids import lineage_of
 from quorate.service.config import load_config
 from quorate.service.server.replica import initial_state
-from servers.ports import free_port
-from service.reports import wait_for_report
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.service.reports import wait_for_report
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

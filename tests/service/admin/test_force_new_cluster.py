@@ -29,7 +29,7 @@ from quorate.service.api.errors import ServiceError
 from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
 from quorate.service.store.log_entry import Entry, EntryKind
 from quorate.service.store.state_machine import StateMachine
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 KEYS = b"first", b"second", b"third"
 

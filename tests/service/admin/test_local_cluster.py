@@ -15,8 +15,8 @@ from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Replica, load_config, save_config
 from quorate.service.location import locate
-from servers.ports import free_port
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.waiting import HANG_S
 
 
 @pytest.mark.slow

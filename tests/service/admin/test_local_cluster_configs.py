@@ -14,7 +14,7 @@ from quorate.service.config import (
     Members,
     save_config,
 )
-from servers.ports import free_port
+from support.servers.ports import free_port
 
 
 def test_a_damaged_file_stops_only_its_own_replica(

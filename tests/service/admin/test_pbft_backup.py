@@ -8,6 +8,7 @@ from unittest import mock
 
 import pytest
 
+from campaigns.pbft_guards import without
 from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthenticated
 from quorate._util.progress import no_progress
 from quorate.cli import run as quorate
@@ -39,11 +40,10 @@ from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
-from servers.ports import free_port
-from service.liars.state import FORGED, LIARS
-from service.pbft_guards import without
-from service.simulated_pbft import SimulatedCluster
-from service.store.machines import write
+from support.servers.ports import free_port
+from support.service.liars.state import FORGED, LIARS
+from support.service.simulated_pbft import SimulatedCluster
+from support.service.store.machines import write
 
 PATIENT_S = 300.0
 

@@ -17,6 +17,7 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
+from campaigns.pbft_guards import without
 from quorate import AsyncClient, Client, PermissionDenied, TlsError, Unavailable
 from quorate.cli import run as quorate
 from quorate.kernel import Authenticated
@@ -38,12 +39,11 @@ from quorate.service.connection_string import ConnectionString
 from quorate.service.server.replica import Server
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, run_seed
-from servers.ports import free_port
-from service.audit_events import AuditEvents
-from service.liars import operations
-from service.pbft_guards import without
-from service.simulated_pbft import NAMES, SimulatedCluster
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.service.audit_events import AuditEvents
+from support.service.liars import operations
+from support.service.simulated_pbft import NAMES, SimulatedCluster
+from support.waiting import HANG_S
 
 
 @pytest.fixture

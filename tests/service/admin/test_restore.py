@@ -32,10 +32,10 @@ from quorate.service.store.permissions import Permissions
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import temporary_store
-from servers.ports import free_port
-from service.audit_events import AuditEvents
-from service.store.machines import write
-from waiting import HANG_S
+from support.servers.ports import free_port
+from support.service.audit_events import AuditEvents
+from support.service.store.machines import write
+from support.waiting import HANG_S
 
 PBFT_HOSTS = ["a:7001", "b:7001", "c:7001", "d:7001"]
 

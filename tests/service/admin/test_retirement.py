@@ -14,9 +14,9 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.service import start_service
-from service.audit_events import AuditEvents
-from service.fakes import first_write
-from service.simulated_pbft import SimulatedCluster, beside_cluster
+from support.service.audit_events import AuditEvents
+from support.service.fakes import first_write
+from support.service.simulated_pbft import SimulatedCluster, beside_cluster
 
 
 def test_a_store_is_not_retired_while_a_lock_is_held() -> None:

@@ -36,7 +36,7 @@ from quorate.service.server.auth import Principal
 from quorate.service.server.main import serve
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
-from service.audit_events import AuditEvents
+from support.service.audit_events import AuditEvents
 
 NATIVE, PEER, ETCD = 7001, 7101, 7301
 

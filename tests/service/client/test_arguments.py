@@ -15,7 +15,7 @@ import pytest
 
 import quorate
 from quorate import AsyncClient, Client, InvalidType, InvalidValue, Key, KeyRange
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 WRONG_TYPE = object()
 SUSPECT = None, -1, 0, 1.5, math.nan, -math.inf, 2**70, "", "\ud800", b"\xff", [WRONG_TYPE]

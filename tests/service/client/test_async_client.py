@@ -17,7 +17,7 @@ from quorate.service.api.messages import (
     Range,
     ReadResponse,
 )
-from service.client.scripted import ScriptedClient
+from support.service.client.scripted import ScriptedClient
 
 
 def as_received(result: RangeResult) -> Any:

@@ -19,8 +19,8 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.dispatcher import TIMED_OUT
-from service.client.scripted import ScriptedClient, ScriptedReplica
-from service.results import applied
+from support.service.client.scripted import ScriptedClient, ScriptedReplica
+from support.service.results import applied
 
 
 async def _cancel_all_others() -> None:

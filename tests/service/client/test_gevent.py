@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from service.client.programs import Program
+from support.service.client.programs import Program
 
 pytestmark = pytest.mark.slow
 

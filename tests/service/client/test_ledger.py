@@ -8,8 +8,7 @@ from functools import partial
 
 import pytest
 
-from quorate.testing import World, simulate, start_service
-from service.client.ledger import (
+from campaigns.ledger import (
     PAUSE_S,
     TTL_S,
     WORKERS,
@@ -18,6 +17,7 @@ from service.client.ledger import (
     new_ledger,
     work,
 )
+from quorate.testing import World, simulate, start_service
 
 PAUSES = 3
 SEEDS = 6

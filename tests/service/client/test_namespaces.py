@@ -24,8 +24,8 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import WriteResult
 from quorate.service.client.namespaces import KeyMapping, _then
 from quorate.testing import World, simulate
-from service.simulated import ENDPOINTS
 from service.test_users import start_secured
+from support.service.simulated import ENDPOINTS
 
 KEYS = st.lists(st.sampled_from([b"\0", b"/", b"a", b"\xff", b"quorate/"]), max_size=3).map(
     b"".join

@@ -28,8 +28,8 @@ from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.sync_client import Client
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
-from servers.ports import free_port
-from waiting import wait_until
+from support.servers.ports import free_port
+from support.waiting import wait_until
 
 
 @dataclass

@@ -19,7 +19,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
-from waiting import wait_until
+from support.waiting import wait_until
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ import pytest
 
 from quorate import Client, Transaction, UsageError, WriteResult
 from quorate.service.client.sync_client import loop_of
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 
 def test_an_atomic_function_runs_in_its_callers_thread_until_it_commits(endpoints: str) -> None:

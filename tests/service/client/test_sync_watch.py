@@ -9,7 +9,7 @@ import pytest
 
 from quorate import Client, UsageError
 from quorate.service.client.loop_thread import LoopFuture
-from waiting import wait_until
+from support.waiting import wait_until
 
 
 def test_an_interrupted_wait_loses_no_change(endpoints: str) -> None:

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from servers.ports import free_port
-from service.client.website import FAULTS, Website
+from campaigns.website import FAULTS, Website
+from support.servers.ports import free_port
 
 
 @pytest.mark.slow

@@ -2,4 +2,4 @@
 
 import pytest
 
-pytest.register_assert_rewrite("service.conformance")
+pytest.register_assert_rewrite("support.service.conformance")

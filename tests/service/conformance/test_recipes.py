@@ -18,10 +18,10 @@ from types import ModuleType
 
 import pytest
 
-from servers.process import ProcessFault
-from service.client.ledger import keep_pausing_holders
-from service.conformance.backends import DIFFERENCES, running
-from service.conformance.scenarios import (
+from campaigns.ledger import keep_pausing_holders
+from support.servers.process import ProcessFault
+from support.service.conformance.backends import DIFFERENCES, running
+from support.service.conformance.scenarios import (
     blocking,
     commands,
     databases,
@@ -32,7 +32,7 @@ from service.conformance.scenarios import (
     watches,
     whole_store,
 )
-from service.conformance.stage import Scenario, perform
+from support.service.conformance.stage import Scenario, perform
 
 pytestmark = pytest.mark.slow
 

@@ -16,8 +16,8 @@ from quorate import Client, LocalCluster
 from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
-from servers.postgres import PASSWORD, Postgres, role_url
-from waiting import HANG_S
+from support.servers.postgres import PASSWORD, Postgres, role_url
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

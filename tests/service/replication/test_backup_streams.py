@@ -7,7 +7,7 @@ import pytest
 from quorate import Overloaded
 from quorate.service.replication.backup_streams import BackupStreams
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import FakeClient
+from support.service.fakes import FakeClient
 
 
 def test_a_client_that_does_not_read_its_parts_gets_no_more() -> None:

@@ -16,10 +16,10 @@ from quorate.service.replication import client_memory, watchers
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.watchers import Watchers
-from service.fakes import FakeClient
-from service.secured import ROOT, SecuredReplica
-from service.store.machines import opened, write
-from waiting import eventually
+from support.service.fakes import FakeClient
+from support.service.secured import ROOT, SecuredReplica
+from support.service.store.machines import opened, write
+from support.waiting import eventually
 
 QUOTA = 50_000
 REQUESTS = {

@@ -7,7 +7,7 @@ from unittest import mock
 from quorate.service.api.messages import Delete, Put
 from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import fake_node, first_write
+from support.service.fakes import fake_node, first_write
 
 
 def test_the_free_disk_space_is_not_checked_for_each_write() -> None:

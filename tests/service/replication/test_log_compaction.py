@@ -22,8 +22,8 @@ from quorate.service.replication.snapshots import (
     SnapshotStore,
 )
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import fake_node
-from service.replication.stores import saved, store_at
+from support.service.fakes import fake_node
+from support.service.replication.stores import saved, store_at
 
 
 def compactor_of(store: StateMachine, snapshots: SnapshotStore, node: Any) -> Compactor:

@@ -18,8 +18,8 @@ from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.replication.paxos.read_index import PendingReads
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.testing import World, simulate, start_service
-from service.profiling import CallCounter
 from service.replication.test_watchers import Client, Leader, in_loop, no_time_limits, puts
+from support.service.profiling import CallCounter
 
 __all__ = ["no_time_limits"]
 

@@ -28,9 +28,9 @@ from quorate.service.replication.snapshots import (
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import Header, StateMachine, encode
 from quorate.testing import World, run_seed
-from runtime.fixtures import Box, FakeDisk
-from service.replication.stores import change, saved, store_at
-from service.store.machines import encoded, store_of
+from support.runtime.fixtures import Box, FakeDisk
+from support.service.replication.stores import change, saved, store_at
+from support.service.store.machines import encoded, store_of
 
 END_MARK = 0xA5
 

@@ -21,8 +21,8 @@ from quorate.service.client.rpc import watch as client_watch
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec, WatchTable
 from quorate.service.replication import read_responder, watchers
 from quorate.service.replication.watchers import Watchers
-from service.profiling import CallCounter
-from service.store.machines import opened, write
+from support.service.profiling import CallCounter
+from support.service.store.machines import opened, write
 
 P = ParamSpec("P")
 

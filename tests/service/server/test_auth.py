@@ -18,9 +18,9 @@ from quorate.service.replication import operator_events
 from quorate.service.server.auth import ANONYMOUS, ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import UserTable
-from service.fakes import FakeClient, first_write
-from service.secured import ROOT, SecuredReplica
-from service.store.machines import reloaded
+from support.service.fakes import FakeClient, first_write
+from support.service.secured import ROOT, SecuredReplica
+from support.service.store.machines import reloaded
 
 Check = Callable[[SecuredReplica, Principal], Awaitable[None]]
 CHECKS: list[Check] = []

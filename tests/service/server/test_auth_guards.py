@@ -18,10 +18,10 @@ from quorate.service.server import auth
 from quorate.service.server.auth import ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
-from service.audit_events import AuditEvents
-from service.fakes import FakeClient
-from service.secured import ROOT, SecuredReplica
-from service.store.machines import opened
+from support.service.audit_events import AuditEvents
+from support.service.fakes import FakeClient
+from support.service.secured import ROOT, SecuredReplica
+from support.service.store.machines import opened
 
 READ = m.Query(1, [m.Get(b"secret")])
 

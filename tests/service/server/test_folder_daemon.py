@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 
+from campaigns.counting import Workers, server_of, stop_server
 from quorate import AsyncClient, Client, Unavailable
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
@@ -25,9 +26,8 @@ from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.rpc import folder_launcher
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
-from servers.process import ProcessFault
-from service.counting import Workers, server_of, stop_server
-from waiting import HANG_S, wait_until
+from support.servers.process import ProcessFault
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 

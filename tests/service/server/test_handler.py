@@ -16,14 +16,14 @@ from quorate.service.api.messages import MemberAction, RequestKind
 from quorate.service.api.results import WriteResult
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.handler import Handler
-from service.fakes import (
+from support.service.fakes import (
     FakeClient,
     config_of,
     first_write,
     paxos_leader,
     paxos_replicator,
 )
-from service.results import applied
+from support.service.results import applied
 
 PUT = first_write(messages.Put(b"k", b"v"))
 REQUESTS: list[messages.Request] = [

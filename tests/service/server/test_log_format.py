@@ -11,7 +11,7 @@ import pytest
 
 from quorate import LocalCluster
 from quorate.service.server.log_format import JsonFormatter, TextFormatter
-from waiting import wait_until
+from support.waiting import wait_until
 
 
 def test_a_line_has_the_time_in_utc_and_json_keeps_a_traceback_in_one_line() -> None:

@@ -13,8 +13,8 @@ import pytest
 from quorate import AsyncClient, Unauthenticated
 from quorate.service.api.messages import EventKind
 from quorate.service.server.monitoring import CONNECTIONS_MAX, serving
-from service.monitored import monitored_replica
-from waiting import HANG_S
+from support.service.monitored import monitored_replica
+from support.waiting import HANG_S
 
 WRITES = 'quorate_server_requests_total{type="write"}'
 READS = 'quorate_server_requests_total{type="read"}'

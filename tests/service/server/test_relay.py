@@ -15,7 +15,7 @@ from quorate.service.server.relay import relay
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 def test_nothing_is_relayed_for_a_client_that_has_disconnected() -> None:

@@ -12,7 +12,7 @@ from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.config import Members, Replica, load_config, save_config
 from quorate.service.server import replica
 from quorate.service.server.main import run_replica
-from service.fakes import (
+from support.service.fakes import (
     config_of,
 )
 

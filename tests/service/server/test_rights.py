@@ -18,7 +18,7 @@ from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.etcd_queue_keys import QueueKey
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.store import permissions
-from service.secured import ROOT, SecuredReplica
+from support.service.secured import ROOT, SecuredReplica
 
 ROLES: dict[str, dict[str, Any]] = {
     "nothing": {},

@@ -12,8 +12,8 @@ import sqlalchemy
 
 from quorate.service.sql.connection import adapt
 from quorate.service.sql.drivers import Dialect
-from servers.drivers import ASYNCHRONOUS, DRIVERS
-from servers.server import Database
+from support.servers.drivers import ASYNCHRONOUS, DRIVERS
+from support.servers.server import Database
 
 DIALECTS = {
     "postgres": Dialect.POSTGRESQL,

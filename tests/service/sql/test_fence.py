@@ -12,7 +12,7 @@ import pytest
 from quorate import ForeignToken
 from quorate.service.api.errors import Fenced
 from quorate.service.sql.fence import create_fence, fence
-from service.client.helpers import Held
+from support.service.client.helpers import Held
 
 
 @pytest.fixture

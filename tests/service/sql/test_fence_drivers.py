@@ -14,10 +14,10 @@ import pytest
 from quorate import Fenced, ForeignToken, create_fence, fence
 from quorate.errors import UsageError
 from quorate.service.sql.connection import adapt, resolve
-from servers.drivers import ASYNCHRONOUS, DRIVERS
-from servers.server import Database
-from service.client.helpers import Held
-from waiting import HANG_S
+from support.servers.drivers import ASYNCHRONOUS, DRIVERS
+from support.servers.server import Database
+from support.service.client.helpers import Held
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

@@ -28,8 +28,8 @@ from quorate.service.sql.sources import connector
 from quorate.service.sql.two_phase.dialects import Timeouts, TwoPhaseDialect, dialect_of
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.sql import DatabaseUnsuitable, create_inbox, create_outbox
-from servers.mysql import with_password
-from servers.server import Database
+from support.servers.mysql import with_password
+from support.servers.server import Database
 
 TRANSCRIPTS = Path(__file__).parents[2] / "golden" / "mysql"
 ID = TransactionId(1, "a", 1)

@@ -16,7 +16,7 @@ from quorate.errors import InvalidType, InvalidValue
 from quorate.service.sql.sources import connector
 from quorate.service.sql.two_phase.databases import Database
 from quorate.sql import Coordinator, Outbox
-from servers.postgres import role_url
+from support.servers.postgres import role_url
 
 
 def test_a_connection_is_not_a_source_although_it_is_callable(tmp_path: Path) -> None:

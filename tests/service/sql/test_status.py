@@ -21,7 +21,7 @@ from quorate.service.sql.status import (
     status_key,
 )
 from quorate.testing import World, simulate, start_service
-from service.monitored import monitored_replica
+from support.service.monitored import monitored_replica
 
 
 def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:

@@ -7,7 +7,7 @@ import pytest
 from quorate.service.api import messages as m
 from quorate.service.api.users import User
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import first_write
+from support.service.fakes import first_write
 
 LEASE = 7
 

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.store import cursor
-from service.store.machines import store_of
+from support.service.store.machines import store_of
 
 
 def test_a_range_is_copied_as_it_was(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,9 +19,9 @@ from quorate.service.replication.invariant_checker import OBJECTS_PER_ENTRY, Inv
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed, start_service
-from service.fakes import paxos_leader
-from service.simulated_pbft import SimulatedCluster
-from service.store.machines import ME, advance, opened, reloaded, store_of, write
+from support.service.fakes import paxos_leader
+from support.service.simulated_pbft import SimulatedCluster
+from support.service.store.machines import ME, advance, opened, reloaded, store_of, write
 
 LEASE = 1
 LOCK = b"quorate/locks/a"

@@ -13,7 +13,7 @@ from quorate.service.api.messages import (
     Put,
 )
 from quorate.service.store import history
-from service.store.machines import keys, opened, page, paged, reloaded, store_of, write
+from support.service.store.machines import keys, opened, page, paged, reloaded, store_of, write
 
 
 def test_a_range_is_in_key_order_and_excludes_its_end() -> None:

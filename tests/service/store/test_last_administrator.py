@@ -12,7 +12,7 @@ from quorate.service.api.errors import Code
 from quorate.service.api.users import User
 from quorate.service.store.log_entry import Entry, EntryKind
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import first_write
+from support.service.fakes import first_write
 
 ROOT = hash_token("root's token")
 OTHER = hash_token("another token")

@@ -10,8 +10,8 @@ from quorate.service.api.messages import (
     Put,
     Revoke,
 )
-from service.results import changed, granted, unmet
-from service.store.machines import advance, keys, opened, page, reloaded, write
+from support.service.results import changed, granted, unmet
+from support.service.store.machines import advance, keys, opened, page, reloaded, write
 
 
 def test_keys_end_with_their_lease_and_a_lease_with_its_timeout() -> None:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from quorate import Code, Item, RangeResult
 from quorate.service.api import messages
 from quorate.service.api.messages import Comparison, Delete, Put, Range, Relation, Target, Txn
-from service.store.machines import advance, encoded, opened, reloaded, write
+from support.service.store.machines import advance, encoded, opened, reloaded, write
 
 State = dict[bytes, Item]
 RELATIONS = operator.eq, operator.ne, operator.lt, operator.gt, operator.le, operator.ge

@@ -17,7 +17,7 @@ from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.quotas import LOCK_RESERVE_BYTES
 from quorate.service.store.sessions import IDLE_MS, SESSION_RESERVE_BYTES
 from quorate.service.store.state_machine import StateMachine
-from service.store.machines import advance, encoded, reloaded
+from support.service.store.machines import advance, encoded, reloaded
 
 QUOTA = 100_000
 DAY_MS = 86_400_000

@@ -18,8 +18,8 @@ from quorate.service.api.messages import (
 from quorate.service.store import sessions
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
-from service.results import DONE, applied, changed
-from service.store.machines import ME, advance, opened, write
+from support.service.results import DONE, applied, changed
+from support.service.store.machines import ME, advance, opened, write
 
 
 @given(st.data())

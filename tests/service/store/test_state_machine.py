@@ -23,8 +23,8 @@ from quorate.service.api.store_ids import RANDOM_BITS, TOKEN_MARGIN, fencing_tok
 from quorate.service.store import cursor, state_machine
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
-from service.results import changed, deleted, unmet
-from service.store.machines import ME, advance, encoded, keys, opened, page, reloaded, write
+from support.service.results import changed, deleted, unmet
+from support.service.store.machines import ME, advance, encoded, keys, opened, page, reloaded, write
 
 # Commands.
 

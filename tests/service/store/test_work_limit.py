@@ -27,7 +27,7 @@ from quorate.service.api.messages import (
 from quorate.service.store import keyspace, sessions, work_limit
 from quorate.service.store.log_entry import Entry, Stamp
 from quorate.service.store.state_machine import RESERVE_BYTES
-from service.store.machines import ME, advance, encoded, opened, reloaded, write
+from support.service.store.machines import ME, advance, encoded, opened, reloaded, write
 
 BIG = bytes(messages.VALUE_BYTES_MAX)
 EVERY_KEY = Comparison(b"", Target.VERSION, Relation.GREATER, 0, end=b"")

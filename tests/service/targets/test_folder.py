@@ -13,7 +13,7 @@ import pytest
 from quorate import AsyncClient, Client, UsageError
 from quorate.service import location
 from quorate.sql import Outbox, create_outbox
-from waiting import HANG_S, wait_until
+from support.waiting import HANG_S, wait_until
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from meta.source import ROOT
+from support.meta.source import ROOT
 
 PAGE = ROOT / "docs" / "reference" / "adversaries.md"
 COUNTS = {"G": 9, "C": 5, "P": 7, "B": 6, "K": 7, "V": 10, "R": 2, "N": 5}

@@ -12,7 +12,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from protocols.generals import Lie, Path, decisions, slots
 from quorate.kernel import Message, Network, NodeId, World, always, at_rest
 from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Lieutenant, Says
@@ -20,6 +19,7 @@ from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Task, campaign
 from quorate.workbench.studies.lockstep import Lockstep, Seat
+from support.protocols.generals import Lie, Path, decisions, slots
 
 
 def generals(**settings: Any) -> World:

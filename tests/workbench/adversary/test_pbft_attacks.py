@@ -7,9 +7,8 @@ from collections.abc import Iterable
 import msgspec
 import pytest
 
-from protocols.manual_network import Cast
-from protocols.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
-from protocols.test_pbft_view_change import changed, leaving
+from protocols.pbft.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
+from protocols.pbft.test_pbft_view_change import changed, leaving
 from quorate.kernel import (
     Actor,
     Authenticated,
@@ -39,6 +38,7 @@ from quorate.protocols.pbft.messages import (
 from quorate.protocols.pbft.state import Batch, Operation, Stamp, batch_digest, digest
 from quorate.workbench.mutants.pbft import with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
+from support.protocols.manual_network import Cast
 
 Universe = dict[NodeId, tuple[tuple[NodeId, Message], ...]]
 

@@ -10,8 +10,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from meta.source import ROOT
-from pins import pin
 from quorate.kernel import Message, NodeId, Output, Property, View, World, sometimes
 from quorate.properties.replication import Committed, Prepared
 from quorate.protocols import build_world, worlds_of
@@ -21,6 +19,8 @@ from quorate.protocols.pbft.state import Vote, batch_digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.pbft import IgnoresVotes, TakesAnyVote
+from support.meta.source import ROOT
+from support.pins import pin
 
 TRAITORS = str(ROOT / "examples" / "pbft_traitors.py")
 module: Any = inspect.getmodule(worlds_of(TRAITORS)["main"])

@@ -8,7 +8,6 @@ from collections.abc import Callable
 import pytest
 from msgspec.structs import replace
 
-from pins import pin
 from quorate.kernel import World
 from quorate.protocols import build_world
 from quorate.protocols.pbft import Replica
@@ -18,6 +17,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.pbft import ComparesNoDigest, IgnoresVotes
 from quorate.workbench.sim import Faults, Task, simulate
+from support.pins import pin
 from workbench.adversary.test_pbft import ROWS, SHORT, failures
 
 ATTACKS = sorted({*STRATEGIES} - {"anonymous"})

@@ -16,10 +16,11 @@ from quorate.workbench.labs.stages import Case, Grade, Mark, Stage, world_for
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.studies.lecture.outline import CHAPTERS
-from workbench.labs.catalogue import write_solution
-from workbench.labs.timer_lease import solve_lease_with_timers
+from support.paths import SUPPORT
+from support.workbench.labs.catalogue import write_solution
+from support.workbench.labs.timer_lease import solve_lease_with_timers
 
-RAFT = str(Path(__file__).with_name("raft.py"))
+RAFT = str(SUPPORT / "workbench/labs/raft.py")
 
 BREAKS_INSTEAD = {
     "reliable_link.mixes_links": "delivery",

@@ -5,7 +5,6 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -25,7 +24,8 @@ from quorate.kernel import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import replay
-from workbench.modelcheck.naive import Naive
+from support.pins import pin
+from support.workbench.modelcheck.naive import Naive
 
 CLOCKS = Clocks(tick_ms=100, ticks=2, drift_ppm=100_000)
 

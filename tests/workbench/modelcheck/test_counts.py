@@ -6,10 +6,10 @@ from itertools import pairwise
 
 import pytest
 
-from pins import pin
 from quorate.kernel import Actor, Context, Message, Network, NodeId, World, at_rest
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 pytestmark = pytest.mark.slow
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from pins import counts, pin
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
+from support.pins import counts, pin
 
 FOUND = {"distinct": 289, "transitions": 760, "depth": 11}
 

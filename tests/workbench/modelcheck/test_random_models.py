@@ -34,7 +34,7 @@ from quorate.workbench import spec as language
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.spec import Spec, action
-from workbench.modelcheck.naive import Naive
+from support.workbench.modelcheck.naive import Naive
 
 Observation = tuple[Any, ...]
 Rule = tuple[tuple[str, str], ...]

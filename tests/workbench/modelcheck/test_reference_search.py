@@ -7,7 +7,7 @@ import pytest
 from quorate.kernel import Actor, Context, Network, Output, Stable, World
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
-from workbench.modelcheck.naive import Naive
+from support.workbench.modelcheck.naive import Naive
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Actor,
     Context,
@@ -27,7 +26,8 @@ from quorate.kernel import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import replay
-from workbench.modelcheck.naive import Naive
+from support.pins import pin
+from support.workbench.modelcheck.naive import Naive
 
 ROUND_MS = (200, 200)
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, expect
 from quorate.kernel import Header
 from quorate.workbench.playground.links import Run, fragment_of
 from quorate.workbench.playground.server import PlaygroundServer
-from workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
+from support.workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
 
 pytestmark = pytest.mark.slow
 

@@ -22,7 +22,7 @@ from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
-from workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
+from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
 
 # Anonymous nodes.
 

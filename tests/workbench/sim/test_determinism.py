@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from workbench.sim import hashes
+from support.workbench.sim import hashes
 
 SCRIPT = Path(hashes.__file__)
 PACKAGES = SCRIPT.parents[3] / "src"

@@ -19,7 +19,7 @@ from quorate.workbench.sim.disk import SimDisk, _Log
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_budget import FaultBudget
 from quorate.workbench.sim.node import SimNode
-from workbench.sim.toys import Counter, Sender, crashes, pings, run, world
+from support.workbench.sim.toys import Counter, Sender, crashes, pings, run, world
 
 # The bytes.
 

@@ -10,7 +10,7 @@ from quorate.kernel import World
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.engine import Simulation
-from workbench.sim.toys import Babbler, Chooser, Clumsy, Counter, Sender, world
+from support.workbench.sim.toys import Babbler, Chooser, Clumsy, Counter, Sender, world
 
 TOYS = world(Sender("s", ("c", "nobody"), count=30, every_ms=20), Counter("c"), Chooser("h"))
 WORLDS = {

@@ -8,7 +8,7 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench.sim import Faults, Sandbox, manual_run, simulate
-from workbench.sim.toys import HEADER, Clumsy, Counter, Got, Sender, world
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Got, Sender, world
 
 
 def pings(count: int = 30) -> Sandbox:

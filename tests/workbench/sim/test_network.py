@@ -10,7 +10,7 @@ from quorate.kernel import Process, Receive
 from quorate.workbench.sim import Faults
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import Shape
-from workbench.sim.toys import Clerk, Counter, Sender, pings, records, run, world
+from support.workbench.sim.toys import Clerk, Counter, Sender, pings, records, run, world
 
 ONE_LINK = world(Sender("s", ("c",), count=50), Counter("c", answers=False))
 SIX = tuple(f"c{i}" for i in range(1, 7))

@@ -10,7 +10,7 @@ import pytest
 from quorate.kernel import Receive, Start, Timeout, core
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.engine import Simulation
-from workbench.sim.toys import (
+from support.workbench.sim.toys import (
     Alarms,
     Chooser,
     Clerk,

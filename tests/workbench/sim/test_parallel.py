@@ -14,7 +14,7 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench.sim import Task, campaign, executor_for, parallel
-from waiting import HANG_S, wait_until
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -31,7 +31,7 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.trace_executor import Execution, Impossible
 from quorate.workbench.traces.reader import read_trace
-from workbench.sim.toys import (
+from support.workbench.sim.toys import (
     HEADER,
     Clock,
     Clumsy,

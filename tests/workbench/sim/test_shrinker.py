@@ -32,7 +32,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, faults_in, replay, shrink, simulate
 from quorate.workbench.sim.shrinker import Shrunk, shrink_in
-from workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
 
 
 class Token(Message, frozen=True):

@@ -19,7 +19,7 @@ from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.shrinker import shrink_in
-from workbench.sim.toys import HEADER, Alarms, Chooser, Counter, Got, Sender, run, world
+from support.workbench.sim.toys import HEADER, Alarms, Chooser, Counter, Got, Sender, run, world
 
 
 def test_a_run_is_the_same_with_and_without_its_trace() -> None:

@@ -10,7 +10,7 @@ from quorate.kernel import Actor, Context, NodeId, Output, Receive, Timed, Timeo
 from quorate.workbench.sim import Faults, Run, Task, campaign, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
-from workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
+from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
 
 BOUND_US = 2_000
 STEADY = world(Sender("s", ("c",), count=2_000, every_ms=1), Counter("c", answers=False))

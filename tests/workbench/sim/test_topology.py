@@ -14,7 +14,7 @@ from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import WhenFull
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.topology import GRAPHS, is_topology, neighbours, routes
-from workbench.sim.toys import Counter, Got, Sender, pings, records, run, world
+from support.workbench.sim.toys import Counter, Got, Sender, pings, records, run, world
 
 EIGHT = tuple("abcdefgh")
 

@@ -12,10 +12,10 @@ from functools import cache
 
 import pytest
 
-from meta.source import ROOT
 from quorate.kernel.cost import Cost, formulas, sentence
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.studies.cost import SIZES, CostFigure, cost_rows, expected, size_rows
+from support.meta.source import ROOT
 
 At = tuple[int, int]
 """A moment in a run: the number of message delays and write delays since the start."""

@@ -7,9 +7,9 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from meta.source import ROOT
 from quorate.workbench.studies import uniformity_cost
 from quorate.workbench.studies.uniformity_cost import UniformityFigures, draw
+from support.meta.source import ROOT
 
 ON_RECORD = msgspec.json.decode(
     (ROOT / "benchmarks" / "results" / "uniformity.json").read_bytes(), type=UniformityFigures

@@ -6,7 +6,7 @@ from quorate.kernel import Actor, Context, Message, NodeId, Process, Stable, Wor
 from quorate.kernel.cost import Cost
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import build_diagram
-from workbench.sim.toys import run, world
+from support.workbench.sim.toys import run, world
 
 
 def figures(cost: Cost) -> tuple[int, int, int, int]:

@@ -28,8 +28,8 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.diagram_model import OUTSIDE_MAX, SpaceTime, build_diagram
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, world
-from workbench.traces.conditions import WORLDS, diagrams, stormy
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, world
+from support.workbench.traces.conditions import WORLDS, diagrams, stormy
 
 SEEDS = 12
 

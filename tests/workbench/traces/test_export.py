@@ -30,8 +30,8 @@ from quorate.workbench.traces.jepsen import edn, history, json_lines
 from quorate.workbench.traces.notation import Notation
 from quorate.workbench.traces.reader import read_trace
 from quorate.workbench.traces.shiviz import shiviz
-from workbench.sim.toys import Counter, Sender, run, world
-from workbench.traces.conditions import diagrams, stormy
+from support.workbench.sim.toys import Counter, Sender, run, world
+from support.workbench.traces.conditions import diagrams, stormy
 
 EVERY = diagrams(6)
 

@@ -27,7 +27,7 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.merge import Departure, merge, starts_of
-from workbench.sim.toys import Counter, Sender, run, world
+from support.workbench.sim.toys import Counter, Sender, run, world
 
 
 def apart(processes: tuple[Actor, ...], trace: Trace, clocks_us: dict[str, int]) -> list:

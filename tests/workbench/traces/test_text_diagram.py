@@ -11,8 +11,8 @@ from quorate.kernel import Crash, Note, Receive, Record, Start, brief
 from quorate.protocols import find, names
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.text_diagram import text_diagram
-from workbench.sim.toys import Counter, Ping, Pong, Sender
-from workbench.traces.conditions import diagrams
+from support.workbench.sim.toys import Counter, Ping, Pong, Sender
+from support.workbench.traces.conditions import diagrams
 from workbench.traces.test_diagram_model import told
 
 EVERY = diagrams(4)

@@ -18,9 +18,9 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
-from workbench.test_explanation import counterexample as paxos_counterexample
-from workbench.traces.conditions import stormy
+from support.workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
+from support.workbench.traces.conditions import stormy
+from workbench.explanation.test_explanation import counterexample as paxos_counterexample
 
 pytestmark = pytest.mark.slow
 Opened = Callable[[SpaceTime], Page]

@@ -11,6 +11,7 @@ from unittest import mock
 
 import pytest
 
+from campaigns.pbft_guards import without
 from quorate import AsyncClient
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.auth_tokens import new_token
@@ -19,9 +20,8 @@ from quorate.service.dashboard.cluster_view import ClusterView
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, run_seed
-from service.liars.operations import LIARS
-from service.pbft_guards import without
-from service.simulated_pbft import SimulatedCluster
+from support.service.liars.operations import LIARS
+from support.service.simulated_pbft import SimulatedCluster
 
 
 @pytest.fixture(autouse=True)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from servers.etcd import Etcd
+from support.servers.etcd import Etcd
 
 
 @pytest.fixture(scope="session")

@@ -16,8 +16,8 @@ from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.client.health import problems
 from quorate.service.etcd_url import EtcdUrl
 from quorate.service.targets.etcd import EtcdCluster
-from servers.etcd import Etcd
-from service.client.etcd.tools import connect, run
+from support.servers.etcd import Etcd
+from support.service.client.etcd.tools import connect, run
 
 
 def test_commands_show_etcd_or_refuse_it(

@@ -17,9 +17,9 @@ from quorate.service.client.async_client import core_of
 from quorate.service.client.etcd.member_connection import ResponseStream
 from quorate.service.client.etcd.watches import WatchFeeder
 from quorate.service.etcd.schema import Method
-from servers.etcd import Etcd, Member
-from service.client.etcd.tools import connect, run
-from waiting import HANG_S, eventually
+from support.servers.etcd import Etcd, Member
+from support.service.client.etcd.tools import connect, run
+from support.waiting import HANG_S, eventually
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:

@@ -14,9 +14,9 @@ from quorate import Key, KeyRange
 from quorate.service.client.etcd import kv
 from quorate.service.client.rpc import watch
 from quorate.testing import World, run_seed, start_service
-from servers.etcd import Etcd
-from service.client.etcd.tools import connect, run
-from waiting import eventually
+from support.servers.etcd import Etcd
+from support.service.client.etcd.tools import connect, run
+from support.waiting import eventually
 
 
 async def exercise(client: quorate.AsyncClient) -> list[Any]:

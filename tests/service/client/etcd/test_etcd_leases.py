@@ -13,8 +13,8 @@ from quorate.service.api import messages
 from quorate.service.client.async_client import core_of
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
-from servers.etcd import Etcd
-from service.client.etcd.tools import (
+from support.servers.etcd import Etcd
+from support.service.client.etcd.tools import (
     connect,
     editing_responses,
     losing_answers,
@@ -22,7 +22,7 @@ from service.client.etcd.tools import (
     run,
     transport_of,
 )
-from waiting import eventually
+from support.waiting import eventually
 
 Change = Callable[[AsyncClient], Awaitable[object]]
 CHANGES: dict[str, Change] = {

@@ -21,10 +21,10 @@ from quorate.service.client.etcd.member_connection import GrpcConnection, NotSen
 from quorate.service.client.rpc import watch
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
-from servers.etcd import Etcd
-from servers.etcd_proxies import GrpcProxy, Nginx
-from service.client.etcd.tools import connect, editing_responses, run, transport_of
-from waiting import eventually
+from support.servers.etcd import Etcd
+from support.servers.etcd_proxies import GrpcProxy, Nginx
+from support.service.client.etcd.tools import connect, editing_responses, run, transport_of
+from support.waiting import eventually
 
 
 @pytest.fixture(scope="module")

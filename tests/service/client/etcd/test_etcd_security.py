@@ -15,8 +15,8 @@ from quorate.service.addresses import redact
 from quorate.service.admin.certificates import Authority
 from quorate.service.client.async_client import core_of
 from quorate.service.etcd_url import EtcdUrl
-from servers.etcd import Etcd
-from service.client.etcd.tools import connect, run
+from support.servers.etcd import Etcd
+from support.service.client.etcd.tools import connect, run
 
 
 @pytest.fixture(scope="module")

@@ -18,9 +18,9 @@ from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import JobKind, RunOutcome
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
-from servers.etcd import Etcd
-from service.client.etcd.tools import connect, losing_answers, puts, run, transport_of
-from waiting import HANG_S, eventually
+from support.servers.etcd import Etcd
+from support.service.client.etcd.tools import connect, losing_answers, puts, run, transport_of
+from support.waiting import HANG_S, eventually
 
 
 @run

@@ -14,7 +14,7 @@ import pytest
 from quorate import Fenced, ForeignToken, fence_file
 from quorate.errors import UsageError
 from quorate.service.client.fencing import files
-from service.client.helpers import Held
+from support.service.client.helpers import Held
 
 
 def test_a_former_holder_writes_no_file(tmp_path: Path) -> None:

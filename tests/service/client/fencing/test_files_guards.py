@@ -12,8 +12,8 @@ import pytest
 
 from quorate import Fenced, fence_file, fence_headers
 from quorate.service.client.fencing.files import TokenFile
-from service.client.helpers import Held
-from waiting import HANG_S
+from support.service.client.helpers import Held
+from support.waiting import HANG_S
 
 
 def test_the_token_is_on_disk_before_the_block_begins(

@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 from quorate import FenceMiddleware, fence_headers
-from service.client.helpers import Held
+from support.service.client.helpers import Held
 
 
 def test_a_lock_can_be_announced_to_a_server_from_windows() -> None:

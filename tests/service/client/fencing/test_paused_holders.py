@@ -14,9 +14,9 @@ import pytest
 
 from quorate import Client, LocalCluster, create_fence
 from quorate.service.sql.connection import adapt, resolve
-from servers.drivers import DRIVERS
-from service.client.fencing import paused_holder
-from service.client.fencing.paused_holder import REFUSED, Pause, post
+from support.servers.drivers import DRIVERS
+from support.service.client.fencing import paused_holder
+from support.service.client.fencing.paused_holder import REFUSED, Pause, post
 
 SHORT_FORM = {
     ("asyncpg", Pause.BETWEEN_TRANSACTIONS),

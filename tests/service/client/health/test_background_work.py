@@ -25,10 +25,10 @@ from quorate import (
 from quorate.service.client.jobs import monitor
 from quorate.sql import Outbox, OutboxMessage, create_outbox
 from quorate.testing import World, simulate, start_service
-from service.client.helpers import logged_problems
-from service.mistakes.table import Immediate, forever
 from service.test_users import connect, start_secured
-from waiting import eventually
+from support.service.client.helpers import logged_problems
+from support.service.mistakes.table import Immediate, forever
+from support.waiting import eventually
 
 LIMIT_S = 20.0
 Work = Callable[[AsyncClient], AbstractAsyncContextManager[object]]

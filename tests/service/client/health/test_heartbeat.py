@@ -8,7 +8,7 @@ import msgspec
 
 from quorate import Health, HealthReason
 from quorate.service.client.health.heartbeat import HeartbeatFile, read_reports
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 
 def verdicts(directory: Path) -> list[tuple[bool, bool]]:

@@ -12,7 +12,7 @@ from quorate.service.client.health.registry import (
     HealthRegistry,
 )
 from quorate.testing import World, simulate
-from service.client.helpers import logged_problems
+from support.service.client.helpers import logged_problems
 
 
 @simulate(seeds=1)

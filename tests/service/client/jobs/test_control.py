@@ -10,9 +10,9 @@ import pytest
 from quorate import AsyncClient, JobKind, RunOutcome, UsageError
 from quorate.service.client.jobs import control, repository, scheduler
 from quorate.testing import World, simulate
-from service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
-from service.simulated import ENDPOINTS, start_replicas
-from waiting import eventually
+from support.service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
+from support.service.simulated import ENDPOINTS, start_replicas
+from support.waiting import eventually
 
 
 @simulate(seeds=1)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Client, InvalidType
-from service.client.programs import Program
+from support.service.client.programs import Program
 
 pytestmark = pytest.mark.slow
 

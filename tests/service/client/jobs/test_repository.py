@@ -11,7 +11,7 @@ import pytest
 from quorate import JobKind, Unavailable
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.testing import World, simulate
-from service.client.jobs.memory_store import MemoryStore
+from support.service.client.jobs.memory_store import MemoryStore
 
 
 def new_store() -> MemoryStore:

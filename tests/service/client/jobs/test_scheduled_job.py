@@ -14,10 +14,10 @@ import pytest
 from quorate import AsyncClient, JobRun, RunOutcome
 from quorate.service.client.rpc import session
 from quorate.testing import World, simulate
-from service.client.helpers import times_out
-from service.client.jobs.office import PERIOD_S, TTL_S, Office, assert_one_outcome_each
-from service.simulated import ENDPOINTS, NAMES, start_replicas
-from waiting import eventually
+from support.service.client.helpers import times_out
+from support.service.client.jobs.office import PERIOD_S, TTL_S, Office, assert_one_outcome_each
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.waiting import eventually
 
 WORKERS = ("w1", "w2", "w3")
 

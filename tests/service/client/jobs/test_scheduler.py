@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.testing import World, simulate
-from service.simulated import ENDPOINTS, start_replicas
+from support.service.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 2.0
 

@@ -13,8 +13,8 @@ import pytest
 
 from quorate import Client
 from quorate.service.client.jobs.signals import REPEAT_S
-from service.client.programs import Program
-from waiting import wait_until
+from support.service.client.programs import Program
+from support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -13,8 +13,8 @@ from quorate import HealthReason, SingletonRun
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.testing import Host, World, simulate
-from service.client.helpers import logged_problems, times_out
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import logged_problems, times_out
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 2.0
 BEAT_S = 0.05

@@ -17,9 +17,9 @@ from quorate.service.client.jobs import wall_clock
 from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.client.rpc import admin
 from quorate.testing import World, simulate
-from service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
-from service.simulated import NAMES
-from waiting import eventually
+from support.service.client.jobs.office import PERIOD_S, Office, assert_one_outcome_each
+from support.service.simulated import NAMES
+from support.waiting import eventually
 
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:

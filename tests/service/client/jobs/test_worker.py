@@ -17,8 +17,8 @@ from quorate.service.client.jobs.scheduled_job import ScheduledJob
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, first_of
 from quorate.testing import World, simulate
-from service.client.jobs.memory_store import MemoryStore
-from service.client.recipes.scripted_core import never
+from support.service.client.jobs.memory_store import MemoryStore
+from support.service.client.recipes.scripted_core import never
 
 PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
 TOKEN = 5

@@ -22,9 +22,9 @@ from quorate.service.client.jobs.state import Attempt, Definition, JobState
 from quorate.service.client.jobs.worker import JobSpec, Worker
 from quorate.service.client.recipes.lock_queue import Contender, evict_holders
 from quorate.testing import World, simulate
-from service.client.jobs.office import PERIOD_S, TTL_S, Office
-from service.client.recipes.scripted_core import item
-from waiting import HANG_S, eventually
+from support.service.client.jobs.office import PERIOD_S, TTL_S, Office
+from support.service.client.recipes.scripted_core import item
+from support.waiting import HANG_S, eventually
 
 
 @contextlib.contextmanager

@@ -16,8 +16,8 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.testing import World, simulate, start_service
 from quorate.testing.host import Host
-from service.client.helpers import spy
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import spy
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 1.0
 

@@ -10,7 +10,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.client.async_client import AsyncClient
 from quorate.testing import World, simulate
-from service.simulated import ENDPOINTS, start_replicas
+from support.service.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 1.0
 

@@ -9,8 +9,8 @@ from unittest import mock
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.core import ClientCore
 from quorate.testing import World, simulate
-from service.client.helpers import spy
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import spy
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)

@@ -14,7 +14,14 @@ from quorate._util import clock
 from quorate.service.api.items import Change, KeyEvent
 from quorate.service.client.recipes.lease import LeasedKey, Renewal
 from quorate.testing import World, simulate
-from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
+from support.service.client.recipes.scripted_core import (
+    KEY,
+    LEASE,
+    deletion,
+    item,
+    never,
+    scripted_core,
+)
 
 TTL_S = 30.0
 

@@ -15,8 +15,8 @@ from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.service.api import messages
 from quorate.service.store import keyspace
 from quorate.testing import World, simulate, start_service
-from service.profiling import CallCounter
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.profiling import CallCounter
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @contextlib.contextmanager

@@ -25,7 +25,14 @@ from quorate.service.client.recipes.lock_queue import (
 )
 from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.testing import World, simulate, start_service
-from service.client.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
+from support.service.client.recipes.scripted_core import (
+    KEY,
+    LEASE,
+    deletion,
+    item,
+    never,
+    scripted_core,
+)
 
 TTL_S = 2.0
 

@@ -25,8 +25,8 @@ from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.watch import LinkProgress, WatchBuffer, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
-from service.client.helpers import spy
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import spy
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 FAULTS_S = 30.0
 

@@ -18,10 +18,10 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
-from service.client.helpers import spy
-from service.client.scripted import ScriptedClient
-from service.results import DONE
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import spy
+from support.service.client.scripted import ScriptedClient
+from support.service.results import DONE
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 ACCOUNTS = ("a", "b", "c")
 FAULTS_S = 10.0

@@ -9,7 +9,7 @@ import pytest
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.testing import World, simulate
-from service.simulated import start_replicas
+from support.service.simulated import start_replicas
 
 
 @simulate(seeds=1)

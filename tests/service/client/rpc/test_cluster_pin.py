@@ -20,9 +20,9 @@ from quorate.service.config import CLUSTER_FILE, load_config
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.server.folder_daemon import folder_config
 from quorate.testing import World, simulate, start_service
-from service.members import until
-from service.simulated import ENDPOINTS, NAMES, start_replicas
-from waiting import HANG_S
+from support.service.members import until
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.waiting import HANG_S
 
 STAGING = "s1:7001"
 

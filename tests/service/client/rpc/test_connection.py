@@ -16,7 +16,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)

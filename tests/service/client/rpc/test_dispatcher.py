@@ -24,9 +24,9 @@ from quorate.service.client.rpc import session
 from quorate.service.client.rpc.admin import status
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
-from service.client.scripted import ScriptedClient, ScriptedReplica
-from service.results import applied, deleted
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.scripted import ScriptedClient, ScriptedReplica
+from support.service.results import applied, deleted
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)

@@ -20,7 +20,7 @@ from quorate.service.client.rpc.dispatcher import TIMED_OUT
 from quorate.service.client.rpc.leader import LeaderSearch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from campaigns.pbft_guards import without
 from quorate import AsyncClient, Compacted
 from quorate.protocols.pbft import group_of
 from quorate.service.api import messages
@@ -16,9 +17,8 @@ from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.pbft import quorum_connection, watches
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.testing import World
-from service.liars.watches import LIARS
-from service.pbft_guards import without
-from service.simulated_pbft import NAMES, WAIT_S, SimulatedCluster, Work, beside_cluster
+from support.service.liars.watches import LIARS
+from support.service.simulated_pbft import NAMES, WAIT_S, SimulatedCluster, Work, beside_cluster
 
 UNCONFIRMED_BYTES = 100_000
 

@@ -34,8 +34,8 @@ from quorate.service.client.rpc.session import (
 )
 from quorate.service.store.sessions import CLOSED_MS
 from quorate.service.store.state_machine import StateMachine
-from service.client.helpers import on_a_loop
-from service.results import DONE, applied, changed, unmet
+from support.service.client.helpers import on_a_loop
+from support.service.results import DONE, applied, changed, unmet
 
 A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))
 

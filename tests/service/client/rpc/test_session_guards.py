@@ -12,7 +12,7 @@ from quorate import Code, OutcomeUnknown, Overloaded, Unauthenticated, Unavailab
 from quorate.service.api import messages as m
 from quorate.service.client.rpc import session as session_module
 from quorate.service.client.rpc.session import SESSION_IDLE_S, ClientSession, PendingWrite
-from service.client.helpers import on_a_loop
+from support.service.client.helpers import on_a_loop
 
 A, B, C = (m.Put(key, b"") for key in (b"a", b"b", b"c"))
 DONE = WriteResult(True)

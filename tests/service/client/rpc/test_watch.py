@@ -21,9 +21,9 @@ from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.client.rpc.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
-from service.client.helpers import spy
-from service.client.scripted import ScriptedClient
-from service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.service.client.helpers import spy
+from support.service.client.scripted import ScriptedClient
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
-from service.fakes import fake_node
+from support.service.fakes import fake_node
 
 
 def test_a_warning_of_different_states_ends_when_they_match_again() -> None:

@@ -21,7 +21,7 @@ from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import log_compaction
 from quorate.service.store.log_entry import Entry, Stamp
 from quorate.testing import Host, World, simulate, start_service
-from service.fakes import FakeClient, decided, first_write, paxos_leader
+from support.service.fakes import FakeClient, decided, first_write, paxos_leader
 
 TTL_S = 30.0
 CHECKPOINT_S = 1.0

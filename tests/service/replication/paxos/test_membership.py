@@ -28,9 +28,9 @@ from quorate.service.config import Replica, load_config
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.membership import Membership
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
-from servers.ports import free_port
-from service.fakes import config_of, fake_node
-from service.reports import reported
+from support.servers.ports import free_port
+from support.service.fakes import config_of, fake_node
+from support.service.reports import reported
 
 USERS = 4
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.log_entry import EntryKind, Stamp
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import (
+from support.service.fakes import (
     FakeClient,
     FakeNode,
     first_write,

@@ -7,7 +7,7 @@ from unittest import mock
 from quorate._util.histogram import Histogram
 from quorate.service.api import messages
 from quorate.service.replication.paxos.read_index import PendingReads
-from service.fakes import FakeClient
+from support.service.fakes import FakeClient
 
 QUERY = messages.Query(1, [messages.Get(b"key")])
 

@@ -21,7 +21,7 @@ from quorate.service.api import messages
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.store.log_entry import EntryKind, Stamp, encode_entry
 from quorate.service.store.state_machine import StateMachine
-from service.fakes import (
+from support.service.fakes import (
     FakeClient,
     FakeNode,
     config_of,

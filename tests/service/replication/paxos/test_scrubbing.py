@@ -18,10 +18,10 @@ from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos import scrubbing
 from quorate.service.targets.kinds import find_target
 from quorate.testing import World, simulate
-from service.members import until
-from service.reports import wait_for_report
-from service.simulated import ENDPOINTS, NAMES, start_replicas
-from waiting import HANG_S
+from support.service.members import until
+from support.service.reports import wait_for_report
+from support.service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.waiting import HANG_S
 
 
 @pytest.fixture(autouse=True)

@@ -27,10 +27,10 @@ from quorate.service.replication.snapshots import (
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
-from service.members import add
-from service.replication.stores import saved, store_at
-from service.simulated import ENDPOINTS, start_replicas
-from service.store.machines import encoded
+from support.service.members import add
+from support.service.replication.stores import saved, store_at
+from support.service.simulated import ENDPOINTS, start_replicas
+from support.service.store.machines import encoded
 
 
 def on_a_host(program: Callable[[], Any]) -> Any:

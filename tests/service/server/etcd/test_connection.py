@@ -16,7 +16,7 @@ from quorate.service.server import native
 from quorate.service.server.connection_limits import HANDSHAKE_S
 from quorate.service.server.etcd.http2 import PREFACE
 from quorate.testing import World, simulate
-from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host
+from support.service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
 

@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 import uvloop
 
+from campaigns.differential.comparison import Mismatch, comparison
 from quorate.service.api.items import Change, KeyEvent
 from quorate.service.server.etcd import kv_commands, lock_queue, watch
 from quorate.service.store.transaction import TxnExecution
-from service.differential.comparison import Mismatch, comparison
 
 pytestmark = pytest.mark.slow
 

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 import quorate
-from meta.source import ROOT
+from support.meta.source import ROOT
 
 
 def check_fence(script: str, held: dict[str, object], later: quorate.Lock) -> None:

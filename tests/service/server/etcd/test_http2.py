@@ -24,8 +24,8 @@ from quorate.service.server.etcd.call_dispatch import (
 )
 from quorate.service.server.etcd.interfaces import CallCredentials
 from quorate.service.server.etcd.listener import DRAIN_S, EtcdListener
-from service.etcd_api import Etcd, simulated
-from service.etcd_wire import ADDRESS, EVENT_BYTES, Front, GrpcClient, on_simulated_host
+from support.service.etcd_api import Etcd, simulated
+from support.service.etcd_wire import ADDRESS, EVENT_BYTES, Front, GrpcClient, on_simulated_host
 
 PUT = schema.PutRequest(key=b"key")
 LOCK = schema.LockRequest(name=b"never granted")

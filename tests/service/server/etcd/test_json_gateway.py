@@ -13,7 +13,14 @@ from quorate.service.etcd.grpc import StatusCode
 from quorate.service.server.etcd import json_messages
 from quorate.service.server.etcd.call_dispatch import REQUEST_BYTES_MAX
 from quorate.service.server.etcd.json_messages import Splitter
-from service.etcd_wire import ADDRESS, Front, on_simulated_host, post, read_chunk, read_response
+from support.service.etcd_wire import (
+    ADDRESS,
+    Front,
+    on_simulated_host,
+    post,
+    read_chunk,
+    read_response,
+)
 
 PUT = post("/v3/kv/put", b'{"key": "YQ==", "unknown": 1}')
 PUT_ANSWER = 200, [{"prev_kv": {"key": "YQ=="}}]

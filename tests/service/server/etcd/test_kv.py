@@ -16,7 +16,7 @@ from quorate.service.etcd.schema import CompareTarget, Method, SortOrder, SortTa
 from quorate.service.server.etcd import kv_commands, proxy_sessions, range_reader
 from quorate.service.store import keyspace
 from quorate.service.store.leases import Leases
-from service.etcd_api import (
+from support.service.etcd_api import (
     EVERYTHING,
     Etcd,
     delete_op,

@@ -19,8 +19,8 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.targets.kinds import find_target
-from service.etcd_wire import GrpcClient, post, read_response
-from waiting import HANG_S
+from support.service.etcd_wire import GrpcClient, post, read_response
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

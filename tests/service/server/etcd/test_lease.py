@@ -8,7 +8,7 @@ from quorate.service.api import messages
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
-from service.etcd_api import Etcd, refused, simulated
+from support.service.etcd_api import Etcd, refused, simulated
 
 
 @simulated()

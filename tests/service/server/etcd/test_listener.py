@@ -26,8 +26,8 @@ from quorate.service.server.etcd import api
 from quorate.service.server.metrics import registry_of
 from quorate.service.server.replica import Server, load_tls
 from quorate.testing import World
-from service.etcd_wire import GrpcClient, ScriptedApi, post, read_response
-from service.simulated import ETCD_PORT, NAMES, beside_replicas
+from support.service.etcd_wire import GrpcClient, ScriptedApi, post, read_response
+from support.service.simulated import ETCD_PORT, NAMES, beside_replicas
 
 
 def test_every_simulated_replica_answers() -> None:

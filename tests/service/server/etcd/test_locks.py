@@ -18,8 +18,8 @@ from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import Method
 from quorate.service.store.state_machine import StateMachine
-from service.etcd_api import Etcd, refused, simulated
-from service.etcd_locks import (
+from support.service.etcd_api import Etcd, refused, simulated
+from support.service.etcd_locks import (
     creation,
     go_campaign,
     go_lock,

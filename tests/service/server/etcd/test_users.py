@@ -16,8 +16,8 @@ from quorate.service.etcd.schema import Method
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd import proxy_sessions
 from quorate.service.server.etcd.cluster_status import number_of
-from service.etcd_api import Etcd, refused, run, simulated
-from service.simulated import NAMES
+from support.service.etcd_api import Etcd, refused, run, simulated
+from support.service.simulated import NAMES
 
 APP: dict[str, Any] = {"key": b"app/", "range_end": b"app0"}
 

@@ -14,8 +14,8 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import EventType, FilterType, Method
 from quorate.service.server.etcd import watch
-from service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
-from service.store.machines import reloaded
+from support.service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
+from support.service.store.machines import reloaded
 
 
 @simulated()

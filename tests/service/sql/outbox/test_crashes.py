@@ -16,8 +16,8 @@ from quorate.service.sql.outbox.isolation import ALWAYS_BLAMED
 from quorate.service.sql.outbox.relay import CRASHED
 from quorate.sql import OutboxMessage, create_outbox
 from quorate.testing import World
-from service.sql.outbox.shop import OUTBOX, Shop, simulate
-from waiting import HANG_S
+from support.service.sql.outbox.shop import OUTBOX, Shop, simulate
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

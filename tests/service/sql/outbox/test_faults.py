@@ -23,12 +23,12 @@ import pytest
 from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.schema import _SERIAL, now_ms
 from quorate.sql import Outbox, create_inbox, create_outbox
-from servers.drivers import DRIVERS
-from servers.process import ProcessFault
-from service.patches import patched
-from service.sql.outbox import faulty_relay
-from service.sql.outbox.faulty_relay import Step, connect, execute, fetch
-from service.sql.outbox.promises import (
+from support.servers.drivers import DRIVERS
+from support.servers.process import ProcessFault
+from support.service.patches import patched
+from support.service.sql.outbox import faulty_relay
+from support.service.sql.outbox.faulty_relay import Step, connect, execute, fetch
+from support.service.sql.outbox.promises import (
     MUTANTS,
     REPEATING,
     Call,
@@ -36,7 +36,7 @@ from service.sql.outbox.promises import (
     broken_promises,
     broken_schedules,
 )
-from waiting import HANG_S, wait_until
+from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 

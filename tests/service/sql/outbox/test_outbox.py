@@ -27,12 +27,12 @@ from quorate.sql import (
     prune_outbox,
     record_once,
 )
-from servers.drivers import DRIVERS
-from servers.server import Database
-from service.patches import patched
-from service.sql.outbox.faulty_relay import connect, fetch
-from service.sql.outbox.promises import MUTANTS, Promise, broken_promises
-from waiting import HANG_S
+from support.servers.drivers import DRIVERS
+from support.servers.server import Database
+from support.service.patches import patched
+from support.service.sql.outbox.faulty_relay import connect, fetch
+from support.service.sql.outbox.promises import MUTANTS, Promise, broken_promises
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

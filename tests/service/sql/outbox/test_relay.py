@@ -16,8 +16,8 @@ from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.status import OutboxStatus
 from quorate.sql import OutboxMessage, record_once
 from quorate.testing import World
-from service.patches import patched
-from service.sql.outbox.promises import (
+from support.service.patches import patched
+from support.service.sql.outbox.promises import (
     MUTANTS,
     REPEATING,
     Call,
@@ -26,7 +26,7 @@ from service.sql.outbox.promises import (
     broken_promises,
     broken_schedules,
 )
-from service.sql.outbox.shop import OUTBOX, Shop, simulate
+from support.service.sql.outbox.shop import OUTBOX, Shop, simulate
 
 pytestmark = pytest.mark.slow
 

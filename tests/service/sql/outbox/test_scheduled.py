@@ -23,11 +23,11 @@ from quorate.service.sql.outbox.table import MessageTable
 from quorate.service.sql.status import OutboxStatus
 from quorate.sql import Outbox, OutboxMessage, create_outbox
 from quorate.testing import World
-from servers.drivers import DRIVERS
-from service.sql.outbox.faulty_relay import connect, execute
-from service.sql.outbox.shop import OUTBOX, Shop, simulate
 from service.sql.outbox.test_outbox import AWKWARD, LOCK_WAITS
-from waiting import HANG_S
+from support.servers.drivers import DRIVERS
+from support.service.sql.outbox.faulty_relay import connect, execute
+from support.service.sql.outbox.shop import OUTBOX, Shop, simulate
+from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

@@ -9,9 +9,9 @@ import pytest
 
 import quorate
 import quorate.sql
-from servers.server import Database, Server
-from service.sql.two_phase.accounts import Accounts
-from waiting import HANG_S
+from support.servers.server import Database, Server
+from support.service.sql.two_phase.accounts import Accounts
+from support.waiting import HANG_S
 
 
 @pytest.fixture(scope="package")

@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from meta.source import ROOT
-from servers.server import Database
+from support.meta.source import ROOT
+from support.servers.server import Database
 
 EXAMPLE = ROOT / "examples" / "bank"
 

@@ -22,10 +22,10 @@ from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import PREFIX, DecisionLog
 from quorate.service.sql.two_phase.dialects import PostgreSql
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, InDoubt, Outcome
-from servers.ports import HOST
-from servers.wire import Wire
-from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
-from waiting import HANG_S, wait_until
+from support.servers.ports import HOST
+from support.servers.wire import Wire
+from support.service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
+from support.waiting import HANG_S, wait_until
 
 
 def fail(error: BaseException) -> Any:

@@ -14,7 +14,7 @@ from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
 from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
 from quorate.service.sql.two_phase.ids import TransactionId
-from waiting import HANG_S
+from support.waiting import HANG_S
 
 
 def test_closing_a_counter_does_not_undo_a_commit_since_it_was_read(

@@ -6,17 +6,17 @@ from collections.abc import Iterator
 
 import pytest
 
-from servers.mariadb import MariaDB
-from servers.mysql import MySQL
-from service.sql.two_phase.harness.bank import Answer, Entry, Order, Told, false_answers
-from service.sql.two_phase.harness.faults import AT_RANDOM, Fault
-from service.sql.two_phase.harness.guards import GUARDS, problems
-from service.sql.two_phase.harness.random_faults import RandomFaults
-from service.sql.two_phase.harness.site import Servers, Site, start_servers
-from service.sql.two_phase.harness.step_faults import run_trial
-from service.sql.two_phase.harness.steps import COMMIT_STEPS, Step
-from service.sql.two_phase.harness.teller import Method, Settings
-from service.sql.two_phase.harness.transfers import Style
+from campaigns.two_phase.bank import Answer, Entry, Order, Told, false_answers
+from campaigns.two_phase.faults import AT_RANDOM, Fault
+from campaigns.two_phase.guards import GUARDS, problems
+from campaigns.two_phase.random_faults import RandomFaults
+from campaigns.two_phase.site import Servers, Site, start_servers
+from campaigns.two_phase.step_faults import run_trial
+from campaigns.two_phase.steps import COMMIT_STEPS, Step
+from campaigns.two_phase.teller import Method, Settings
+from campaigns.two_phase.transfers import Style
+from support.servers.mariadb import MariaDB
+from support.servers.mysql import MySQL
 
 pytestmark = pytest.mark.slow
 

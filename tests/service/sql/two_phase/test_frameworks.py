@@ -20,7 +20,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 import quorate
 import quorate.sql
 from quorate.sql import Coordinator, DatabaseUnsuitable, Outcome
-from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
+from support.service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 
 
 class Base(DeclarativeBase):

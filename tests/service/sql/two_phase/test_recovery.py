@@ -16,9 +16,9 @@ from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase.decision_log import PREFIX
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, Outcome
-from servers.server import Database
-from service.sql.two_phase.accounts import Accounts, after
-from waiting import HANG_S, wait_until
+from support.servers.server import Database
+from support.service.sql.two_phase.accounts import Accounts, after
+from support.waiting import HANG_S, wait_until
 
 
 @pytest.fixture

@@ -21,8 +21,6 @@ from quorate.service.sql.two_phase.commit import Commit
 from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import DecisionLog
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt, Outcome
-from servers.server import Database
-from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from service.sql.two_phase.test_commit import fail
 from service.sql.two_phase.test_frameworks import (
     Here,
@@ -33,7 +31,9 @@ from service.sql.two_phase.test_frameworks import (
     move,
     settle,
 )
-from waiting import wait_until
+from support.servers.server import Database
+from support.service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
+from support.waiting import wait_until
 
 __all__ = ["aliases"]
 

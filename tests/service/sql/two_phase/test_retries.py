@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt, Outcome
-from service.sql.two_phase.accounts import DEPOSIT, Accounts
+from support.service.sql.two_phase.accounts import DEPOSIT, Accounts
 
 
 def test_a_key_commits_once_in_whichever_order_the_databases_are_used(

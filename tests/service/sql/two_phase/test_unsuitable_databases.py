@@ -15,10 +15,10 @@ from quorate.service.sql.two_phase.requirements import (
     postgresql_problems,
 )
 from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable
-from servers.mariadb import MariaDB
-from servers.postgres import Postgres
-from servers.server import Database
-from service.sql.two_phase.accounts import DEPOSIT, Accounts
+from support.servers.mariadb import MariaDB
+from support.servers.postgres import Postgres
+from support.servers.server import Database
+from support.service.sql.two_phase.accounts import DEPOSIT, Accounts
 
 POSTGRESQL = {
     "server_version_num": "130000",

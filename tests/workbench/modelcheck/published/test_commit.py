@@ -9,11 +9,11 @@ from typing import Self
 import msgspec
 import pytest
 
-from pins import pin
 from quorate.kernel import always, sometimes
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
-from workbench.modelcheck.published.board import Board, Way, explore, look, put, ways
+from support.pins import pin
+from support.workbench.modelcheck.published.board import Board, Way, explore, look, put, ways
 
 pytestmark = pytest.mark.slow
 

@@ -8,10 +8,10 @@ from itertools import product
 
 import pytest
 
-from pins import pin
 from quorate.kernel import always, sometimes
 from quorate.workbench.modelcheck import Result
-from workbench.modelcheck.published.board import Board, Way, explore, look, put
+from support.pins import pin
+from support.workbench.modelcheck.published.board import Board, Way, explore, look, put
 
 pytestmark = pytest.mark.slow
 

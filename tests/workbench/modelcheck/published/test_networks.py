@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Actor,
     Context,
@@ -21,6 +20,7 @@ from quorate.kernel import (
     at_rest,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import pin
 
 
 class Ping(Message, frozen=True):

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import pytest
 
-from pins import pin
 from quorate.kernel import (
     Actor,
     Context,
@@ -24,6 +23,7 @@ from quorate.kernel import (
 from quorate.workbench.history import Called, History, Register, Returned, linearizable
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import replay
+from support.pins import pin
 
 UNWRITTEN = ""
 

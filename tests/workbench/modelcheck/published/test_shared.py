@@ -6,9 +6,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import pairwise, product
 
-from pins import pin
 from quorate.kernel import always
-from workbench.modelcheck.published.board import Board, Way, explore, put
+from support.pins import pin
+from support.workbench.modelcheck.published.board import Board, Way, explore, put
 
 # Dijkstra, Feijen and van Gasteren, EWD 840: a token goes round until it finds all nodes idle.
 

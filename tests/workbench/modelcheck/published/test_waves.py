@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from itertools import product
 
-from pins import counts, pin
 from quorate.kernel import (
     Actor,
     Context,
@@ -20,6 +19,7 @@ from quorate.kernel import (
     at_rest,
 )
 from quorate.workbench.modelcheck import check
+from support.pins import counts, pin
 
 SOON = (0, 0)
 

@@ -17,11 +17,11 @@ from typing import Any
 import msgspec
 import pytest
 
-from meta.source import ROOT
-from pins import pin
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.protocols import configured
 from quorate.workbench.modelcheck.specs.checker import check_spec
+from support.meta.source import ROOT
+from support.pins import pin
 
 GALLERY = ROOT / "examples" / "gallery"
 

@@ -6,7 +6,7 @@ import asyncio
 
 from quorate import AsyncClient
 from quorate.testing import World
-from service.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
+from support.service.simulated_pbft import WAIT_S, SimulatedCluster, beside_cluster
 
 
 def test_a_revocation_that_is_queued_when_the_client_closes_is_sent() -> None:

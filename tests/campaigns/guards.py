@@ -1,0 +1,301 @@
+"""Guards of the shipped service. Removing any of them makes some seed fail.
+
+See `guard_search` for how to run this module.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from functools import partial
+from typing import Any
+
+from msgspec.structs import replace
+
+from campaigns.guard_search import Guard, main
+from campaigns.seeded_faults import scenario
+from quorate.kernel import Context, Emit, Send
+from quorate.protocols import reconfigurable_paxos
+from quorate.protocols.multi_paxos import CatchUp, Learn
+from quorate.runtime import disk, node, wal
+from quorate.service.api import messages
+from quorate.service.client.recipes import lease, lock_queue
+from quorate.service.client.rpc import connection, dispatcher, session
+from quorate.service.client.rpc import watch as watching
+from quorate.service.replication import watchers
+from quorate.service.replication.paxos import lease_clock
+from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
+from support.service.patches import Patch, nothing, replaced_by, returns
+
+
+def by_seed(patch: Patch, plan: dict[str, Any], seed: int = 0) -> Guard:
+    """A guard that a seed misses, given these faults and parts of the workload."""
+    plan = {"parts": ("registers", "locks"), "faults_s": 10.0} | plan
+    return Guard(patch, partial(scenario, **plan), seed)
+
+
+# Log and disk.
+
+
+def leaves_at_once(perform: Any) -> Any:
+    def mutant(self: node.Node, role: str, effect: Any) -> None:
+        if isinstance(effect, Send | Emit):
+            return self._release(role, effect)
+        perform(self, role, effect)
+
+    return mutant
+
+
+def forgets_what_came_meanwhile(switch_to: Any) -> Any:
+    def mutant(self: wal.Wal, *args: Any) -> None:
+        self._synced_during_rewrite = []
+        switch_to(self, *args)
+
+    return mutant
+
+
+# Leaders and votes.
+
+
+def always_ready(_: Any) -> Any:
+    def mutant(self: Any) -> None:
+        self.ready = True
+
+    return mutant
+
+
+def asks_again(replica: Any) -> Any:
+    class Mutant(replica):  # type: ignore[misc]
+        def on_learn(self, ctx: Context, src: str, m: Learn) -> None:
+            before = self.decided
+            replica.on_learn(self, ctx, src, m)
+            if m.values and self.decided == before < m.decided:
+                ctx.send(src, CatchUp(self.decided))
+
+    return Mutant
+
+
+# Sessions.
+
+
+def applies_again(execute_once: Any) -> Any:
+    def mutant(self: sessions.Sessions, batch: messages.Write, *args: Any) -> Any:
+        if (known := self._sessions.get(batch.session)) is not None:
+            known.results.clear()
+        return execute_once(self, batch, *args)
+
+    return mutant
+
+
+def may_happen_later(give_up: Any) -> Any:
+    def mutant(self: session.PendingWrite, *args: Any) -> None:
+        command = self.command
+        give_up(self, *args)
+        self.command = command
+
+    return mutant
+
+
+def leads_nowhere(_: Any) -> Any:
+    async def mutant(*_: Any) -> bool:
+        return False
+
+    return mutant
+
+
+# Leases and locks.
+
+
+def never_renews(_: Any) -> Any:
+    async def mutant(self: lease.Renewal) -> None:
+        await asyncio.sleep(self.remaining_s)
+
+    return mutant
+
+
+def with_two_permits(begin: Any) -> Any:
+    return lambda self, *args: begin(self, *args[:4], 2)
+
+
+def numbered_by_lease(queue: Any) -> Any:
+    async def mutant(self: lock_queue.Contender, *args: Any) -> bool:
+        held = await queue(self, *args)
+        self.token = self.lease.id if held and self.lease else 0
+        return bool(held)
+
+    return mutant
+
+
+def key_by_key(delete: Any) -> Any:
+    def mutant(self: keyspace.Keyspace, key: bytes) -> Any:
+        self.commit()
+        return delete(self, key)
+
+    return mutant
+
+
+# Transactions and ranges.
+
+
+def commits_each_put(put: Any) -> Any:
+    def mutant(self: transaction.TxnExecution, command: messages.Put) -> Any:
+        self._keyspace.commit()
+        return put(self, command)
+
+    return mutant
+
+
+def later_pages_of_the_present(page: Any) -> Any:
+    def mutant(self: keyspace.Keyspace, query: messages.Range, *args: Any) -> Any:
+        is_later = query.start.endswith(b"\0")
+        return page(self, replace(query, revision=None) if is_later else query, *args)
+
+    return mutant
+
+
+# Watches.
+
+
+def drops_one_event(send_news: Any) -> Any:
+    def mutant(self: Any, watch: Any, changes: list[Any], before: int) -> None:
+        send_news(self, watch, changes[1:] if before == 20 else changes, before)
+
+    return mutant
+
+
+def delivers_fragments(take: Any) -> Any:
+    def mutant(self: watching.WatchBuffer, message: messages.Changes) -> None:
+        if message.events and not message.is_snapshot:
+            message = replace(message, revision=max(message.revision, message.events[-1][2]))
+        take(self, message)
+
+    return mutant
+
+
+def begins_now(add: Any) -> Any:
+    def mutant(self: Any, requester: Any, watch: messages.Watch) -> None:
+        since = watch.since if watch.since < 0 else self._machine.revision
+        add(self, requester, replace(watch, since=since))
+
+    return mutant
+
+
+def stays_behind(take: Any) -> Any:
+    def mutant(self: watching.WatchBuffer, message: messages.Changes) -> None:
+        position = self._position
+        take(self, message)
+        if not message.is_snapshot:
+            self._position = position
+            self.is_catching_up = True  # so that progress does not help either
+
+    return mutant
+
+
+BANK: dict[str, Any] = {"kinds": (), "parts": ("bank",), "faults_s": 2.0, "think_s": 0.05}
+LEASES: dict[str, Any] = {"parts": ("leases",)}
+OUTAGES: dict[str, Any] = {"kinds": ("outages",), "at_once": 3}
+SILENT: dict[str, Any] = {"kinds": ("pause", "isolation", "connection drop")}
+LONG: dict[str, Any] = {"kinds": ("isolation",), "lasts_s": (8.0,)}
+RESTARTS: dict[str, Any] = {"kinds": ("crash", "connection reset"), "pause_s": 0.3}
+LOST: dict[str, Any] = {
+    "kinds": ("disk loss", "connection drop", "isolation", "out of files"),
+    "at_once": 2,
+    "faults_s": 6.0,
+    "lasts_s": (3.0,),
+}
+
+GUARDS = {
+    "messages and answers wait until what they promise is forced to disk": by_seed(
+        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=1
+    ),
+    "the disk is told to write": by_seed(
+        (disk.Disk, "sync", nothing), OUTAGES
+    ),
+    "a replica whose disk was emptied does not vote": by_seed(
+        (reconfigurable_paxos.Replica, "update_ready", always_ready),
+        {"kinds": ("emptied",), "at_once": 2}
+    ),
+    "a new segment of the log takes over what was forced while it was written": by_seed(
+        (wal.Wal, "_switch_to", forgets_what_came_meanwhile), OUTAGES, seed=4
+    ),
+    "a copy of a disk does not vote while the original may": by_seed(
+        (reconfigurable_paxos.Replica, "copied", replaced_by(property(lambda _: False))),
+        {"kinds": ("older",), "at_once": 2}
+    ),
+    "a replica that cannot use what it is told waits before it asks again": by_seed(
+        (reconfigurable_paxos, "Replica", asks_again), LOST, seed=13
+    ),
+    "a write that is sent again takes effect once": by_seed(
+        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=3
+    ),
+    "a write that was given up takes no effect afterwards": by_seed(
+        (session.PendingWrite, "abandon", may_happen_later), SILENT, seed=13
+    ),
+    "a client leaves a replica that is silent": by_seed(
+        (dispatcher, "SILENCE_S", replaced_by(1e9)), LONG, seed=3
+    ),
+    "a client cut off from the leader is carried on by another replica": by_seed(
+        (connection.ReplicaConnection, "request_relay", leads_nowhere),
+        {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
+    ),
+    "a holder renews its lease": by_seed(
+        (lease.Renewal, "_renew", never_renews), {"kinds": ()}
+    ),
+    "the oldest place in the queue has the lock": by_seed(
+        (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}
+    ),
+    "the token of a lock is the revision of its place": by_seed(
+        (lock_queue.Contender, "_queue", numbered_by_lease), {"kinds": ()}
+    ),
+    "a replica counts from a reading of a boot clock only if that is its own": by_seed(
+        (lease_clock, "_clock_id", returns(1)), LEASES | {"kinds": ("crash",), "lasts_s": (1.5,)}
+    ),
+    "the time is written into the log while there are leases": by_seed(
+        (lease_clock, "TICK_INTERVAL_MS", replaced_by(1 << 40)),
+        LEASES | OUTAGES | {"faults_s": 30.0}
+    ),
+    "the keys of a lease end in one revision": by_seed(
+        (keyspace.Keyspace, "delete", key_by_key), LEASES | {"kinds": (), "faults_s": 1.0}
+    ),
+    "a transaction is one revision": by_seed(
+        (transaction.TxnExecution, "_put", commits_each_put), BANK
+    ),
+    "a transaction writes only if its comparisons hold": by_seed(
+        (transaction.TxnExecution, "_holds", returns(True)), BANK
+    ),
+    "a read of the past undoes the changes since": by_seed(
+        (keyspace.Keyspace, "_undone", returns({})), BANK
+    ),
+    "the pages of a range are of one revision": by_seed(
+        (keyspace.Keyspace, "page", later_pages_of_the_present), BANK
+    ),
+    "the history is part of a snapshot": by_seed(
+        (state_machine, "_undo_chunks", returns(())), OUTAGES | {"parts": ("bank",)}
+    ),
+    "a backup keeps the items that change while it is read": by_seed(
+        (cursor.Cursor, "preserve", nothing), BANK | {"parts": ("bank", "backups"), "think_s": 0.01}
+    ),
+    "a watch gets every event": by_seed(
+        (watchers.Watchers, "_send_news", drops_one_event), BANK
+    ),
+    "a client holds back a revision until it is whole": by_seed(
+        (watching.WatchBuffer, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
+    ),
+    "a watch is told when its changes are gone": by_seed(
+        (watchers.Watchers, "_is_compacted", returns(False)),
+        {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=3
+    ),
+    "a quiet watch is told how far it has come": by_seed(
+        (watchers.Watchers, "_report_progress", nothing),
+        {"kinds": (), "parts": ("registers",), "think_s": 0.05}, seed=2
+    ),
+    "a watch goes on from the revision that it names": by_seed(
+        (watchers.Watchers, "add", begins_now), RESTARTS
+    ),
+    "a client names the latest revision that it was told": by_seed(
+        (watching.WatchBuffer, "take", stays_behind), RESTARTS
+    ),
+}  # fmt: skip
+
+
+if __name__ == "__main__":
+    main(GUARDS)

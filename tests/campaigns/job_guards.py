@@ -1,0 +1,117 @@
+"""Guards of scheduled jobs. Removing any of them makes some seed break a promise of the oracle.
+
+See `guard_search` for how to run this module.
+"""
+
+from __future__ import annotations
+
+import socket
+from typing import Any
+
+from campaigns.guard_search import Guard, main
+from campaigns.seeded_jobs import scenario
+from quorate.service.client.jobs import worker
+from quorate.service.client.jobs.state import Definition, JobState, Run
+from quorate.service.client.jobs.versions import JobVersions, Registration
+from quorate.service.client.jobs.worker import LockHold, Worker
+from support.service.patches import Patch, nothing, replaced_by, returns
+
+
+def by_seed(patch: Patch, promise: str, seed: int = 0) -> Guard:
+    """A guard without which a seed breaks this promise."""
+    return Guard(patch, scenario, seed, promise)
+
+
+def always(value: Any) -> Any:
+    return replaced_by(property(value))
+
+
+def forgets_the_old_schedule(redefine: Any) -> Any:
+    def mutant(self: JobState, definition: Definition, generation: int, now: float) -> None:
+        self.cursor = max(self.cursor, now)
+        redefine(self, definition, generation, now)
+
+    return mutant
+
+
+def never_goes_back(is_newest: Any) -> Any:
+    def mutant(self: JobVersions, mine: Registration) -> bool:
+        is_older = self._state is not None and mine.generation < self._state.generation
+        return not is_older and is_newest(self, mine)
+
+    return mutant
+
+
+def locks_its_host(lock_spec: Any) -> Any:
+    return lambda store, name, ttl_s: lock_spec(store, socket.gethostname(), ttl_s)
+
+
+def counts_attempts(run_id: Any) -> Any:
+    return lambda self, job: f"{run_id(self, job)}/{self.attempts}"
+
+
+def only_the_latest(limit_backlog: Any) -> Any:
+    return lambda self, keep, now: limit_backlog(self, 1, now)
+
+
+def keeps_the_lock(release: Any) -> Any:
+    async def mutant(self: Worker, hold: LockHold) -> None:
+        await (hold.lock_lost() if self.stopping.is_set() else release(self, hold))
+
+    return mutant
+
+
+GUARDS = {
+    "a new schedule counts from the change on": by_seed(
+        (JobState, "_start_from", nothing), "outcome"
+    ),
+    "the old schedule counts until the change": by_seed(
+        (JobState, "redefine", forgets_the_old_schedule), "outcome", seed=5
+    ),
+    "an old worker that restarts beside its peers takes nothing back": by_seed(
+        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=16
+    ),
+    "the old version carries on after a rollback": by_seed(
+        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=34
+    ),
+    "a time that is skipped gets a record": by_seed(
+        (JobState, "_skip", nothing), "outcome", seed=8
+    ),
+    "a call that completes in the grace period is not repeated": by_seed(
+        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=32
+    ),
+    "all attempts have one id": by_seed(
+        (Run, "id", counts_attempts), "id", seed=4
+    ),
+    "a function that returns because it was told to stop is not done": by_seed(
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=43
+    ),
+    "an orderly stop gives its attempt back": by_seed(
+        (JobState, "refund", nothing), "attempts", seed=3
+    ),
+    "a run that has started is never skipped": by_seed(
+        (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=4
+    ),
+    "as many times are made up for as `catch_up` says": by_seed(
+        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=38
+    ),
+    "a run that is too late is skipped": by_seed(
+        (JobState, "skip_late_runs", nothing), "punctual", seed=10
+    ),
+    "all workers use one lock": by_seed(
+        (worker, "LockSpec", locks_its_host), "exclusion", seed=21
+    ),
+    "a worker that stops releases the lock": by_seed(
+        (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
+    ),
+    "a paused job starts no scheduled run": by_seed(
+        (JobState, "set_paused", nothing), "pause", seed=8
+    ),
+    "a trigger queues a run": by_seed(
+        (JobState, "trigger", nothing), "trigger"
+    ),
+}  # fmt: skip
+
+
+if __name__ == "__main__":
+    main(GUARDS)

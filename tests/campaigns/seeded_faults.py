@@ -1,0 +1,203 @@
+"""The workload on simulated hosts, under faults that a seed decides.
+
+Besides the promises of the workload, this checks two that need virtual time:
+
+progress      while a majority is up and connected, no writer waits for long
+traffic       no replica sends many times more messages than usual
+
+To find failing seeds:
+`PYTHONPATH=tests python -m campaigns.seeded_faults FROM TO [AT_ONCE [KIND,…]]`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import json
+import random
+import sys
+import time
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from functools import partial
+from typing import Any
+
+from quorate.service.api.messages import Report
+from quorate.service.config import Members
+from quorate.service.etcd_url import EtcdUrl
+from quorate.testing import FaultKind, Run, World, run_seed
+from quorate.testing.service import RESTART_S, run_replica
+from support.service.members import ADDRESSES
+from support.service.simulated import (
+    ENDPOINTS,
+    ETCD_PORT,
+    NAMES,
+    SPECIAL,
+    TIMEOUT_S,
+    WAIT_MAX_S,
+    Operator,
+    limits,
+    start_replicas,
+)
+from support.service.workload import replicas
+from support.service.workload.clients import HOLDERS, PARTS, TELLERS, WRITERS, Workload
+from support.service.workload.setting import Setting, Violated
+
+CONNECT_S = 1.0
+THINK_S = 0.25
+LASTS_S: tuple[float, ...] = (0.05, 0.5, 1.5, 5.0)
+SIZES = ((0,), (0,), (0,), (0, 1_000, 50_000), (0,) * 9 + (500_000,))
+MESSAGES_PER_S_MAX = 500  # of one replica, on average; usually it is a hundred
+LONG_SHARE = 0.02
+"""The share of seeds with a single fault that lasts a minute."""
+QUIET_SHARE = 0.1
+"""The share of seeds in which only leases are used."""
+MEMBERS_SHARE = 0.15
+"""The share of seeds in which a fourth replica joins, takes over and is removed."""
+ETCD_EVERY = 10
+"""In a campaign, every so many seeds have clients of etcd's API, too."""
+SPARE = "n4"
+
+
+async def scenario(
+    world: World,
+    kinds: Sequence[str] = tuple(FaultKind),
+    at_once: int = 1,
+    faults_s: float = 6.0,
+    pause_s: float = 0.5,
+    lasts_s: Sequence[float] = LASTS_S,
+    clients_too: bool = False,
+    parts: Sequence[str] = (),
+    think_s: float = THINK_S,
+    etcd: bool = False,
+) -> int:
+    """Faults of these kinds strike up to `at_once` replicas at a time and, with `clients_too`, also
+    clients that hold the lock. One of SPECIAL may be the only kind. Unless `parts` of the workload
+    are named, the seed draws some. With `etcd`, there are also clients of etcd's API.
+
+    With one fault at a time, a majority is always up and connected, so every wait of a client
+    counts. With more, only waits after the last fault count. Returns how many steps of clients
+    succeeded.
+    """
+    changes_members = False
+    special = SPECIAL.get(kinds[0]) if kinds else None
+    if special is None and kinds:
+        if world.draw.random() < LONG_SHARE:
+            faults_s = 65.0
+            lasts_s = (60.0,)
+            think_s *= 5
+        changes_members = world.draw.random() < MEMBERS_SHARE
+    anybody = ",".join(ENDPOINTS)
+    setting = Setting(
+        anybody,
+        anybody,
+        lambda: world.now,
+        world.counts,
+        timeout_s=TIMEOUT_S,
+        wait_max_s=WAIT_MAX_S,
+        think_s=think_s,
+        backup_s=10 * think_s,
+        sizes=world.draw.choice(SIZES),
+        until_s=CONNECT_S + faults_s,
+        calm=not kinds,
+        etcd=EtcdUrl(tuple(f"{name}:{ETCD_PORT}" for name in NAMES)) if etcd else None,
+    )
+    operator = Operator(world, at_once)
+
+    async def strike() -> None:
+        await asyncio.sleep(CONNECT_S)
+        if special is not None:
+            await special(world, setting.until_s)
+            return
+        struck = (*NAMES, *HOLDERS[:2]) if clients_too else NAMES
+        for _ in range(at_once if kinds else 0):
+            world.random_faults(struck, faults_s, kinds, pause_s, lasts_s, operator.spares)
+        if changes_members:
+            await _change_members(world, setting)
+
+    with limits(world):
+        start_replicas(world, etcd=etcd)
+        world.host("operator").run(operator.work)
+        backup_file = world.host("archivist").directory / "backup"
+        workload = Workload(setting, backup_file, parts=parts or _draw_parts(world))
+        reports = await workload.run(lambda name, program: world.host(name).run(program), strike())
+    _check_waits(setting, CONNECT_S if at_once == 1 else setting.until_s)
+    _check_traffic(reports, world.now, load=max(THINK_S / think_s, 1))
+    return sum(map(len, setting.successes.values()))
+
+
+def _draw_parts(world: World) -> list[str]:
+    """A few parts of the workload: that is cheaper than all, and varies the traffic more."""
+    if world.draw.random() < QUIET_SHARE:
+        return ["leases"]
+    return world.draw.sample(PARTS, world.draw.choice((2, 2, 3)))
+
+
+async def _change_members(world: World, setting: Setting) -> None:
+    await asyncio.sleep(random.uniform(0, 2))
+    host = world.host(SPARE)
+    host.restart_s = RESTART_S
+    addresses = {name: ADDRESSES[name] for name in (*NAMES, SPARE)}
+    members = Members(cluster="simulated", replicas=addresses)
+    host.run(run_replica, host, members, setting.etcd is not None)
+    await replicas.add_member(setting, SPARE, addresses[SPARE].peer, addresses[SPARE].client)
+    await replicas.transfer_leadership(setting, SPARE)
+    await asyncio.sleep(random.uniform(0, 1))
+    await replicas.remove_member(setting, SPARE)
+    host.crash()
+
+
+def _check_waits(setting: Setting, since_s: float) -> None:
+    for name in (*WRITERS, *TELLERS):
+        times = [since_s, *(at for at in setting.successes.get(name, ()) if at > since_s)]
+        for before, after in itertools.pairwise(times):
+            if after - before > WAIT_MAX_S:
+                text = f"{name} waited {after - before:.1f} s, from {before:.1f} s on"
+                raise Violated("progress", text)
+
+
+def _check_traffic(reports: Sequence[Report], seconds: float, load: float) -> None:
+    for report in reports:
+        if sum(report.sent.values()) > MESSAGES_PER_S_MAX * load * seconds:
+            raise Violated("traffic", f"{report.node} has sent {report.sent} in {seconds:.1f} s")
+
+
+def campaign(
+    first: int, end: int, at_once: int = 1, kinds: str = ",".join(FaultKind)
+) -> dict[str, Any]:
+    """Run these seeds, and return the results."""
+    chosen = partial(scenario, kinds=kinds.split(","), at_once=at_once)
+    seeds = range(first, end)
+    return summary(run_seed(partial(chosen, etcd=it % ETCD_EVERY == 0), it) for it in seeds)
+
+
+def summary(runs: Iterable[Run[int]]) -> dict[str, Any]:
+    """The results of some runs, added up. Failures are also printed to standard error."""
+    seeds = 0
+    operations = 0
+    seconds = 0.0
+    counts = Counter[str]()
+    failures = []
+    for run in runs:
+        seeds += 1
+        operations += run.result or 0
+        seconds += run.seconds
+        counts += run.counts
+        if run.error is not None:
+            text = " ".join(f"{type(run.error).__name__}: {run.error}".split())[:200]
+            failures.append(f"seed {run.seed}: {text}")
+            print(failures[-1], *(f"    {fault.at_s:.2f} s  {fault}" for fault in run.faults),
+                  sep="\n", file=sys.stderr, flush=True)  # fmt: skip
+    return {
+        "seeds": seeds,
+        "operations": operations,
+        "virtual_seconds": round(seconds),
+        "cpu_seconds": round(time.process_time()),
+        "struck": {name: counts[name] for name in sorted(counts) if name in list(FaultKind)},
+        "done": {name: counts[name] for name in sorted(counts) if name not in list(FaultKind)},
+        "failures": failures,
+    }
+
+
+if __name__ == "__main__":
+    print(json.dumps(campaign(*map(int, sys.argv[1:4]), *sys.argv[4:]), indent=1))

@@ -1,0 +1,237 @@
+"""The Django app. tests/contrib/frameworks runs a whole project with it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from django.core.exceptions import ImproperlyConfigured
+
+from quorate import Client
+from quorate.contrib.django import conf
+from support.contrib.django_project import manage, write_project
+from support.servers.server import Database
+
+SETUP = """
+import django
+from django.conf import settings
+
+database = {"ENGINE": "django.db.backends.sqlite3", "NAME": "db", "CONN_MAX_AGE": None}
+settings.configure(
+    INSTALLED_APPS=["quorate.contrib.django"],
+    DATABASES={"default": database},
+    QUORATE={"ENDPOINTS": "./store", "TIMEOUT": 60},
+)
+django.setup()
+"""
+
+
+def run_with_django(program: str, folder: Path) -> list[str]:
+    """Return the lines that a program prints. A process can set up Django only once."""
+    environment = {**os.environ, "QUORATE": "./overridden-by-the-setting"}
+    command = [sys.executable, "-c", SETUP + program]
+    ran = subprocess.run(
+        command, cwd=folder, env=environment, capture_output=True, text=True, timeout=120
+    )
+    assert ran.returncode == 0, ran.stderr
+    return ran.stdout.splitlines()
+
+
+@pytest.mark.parametrize(
+    ("setting", "message"),
+    [
+        ("host1,host2", "QUORATE.*dict.*str"),
+        ({"endpoints": "host1"}, "'endpoints'.*ENDPOINTS, "),
+        ({"ENDPOINTS": "host1:port"}, "QUORATE.*host1:port"),
+        ({"NAMESPACE": "a/b"}, "QUORATE.*namespace.*'a/b'"),
+    ],
+)
+def test_a_wrong_setting_is_explained(
+    setting: object, message: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(QUORATE=setting))
+    with pytest.raises(ImproperlyConfigured, match=message):
+        conf.create_client()
+
+
+def test_an_option_that_is_written_as_a_setting_of_its_own_is_rejected(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    settings = SimpleNamespace(QUORATE={"ENDPOINTS": "host1"}, QUORATE_NAMESPACE="staging")
+    monkeypatch.setattr(conf, "settings", settings)
+    with pytest.raises(ImproperlyConfigured, match=r'QUORATE_NAMESPACE.*"NAMESPACE"'):
+        conf.create_client()
+    settings.QUORATE["NAMESPACE"] = settings.QUORATE_NAMESPACE
+    assert conf.create_client().namespace == "staging"
+
+
+@pytest.mark.parametrize(
+    ("setting", "expected"),
+    [
+        ({}, ("from-shell", "shell")),
+        ({"ENDPOINTS": Path("/srv/store"), "NAMESPACE": "staging"}, ("/srv/store", "staging")),
+        ({"ENDPOINTS": ["host1", "host2"], "NAMESPACE": ""}, ("host1,host2", None)),
+    ],
+)
+def test_the_setting_overrides_the_environment_of_commands(
+    setting: object, expected: object, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORATE", "from-shell")
+    monkeypatch.setenv("QUORATE_NAMESPACE", "shell")
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(QUORATE=setting))
+    conf.export_settings()
+    assert (os.environ["QUORATE"], os.environ.get("QUORATE_NAMESPACE")) == expected
+
+
+@pytest.mark.slow
+def test_a_command_uses_the_store_and_the_namespace_of_the_project(tmp_path: Path) -> None:
+    write_project(tmp_path, 'QUORATE["NAMESPACE"] = "staging"', urls="raise RuntimeError")
+    manage(tmp_path, "quorate", "put", "colour", "green", "--timeout", "60")
+    with Client(tmp_path / "store", timeout=60) as client:
+        assert [item.key for item in client.range()] == [b"staging/colour"]
+
+
+MIGRATIONS = """
+from django.core.management import call_command
+from django.db import connection
+
+for target in ("0001", "zero", "0001"):
+    call_command("migrate", "quorate", target, verbosity=0)
+    print("quorate_fence" in connection.introspection.table_names())
+"""
+
+
+@pytest.mark.slow
+def test_the_migration_creates_and_drops_the_table_of_the_fence(tmp_path: Path) -> None:
+    assert run_with_django(MIGRATIONS, tmp_path) == ["True", "False", "True"]
+
+
+ON_MYSQL = """
+import pymysql
+import quorate.sql
+from django.core.management import call_command
+from django.db import connections
+from django.db.utils import ConnectionHandler
+from quorate.contrib.django import client
+
+pymysql.install_as_MySQLdb()
+address = {{"HOST": "127.0.0.1", "PORT": {port}, "USER": "root", "NAME": "{name}"}}
+database.update(address, ENGINE="django.db.backends.mysql")
+connections["default"] = connection = ConnectionHandler({{"default": database}})["default"]
+for target in ([], ["zero"], []):
+    call_command("migrate", "quorate", *target, verbosity=0)
+    print("quorate_keys" in connection.introspection.table_names())
+with quorate.sql.Coordinator(client, {{"shop": "default"}}, idle_timeout=60) as coordinator:
+    with coordinator.transaction(key="order 7") as tx:
+        tx.enlist("default")
+        quorate.sql.Outbox("orders").send(connection, "paid")
+print(tx.outcome.value)
+"""
+
+
+def test_the_migrations_create_all_tables_in_mysql(tmp_path: Path, mysql: Database) -> None:
+    program = ON_MYSQL.format(port=mysql.server.port, name=mysql.name)
+    assert run_with_django(program, tmp_path) == ["True", "False", "True", "committed"]
+    assert mysql.sql("SELECT count(*) FROM quorate_outbox") == [(1,)]
+
+
+JOBS = """
+import queue
+from django.db import connections
+from quorate.contrib.django import client
+
+used = queue.Queue()
+
+def query():
+    connections["default"].cursor().execute("SELECT 1")
+    used.put(connections["default"])
+
+@client.singleton("returns")
+def returns():
+    query()
+
+@client.singleton("raises")
+def raises():
+    query()
+    raise RuntimeError
+
+client.start()
+wrappers = [used.get(), used.get()]
+client.close()
+print([wrapper.connection for wrapper in wrappers])
+"""
+
+
+@pytest.mark.slow
+def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> None:
+    assert run_with_django(JOBS, tmp_path) == ["[None, None]"]
+    assert {path.name for path in tmp_path.iterdir()} == {"db", "store"}
+
+
+OUTBOX = """
+import queue
+import quorate
+import quorate.sql
+from django.core.management import call_command
+from django.db import connection, transaction
+from quorate.contrib.django import client
+
+for target in ("0002", "0001", "0002"):
+    call_command("migrate", "quorate", target, verbosity=0)
+outbox = quorate.sql.Outbox("orders")
+received = queue.Queue()
+
+@outbox.relay(client, "default", poll=0.01)
+def receive(message):
+    with transaction.atomic():
+        is_new = quorate.sql.record_once(connection, message.id)
+    received.put((message.payload, is_new))
+
+with transaction.atomic():
+    outbox.send(connection, "paid", key="order-7")
+client.start()
+print(*received.get())
+client.close()
+print(connection.cursor().execute("SELECT id FROM quorate_outbox").fetchall())
+"""
+
+
+@pytest.mark.slow
+def test_an_outbox_works_with_the_tables_of_the_migration(tmp_path: Path) -> None:
+    assert run_with_django(OUTBOX, tmp_path) == ["paid True", "[]"]
+
+
+COORDINATOR = """
+from django.core.exceptions import ImproperlyConfigured
+from quorate.contrib.django import client, conf, coordinator
+
+print(coordinator.in_doubt())  # SQLite is left out
+for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"RECOVERY_DELAY": 0}, {"CLIENT": 1}:
+    try:
+        conf.create_coordinator(client)
+    except ImproperlyConfigured as error:
+        print(error)
+"""
+
+
+@pytest.mark.slow
+def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
+    default, alias, value, key = run_with_django(COORDINATOR, tmp_path)
+    assert default == "[]"
+    assert "'ledger'" in alias
+    assert "recovery_delay" in value
+    assert "'CLIENT'" in key
+    assert "DATABASES, IDLE_TIMEOUT, " in key
+
+
+@pytest.mark.slow
+def test_a_script_with_the_argument_test_keeps_its_real_store(tmp_path: Path) -> None:
+    program = "import sys; sys.argv[1:] = ['test']" + SETUP
+    program += "from quorate.contrib.django import client; client.put('stage', 'test')"
+    subprocess.run([sys.executable, "-c", program], cwd=tmp_path, check=True, timeout=120)
+    with Client(tmp_path / "store", timeout=60) as client:
+        assert client.get("stage") is not None

@@ -1,0 +1,229 @@
+"""In Django, a lock is held until the transaction ends. The tests run in a project of their own."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from support.contrib.django_project import manage, write_project
+from support.servers.server import HOST, Database
+
+MODELS = """
+from django.db import models
+
+class Counter(models.Model):
+    value = models.IntegerField(default=0)
+"""
+URLS = """
+from django.http import HttpResponse
+from django.urls import path
+
+from quorate.contrib.django import client
+from shop.models import Counter
+
+def increment(request):
+    with client.lock("counter"):
+        counter = Counter.objects.get()
+        counter.value += 1
+        counter.save()
+    return HttpResponse(client.lock("counter").locked())
+
+urlpatterns = [path("", increment)]
+"""
+TESTS = """
+import contextlib
+from concurrent.futures import ThreadPoolExecutor
+
+from django.db import IntegrityError, connection, connections, transaction
+from django.test import Client, TestCase, TransactionTestCase
+
+import quorate
+from quorate.contrib.django import client, coordinator
+from shop.models import Counter
+
+def is_locked():
+    return client.lock("a").locked()
+
+def block():
+    with client.lock("a"):
+        Counter.objects.create()
+
+def explicit():
+    lock = client.lock("a")
+    lock.acquire()
+    Counter.objects.create()
+    lock.release()
+
+@client.lock("a")
+def decorated():
+    Counter.objects.create()
+
+def plain_client():
+    with other.lock("a"):
+        Counter.objects.create()
+
+other = quorate.Client(timeout=60)
+
+
+class Everywhere:
+    databases = {"default", "ledger", "second"}
+
+    def test_outside_a_transaction_the_release_is_immediate(self):
+        block()
+        assert not is_locked()
+
+    def test_each_form_holds_until_the_outermost_block_ends(self):
+        for form in block, explicit, decorated, plain_client:
+            with self.subTest(form.__name__):
+                with transaction.atomic():
+                    with transaction.atomic():
+                        form()
+                    assert is_locked()
+                assert not is_locked()
+
+    def test_a_rollback_releases_but_that_of_a_savepoint_does_not(self):
+        with contextlib.suppress(KeyError), transaction.atomic():
+            with contextlib.suppress(KeyError), transaction.atomic():
+                block()
+                raise KeyError
+            assert is_locked()
+            raise KeyError
+        assert not is_locked()
+
+    def test_a_transaction_takes_the_same_lock_again(self):
+        with transaction.atomic():
+            with client.lock("a") as first:
+                pass
+            with client.lock("a", wait=0) as second:
+                assert first.token == second.token > 0
+                with self.assertRaises(quorate.UsageError):
+                    block()  # nesting is still an error
+            explicit()
+            assert not other.lock("a").acquire(blocking=False)
+        assert not is_locked()
+
+    def test_a_lock_that_was_taken_again_outlasts_the_commit(self):
+        lock = client.lock("a")
+        with transaction.atomic():
+            block()
+            lock.acquire()
+        assert is_locked()
+        lock.release()
+        assert not is_locked()
+
+    def test_the_last_of_several_databases_releases(self):
+        with transaction.atomic("ledger"):
+            with transaction.atomic():
+                block()
+            assert is_locked()
+        assert not is_locked()
+
+
+class InTestCase(Everywhere, TestCase):
+    pass
+
+
+class WithRealCommits(Everywhere, TransactionTestCase):
+    def test_concurrent_requests_lose_no_increment(self):
+        def request(_):
+            try:
+                return Client().get("/").content
+            finally:
+                connections.close_all()
+
+        Counter.objects.create()
+        with ThreadPoolExecutor(4) as pool:
+            assert set(pool.map(request, range(40))) == {b"True"}
+        assert Counter.objects.get().value == 40
+
+    def test_the_lock_is_free_when_commit_callbacks_run(self):
+        seen = []
+        with transaction.atomic():
+            transaction.on_commit(lambda: seen.append(is_locked()))
+            block()
+        assert seen == [False]
+
+    def test_a_failed_commit_releases(self):
+        with self.assertRaises(IntegrityError), transaction.atomic():
+            block()
+            connection.cursor().execute(
+                "CREATE TABLE t (n INT UNIQUE INITIALLY DEFERRED); INSERT INTO t VALUES (1), (1)"
+            )
+        assert not is_locked()
+
+    def test_a_closed_connection_releases(self):
+        with transaction.atomic():
+            block()
+            connection.close()
+            assert not is_locked()
+
+    def test_a_lock_that_is_lost_before_the_commit_rolls_back(self):
+        with self.assertRaises(quorate.LockLost), transaction.atomic():
+            with client.lock("a") as lock:
+                Counter.objects.create()
+            client.break_lock("a")
+            while lock.held:
+                is_locked()
+        assert not Counter.objects.exists()
+
+    def test_a_global_transaction_holds_the_lock(self):
+        with coordinator.transaction() as tx:
+            tx.enlist("default")
+            tx.enlist("second")
+            Counter.objects.using("second").create()
+            block()
+            assert is_locked()
+        assert not is_locked()
+        assert Counter.objects.count() == Counter.objects.using("second").count() == 1
+
+    test_the_coordinator_works_on_the_next_tests_store = test_a_global_transaction_holds_the_lock
+
+    def test_without_autocommit(self):
+        transaction.set_autocommit(False)
+        self.addCleanup(transaction.set_autocommit, True)
+        for end in transaction.commit, transaction.rollback:
+            block()
+            assert is_locked()
+            end()
+            assert not is_locked()
+            with client.lock("a"):
+                Counter.objects.create()
+                end()
+            assert not is_locked()
+"""
+
+
+@pytest.mark.slow
+def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Path) -> None:
+    default = {
+        "ENGINE": "django.db.backends.postgresql", "NAME": postgres.name, "HOST": HOST,
+        "PORT": postgres.server.port, "USER": postgres.server.user, "ATOMIC_REQUESTS": True,
+    }  # fmt: skip
+    second = {**default, "NAME": f"{postgres.name}_2", "ATOMIC_REQUESTS": False}
+    settings = (
+        f"DATABASES = {{'default': {default}, 'second': {second}, 'ledger': DATABASES['default']}}"
+    )
+    write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
+    assert "Ran 20 tests" in manage(tmp_path, "test", "--noinput")
+
+
+WITHOUT_APP = """
+import quorate
+from django.db import transaction
+
+with quorate.Client("./store", timeout=60) as client:
+    with client.lock("outside"), transaction.atomic():
+        pass
+    for name in "inside", "again":
+        with transaction.atomic(), client.lock(name):
+            pass
+"""
+
+
+@pytest.mark.slow
+def test_without_the_app_an_early_release_is_logged_once(tmp_path: Path) -> None:
+    write_project(tmp_path, "INSTALLED_APPS = ['shop']", script=WITHOUT_APP)
+    output = manage(tmp_path, "shell", "-c", "import shop.script")
+    (warning,) = [line for line in output.splitlines() if "INSTALLED_APPS" in line]
+    assert "'inside'" in warning

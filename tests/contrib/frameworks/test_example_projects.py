@@ -1,0 +1,130 @@
+"""The projects in examples/, run as their READMEs and the tutorial for Django say."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import shutil
+import signal
+import socket
+import sqlite3
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from support.frameworks.processes import Project, request
+from support.meta.source import BLOCK, ROOT
+from support.paths import SUPPORT
+from support.servers.hosts import run_in_namespaces
+from support.servers.ports import free_port
+from support.waiting import wait_until
+
+SHOP = ROOT / "examples/django_shop"
+MONITOR = ROOT / "examples/fastapi_monitor"
+
+
+class Shop:
+    """The Django example, with its web server running."""
+
+    def __init__(self, project: Project, server: str) -> None:
+        shutil.copytree(SHOP, project.folder, dirs_exist_ok=True)
+        subprocess.run([sys.executable, "manage.py", "migrate"], cwd=project.folder, check=True)
+        self.port = free_port(1)
+        self.server = project.start(f"{server} 127.0.0.1:{self.port}")
+
+    def add_invoice(self) -> list[int]:
+        """Add an invoice, wait until it has a number, and return the numbers of all."""
+        wait_for_port(self.port)
+        request(self.port, "POST", "/invoices", "amount=30")
+        wait_until(lambda: all(self._numbers()))
+        return self._numbers()
+
+    def _numbers(self) -> list[int]:
+        invoices = json.loads(request(self.port, "GET", "/invoices"))["invoices"]
+        return [invoice["number"] for invoice in invoices]
+
+
+def is_listening(port: int) -> bool:
+    with socket.socket() as connection:
+        return connection.connect_ex(("127.0.0.1", port)) == 0
+
+
+def wait_for_port(port: int) -> None:
+    wait_until(lambda: is_listening(port))
+
+
+def test_the_tutorial_shows_the_files_of_the_django_example() -> None:
+    blocks = BLOCK.findall((ROOT / "docs/tutorials/django.md").read_text())
+    shown = {name.strip(): text for kind, name, text in blocks if kind == "python"}
+    assert "billing/jobs.py" in shown
+    assert shown == {name: (SHOP / name).read_text() for name in shown}
+
+
+@pytest.mark.slow
+def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Project) -> None:
+    shop = Shop(project, "manage.py runserver --noreload")
+    started = [project.start("manage.py quorate_worker") for _ in range(2)]
+    workers = {worker.pid: worker for worker in started}
+    project.wait_for_workers("numbering", len(workers))
+    assert shop.add_invoice() == [1]
+
+    active = workers.pop(project.holder("numbering"))
+    assert "numbering" in active.output
+    active.stop(signal.SIGINT)
+    assert shop.add_invoice() == [1, 2]
+    assert project.holder("numbering") in workers
+
+    project.client.jobs.trigger("nightly_report")
+    (run,) = wait_until(lambda: project.client.jobs.runs("nightly_report"))
+    with contextlib.closing(sqlite3.connect(project.folder / "db.sqlite3")) as database:
+        reports = database.execute("SELECT run_id, total FROM billing_report").fetchall()
+    assert reports == [(run.id, 60)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "options",
+    [
+        "-k gevent",
+        pytest.param("-k sync --preload", marks=pytest.mark.nightly),
+        pytest.param("-k gthread", marks=pytest.mark.nightly),
+    ],
+)
+def test_under_gunicorn_queries_work_beside_locks_and_jobs(project: Project, options: str) -> None:
+    """Django refuses queries if it sees an event loop, which under gevent it easily could."""
+    shop = Shop(project, f"-m gunicorn shop.wsgi {options} --bind")
+    assert shop.add_invoice() == [1]
+    assert json.loads(request(shop.port, "POST", "/export")) == {"exported": 1}
+    assert (project.folder / "invoices.csv").read_text() == "1,30\n"
+    assert shop.add_invoice() == [1, 2]
+    shop.server.stop()
+    assert project.client.locks() == []
+
+
+@pytest.mark.slow
+@pytest.mark.nightly("unplug")
+@pytest.mark.parametrize("fault", ["stop", "unplug"])
+def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_path: Path) -> None:
+    program = SUPPORT / "frameworks/shop_on_two_hosts.py"
+    seen = json.loads(run_in_namespaces(tmp_path, program, SHOP, fault))
+    assert sorted(seen["holders"]) == ["host1", "host2"]
+    assert seen["numbers"] == [1, 2, 3, 4, 5]
+    assert seen["exported"] == 5
+    assert list(tmp_path.rglob(".quorate")) == []
+
+
+@pytest.mark.slow
+def test_the_fastapi_example_checks_its_targets(project: Project) -> None:
+    shutil.copytree(MONITOR, project.folder, dirs_exist_ok=True)
+    port = free_port(1)
+    server = project.start(f"-m uvicorn monitor:app --port {port}")
+    project.wait_for_workers("check_targets", 1)
+    wait_for_port(port)
+    for name, target in {"myself": port, "nobody": free_port(1)}.items():
+        request(port, "PUT", f"/targets/{name}", json.dumps({"host": "127.0.0.1", "port": target}))
+    request(port, "POST", "/checks")
+    expected = {"myself": "up", "nobody": "down"}
+    wait_until(lambda: json.loads(request(port, "GET", "/results")) == expected)
+    server.stop()

@@ -1,0 +1,284 @@
+"""The formats of messages and records, each with the code that writes and reads it today."""
+
+from __future__ import annotations
+
+import functools
+import typing
+from collections.abc import Callable
+from typing import Any, NamedTuple
+from unittest import mock
+
+import msgspec
+
+from quorate.kernel import Authenticated, messages_of
+from quorate.protocols import pbft, reconfigurable_paxos
+from quorate.protocols.pbft import state as pbft_state
+from quorate.runtime.handshake import AuthenticatedLink, Cluster
+from quorate.runtime.message_codec import MessageCodec
+from quorate.runtime.send_queue import ARRAY_OF_1
+from quorate.service.api import messages, users
+from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
+from quorate.service.api.items import Item
+from quorate.service.api.pbft import credentials, signed_config
+from quorate.service.api.pbft.signatures import public_key
+from quorate.service.api.pbft.watch_messages import FeedLost, Push
+from quorate.service.api.results import RangeResult, StoreInfo
+from quorate.service.api.store_ids import fencing_token
+from quorate.service.client.fencing.tokens import storage_name
+from quorate.service.client.jobs.repository import JobRepository
+from quorate.service.client.jobs.state import JobState, Run
+from quorate.service.client.jobs.status import RunRecord
+from quorate.service.client.jobs.versions import Registration
+from quorate.service.client.postgres import notifications, store_copy
+from quorate.service.client.postgres.entries import DatabaseEntry
+from quorate.service.client.recipes.lock_queue import Holder
+from quorate.service.config import Clocks, Members, Replica
+from quorate.service.connection_string import ConnectionString
+from quorate.service.replication.pbft.execution import METERED
+from quorate.service.server.auth import Principal
+from quorate.service.server.etcd.lock_queue import EtcdHolder
+from quorate.service.server.replica import initial_state, replicator_class
+from quorate.service.sql.outbox.timing import Repetition
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus, status_key
+from quorate.service.sql.two_phase import decision_log
+from quorate.service.sql.two_phase.ids import TransactionId, key_id
+from quorate.service.store.log_entry import Entry
+from quorate.service.store.state_machine import Header, SnapshotChunk
+from support.compatibility.samples import RECEIVER, SENDER, Sampler
+from support.compatibility.versions import meaning
+
+ROOT_TOKEN = "the token of root"
+KEYS = {f"n{number}": f"{number:064}" for number in range(1, 5)}
+"""The private keys of the replicas. They are plainly no secrets, and neither is the operator's."""
+OPERATOR_KEY = f"{5:064}"
+
+PAXOS = Members(
+    cluster="paxos",
+    replicas={name: Replica(f"{name}:7101", f"{name}:7001") for name in [*KEYS][:3]},
+)
+PBFT = signed_config.signed_by(
+    OPERATOR_KEY,
+    Members(
+        cluster="pbft",
+        protocol="pbft",
+        signed=True,
+        clocks=Clocks(max_skew=0.75),
+        replicas={
+            name: Replica(f"{name}:7101", f"{name}:7001", public_key(key))
+            for name, key in KEYS.items()
+        },
+    ),
+)
+
+NEVER_SENT = {
+    *("Propose", "ReadIndex", "Truncate", "Begin", "SnapshotRestored"),
+    *("AddLearner", "RemoveMember", "TransferLeadership"),
+    *("Invoke", "Executed", "Restored", "Answered", "Tick", "Rekeyed"),
+}
+"""The messages that a process gives only to its own actor. They may change freely."""
+
+
+class Format(NamedTuple):
+    """The types that share an encoding.
+
+    Attributes:
+        parse: Reads the encoding without any type, as lists and dicts.
+    """
+
+    kinds: tuple[type, ...]
+    encode: Callable[[Any], bytes]
+    decode: Callable[[bytes], Any]
+    parse: Callable[[bytes], Any] = msgspec.msgpack.decode
+
+
+def client_frames(union: Any) -> Format:
+    """The frames of one direction between a client and a replica."""
+
+    def body_of(frame: bytes) -> bytes:
+        [body] = messages.FrameReader().feed(frame)
+        return body
+
+    return Format(
+        typing.get_args(union),
+        messages.encode,
+        lambda frame: msgspec.msgpack.decode(body_of(frame), type=union),
+        lambda frame: msgspec.msgpack.decode(body_of(frame)),
+    )
+
+
+def _peer_frames(members: Members, *of_clients: type) -> Format:
+    """The bodies of frames between nodes. Those of PBFT have real signatures and MACs."""
+    config = members.of(SENDER, KEYS[SENDER])
+    handled = *messages_of((initial_state(config),)), *replicator_class(config).host_messages
+    kinds = tuple(kind for kind in (*handled, *of_clients) if kind.__name__ not in NEVER_SENT)
+
+    def reject(reason: str) -> None:
+        raise ValueError(reason)
+
+    def codec_of(node: str) -> MessageCodec:
+        authenticator = None
+        if members.protocol == "pbft":
+            _, authenticator = credentials.node_credentials(
+                node, bytes.fromhex(KEYS[node]), members
+            )
+        return MessageCodec(kinds, authenticator, reject, strict=True)
+
+    sender = codec_of(SENDER)
+    receiver = codec_of(RECEIVER)
+
+    def decode(body: bytes) -> Any:
+        [(_, _, message)] = receiver.verified(receiver.decode(memoryview(body)))
+        return message
+
+    return Format(kinds, lambda it: ARRAY_OF_1 + sender.encode(SENDER, RECEIVER, it), decode)
+
+
+def _record(kind: type, codec: Any) -> tuple[str, Format]:
+    decode = functools.partial(codec.decode, type=kind)
+    return kind.__name__, Format((kind,), codec.encode, decode, codec.decode)
+
+
+_PBFT_CLIENT = pbft.Client("client", credentials.replica_group(PBFT), 0)
+_RESULTS = (
+    Item,
+    RangeResult,
+    StoreInfo,
+    users.Identity,
+    users.Directory,
+    users.Usage,
+    users.LeaseInfo,
+)
+_STORED = Entry, Header, SnapshotChunk, reconfigurable_paxos.Members, DatabaseEntry
+_OF_RECIPES = (
+    Holder,
+    EtcdHolder,
+    JobState,
+    Registration,
+    RunRecord,
+    decision_log.CounterRecord,
+    InDoubtStatus,
+    OutboxStatus,
+    Repetition,
+)
+
+FORMATS = {
+    "from a client": client_frames(messages.FromClient),
+    "to a client": client_frames(messages.FromServer),
+    "paxos": _peer_frames(PAXOS),
+    "pbft": _peer_frames(PBFT, *messages_of((_PBFT_CLIENT,)), Push, FeedLost),
+    **dict(_record(kind, msgspec.msgpack) for kind in (*_RESULTS, *_STORED)),
+    **dict(_record(kind, msgspec.json) for kind in _OF_RECIPES),
+}
+
+
+def frames() -> list[dict[str, Any]]:
+    """Samples of each type in each format, with their meanings."""
+    rows = []
+    for name, format in FORMATS.items():
+        for kind in format.kinds:
+            samples = (Sampler(is_full=is_full).value(kind) for is_full in (True, False))
+            for data, sample in {format.encode(each): each for each in samples}.items():
+                decoded = format.decode(data)  # unlike the sample, this has signatures
+                assert decoded == sample
+                row = {"format": name, "type": kind.__name__, "meaning": meaning(decoded)}
+                rows.append(row | {"bytes": data.hex()})
+    return rows
+
+
+def enumerations() -> dict[str, Any]:
+    """The value of each member of the enumerations that these formats use."""
+    sampler = Sampler(is_full=True)
+    for format in FORMATS.values():
+        for kind in format.kinds:
+            sampler.value(kind)
+    members = {f"{kind.__name__}.{it.name}": it.value for kind in sampler.enums for it in kind}
+    return dict(sorted(members.items()))
+
+
+def derived_values() -> dict[str, Any]:
+    """Names, hashes and proofs at which all versions must arrive."""
+    config = PBFT.of(SENDER, KEYS[SENDER])
+    with fixed_nonces():
+        greeting = signed_config.signed_greeting(
+            messages.Hello(node=SENDER), config, PBFT, b"binding"
+        )
+    operation = pbft_state.Operation("client", 1, b"operation")
+    batch = (Authenticated("client", operation, ()),)
+    transaction = TransactionId(255, "1a", 7)
+    job = JobRepository(mock.Mock(), "a job")
+    etcd_client = QueueKey(queue_of(b"a lock"), 42, 123)
+    values = {
+        "hash of a token": hash_token(ROOT_TOKEN),
+        "fencing token": fencing_token(1 << 59, 7),
+        "roster": greeting.roster,
+        "proof of a replica": greeting.proof,
+        "proof of a client": signed_config.login(ROOT_TOKEN, greeting, b"binding").proof,
+        "voucher": Principal("hash", "name").to_forwarded("secret"),
+        "name of a client": credentials.client_name(bytes(32), "pbft", ROOT_TOKEN),
+        "digest of a batch": pbft_state.batch_digest(batch, pbft_state.Stamp(1, 2, "settings")),
+        "digest of a checkpoint": pbft_state.digest(
+            Sampler(is_full=True).value(pbft_state.Snapshot)
+        ),
+        "interval of checkpoints": credentials.CHECKPOINT_INTERVAL,
+        "window": credentials.WINDOW,
+        "keys of a job": [job.state, job.workers, job.record(123)],
+        "id of a run": Run(90.0, "trigger").id("a job"),
+        "row of a lock": storage_name("a lock"),
+        "key of a lane": decision_log.PREFIX + transaction.counter_name,
+        "name of a branch": transaction.branch_name(1),
+        "id of an idempotency key": key_id("order 7"),
+        "key of a status": status_key(OutboxStatus("an outbox")),
+        "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
+        "mark of metered batches": METERED,
+        "key of a retired store": messages.RETIRED_KEY,
+        "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
+        "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,
+    }
+    return meaning(values) | enumerations()
+
+
+def connection_strings() -> dict[str, Any]:
+    """Connection strings with each option, and their meanings."""
+    texts = (
+        "n1,n2:7002",
+        f"quorate://token@n1:7001,[::1]:7002/paxos?ca=sha256:{'0' * 64}&ca=sha256:{'1' * 64}",
+        "quorate://n1:7001/paxos?ca_file=/etc/ca.pem&cert=/etc/a%20user.pem&key=/etc/user.key",
+        f"quorate://token@n1:7001/pbft?operator=1:{PBFT.operator}&insecure",
+    )
+    return {text: meaning(ConnectionString.parse(text)) for text in texts}
+
+
+# The handshake between nodes.
+
+FIRST_FRAME = b"the first frame"
+
+
+def fixed_nonces() -> Any:
+    """A context in which all nonces are zeros."""
+    return mock.patch("secrets.token_bytes", bytes)
+
+
+def new_link(protocol: str, me: str) -> AuthenticatedLink:
+    """One end of a connection that SENDER dials."""
+    cluster = Cluster(protocol, KEYS[SENDER].encode())
+    if protocol == "pbft":
+        cluster, _ = credentials.node_credentials(me, bytes.fromhex(KEYS[me]), PBFT)
+        cluster.keys.announcement = b"the roster of " + me.encode()
+    link = AuthenticatedLink(
+        me, cluster, None, dial=RECEIVER if me == SENDER else None, frame_bytes_max=1000
+    )
+    link.channel_binding = lambda: b"binding"
+    return link
+
+
+def handshake(protocol: str) -> dict[str, str]:
+    """All that each end sends on a connection: the handshake, and then one frame."""
+    with fixed_nonces():
+        links = {name: new_link(protocol, name) for name in (SENDER, RECEIVER)}
+        sent = dict.fromkeys(links, b"")
+        for one, other in (SENDER, RECEIVER), (RECEIVER, SENDER), (SENDER, RECEIVER):
+            data = links[one].take_reply()
+            sent[one] += data
+            assert not list(links[other].receive(data))
+    return {name: (sent[name] + link.seal([FIRST_FRAME])).hex() for name, link in links.items()}

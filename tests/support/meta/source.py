@@ -1,0 +1,64 @@
+"""The package as source text, for the tests that read it."""
+
+from __future__ import annotations
+
+import ast
+import importlib.util
+import re
+import subprocess
+from functools import cache
+from pathlib import Path
+from types import ModuleType
+
+from support.paths import ROOT
+
+PACKAGE = ROOT / "src" / "quorate"
+BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+"""A code block in Markdown: its language, the rest of its first line, and its text."""
+NEED_A_PROJECT = {"quorate.contrib.django.admin", "quorate.contrib.django.models"}
+"""The modules that only a configured Django project can import, as those of tests/contrib do."""
+
+
+def files() -> list[Path]:
+    """Every module of the package, sorted."""
+    return sorted(PACKAGE.rglob("*.py"))
+
+
+def label(path: Path) -> str:
+    """The name of a path in test ids: relative to the package."""
+    return path.relative_to(PACKAGE).as_posix()
+
+
+def module(path: Path) -> str:
+    """The dotted name of a file of the package."""
+    parts = path.relative_to(PACKAGE.parent).with_suffix("").parts
+    return ".".join(parts[:-1] if parts[-1] == "__init__" else parts)
+
+
+@cache
+def tracked() -> list[Path]:
+    """The files under version control, and new files."""
+    listed = subprocess.run(
+        ["git", "ls-files", "--cached", "--others", "--exclude-standard", "-z"],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        check=True,
+    ).stdout
+    return [ROOT / name for name in listed.split("\0") if name]
+
+
+@cache
+def tree(path: Path) -> ast.Module:
+    """The syntax tree of a file."""
+    return ast.parse(path.read_text(), str(path))
+
+
+def script(name: str) -> ModuleType:
+    """A program of scripts/, as a module."""
+    spec = importlib.util.spec_from_file_location(f"script_{name}", ROOT / "scripts" / f"{name}.py")
+    assert spec is not None
+    assert spec.loader is not None
+    module = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module

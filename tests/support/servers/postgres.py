@@ -1,0 +1,178 @@
+"""PostgreSQL servers for tests: a primary, and a streaming standby that can be promoted."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+from pathlib import Path
+from typing import Any, ClassVar, Self
+
+import psycopg
+
+from support.servers.ports import HOST
+from support.servers.server import Database, Server
+from support.servers.wire import Wire
+from support.waiting import HANG_S, wait_until
+
+ROLE = "shop"
+"""A role like that of an application on a managed database. It needs a password, is no superuser,
+and owns neither a database nor a schema."""
+PASSWORD = "s3cret-of-the-shop"
+ACCESS = f"""
+host all {ROLE} {HOST}/32 scram-sha-256
+host all all {HOST}/32 trust
+host replication all {HOST}/32 trust
+"""
+CREATE_ROLE = f"""
+SET password_encryption = 'scram-sha-256';
+DO $$ BEGIN CREATE ROLE {ROLE} LOGIN PASSWORD '{PASSWORD}';
+EXCEPTION WHEN duplicate_object THEN END $$
+"""
+
+
+class Postgres(Server):
+    """PostgreSQL. Keyword arguments are settings, as in postgresql.conf."""
+
+    scheme = "postgresql"
+    user = "postgres"
+    defaults: ClassVar[dict[str, object]] = {
+        "max_prepared_transactions": 100,
+        "shared_buffers": "16MB",
+        "dynamic_shared_memory_type": "mmap",  # a killed server leaves nothing in /dev/shm
+    }
+
+    def connect(self, database: str | None, **options: Any) -> psycopg.Connection[Any]:
+        name = database or "postgres"
+        return psycopg.connect(host=HOST, port=self.port, user=self.user, dbname=name, **options)
+
+    def create_role_database(self) -> Database:
+        """A new, empty database in which `ROLE` may create tables. See `role_url`."""
+        database = self.create_database()
+        database.sql(CREATE_ROLE, f"GRANT CREATE ON SCHEMA public TO {ROLE}")
+        return database
+
+    def require_tls(self) -> Path:
+        """Restart, and from now on accept `ROLE` only over TLS. Returns the file for
+        `sslrootcert`."""
+        key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
+        names = ["-subj", f"/CN={HOST}", "-addext", f"subjectAltName=IP:{HOST}"]
+        files = ["-keyout", "data/server.key", "-out", "data/server.crt"]
+        self.run(["openssl", "req", "-x509", *key, *names, *files])
+        self._write_access(f"hostnossl all {ROLE} all reject{ACCESS}")
+        self.settings["ssl"] = "on"
+        self.stop(signal.SIGINT)
+        self.start()
+        return self.directory / "data" / "server.crt"
+
+    def _initialize(self) -> None:
+        command = [program("initdb"), "data", "-U", self.user, "-A", "trust", "--no-sync"]
+        self.run([*command, "--no-locale", "--encoding=UTF8"])
+        self._write_access(ACCESS)
+
+    def _write_access(self, rules: str) -> None:
+        (self.directory / "data" / "pg_hba.conf").write_text(rules)
+
+    def _command(self) -> list[str]:
+        settings = [f"--{name}={value}" for name, value in self.settings.items()]
+        address = ["-h", HOST, "-p", str(self.port), "-k", ""]
+        return [program("postgres"), "-D", "data", *address, *settings]
+
+    def is_ready(self) -> bool:
+        try:
+            self.connect(None).close()
+        except psycopg.OperationalError:
+            return False
+        return True
+
+    def _stop(self) -> None:
+        self.resume()
+        self.stop(signal.SIGQUIT)  # unlike SIGKILL, this frees its shared memory
+
+
+class Standby(Postgres):
+    """A streaming standby of a running server, with the same settings.
+
+    with Postgres() as primary, Standby(primary) as standby:
+        standby.cut_off()
+        primary.kill()
+        standby.promote()
+
+    Args:
+        primary: The server to copy and follow.
+        synchronous: Whether the primary's commits wait for this standby.
+    """
+
+    def __init__(self, primary: Postgres, *, synchronous: bool = False) -> None:
+        super().__init__(**primary.settings)
+        self._primary = Database(primary, None)
+        self._is_synchronous = synchronous
+
+    def __enter__(self) -> Self:
+        with contextlib.ExitStack() as stack:
+            self._wire = stack.enter_context(Wire(self._primary.server.port))
+            super().__enter__()
+            stack.push(super().__exit__)
+            if self._is_synchronous:
+                setting = "ALTER SYSTEM SET synchronous_standby_names = '*'"
+                self._primary.sql(setting, "SELECT pg_reload_conf()")
+            state = "sync" if self._is_synchronous else "async"
+            query = f"SELECT 1 FROM pg_stat_replication WHERE sync_state = '{state}'"
+            wait_until(lambda: self._primary.sql(query + " AND state = 'streaming'"))
+            self._parts = stack.pop_all()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._parts.close()
+
+    def catch_up(self) -> None:
+        """Wait until it has replayed all that the primary has committed so far."""
+        [(position,)] = self._primary.sql("SELECT pg_current_wal_flush_lsn()")
+        query = f"SELECT 1 WHERE pg_last_wal_replay_lsn() >= '{position}'"
+        wait_until(lambda: Database(self, None).sql(query))
+
+    def cut_off(self) -> None:
+        """Cut its link to the primary for good. Clients can still reach both servers."""
+        self._wire.is_down = True
+        self._wire.cut_all()
+        query = "SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'"
+        wait_until(lambda: not Database(self, None).sql(query))
+
+    def promote(self) -> None:
+        """Make it a primary, and wait until it accepts writes."""
+        assert Database(self, None).sql(f"SELECT pg_promote(true, {HANG_S:.0f})") == [(True,)]
+
+    def _initialize(self) -> None:
+        source = f"host={HOST} port={self._wire.port} user={self.user}"
+        options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
+        self.run([program("pg_basebackup"), "-D", "data", "-d", source, *options])
+
+
+def role_url(database: Database, *ports: int) -> str:
+    """The URL with which `ROLE` reaches a database: directly, or else at the ports of a pooler or
+    of several servers."""
+    hosts = ",".join(f"{HOST}:{port}" for port in ports or (database.server.port,))
+    return f"postgresql://{ROLE}:{PASSWORD}@{hosts}/{database.name}"
+
+
+def dump(database: Database) -> Path:
+    """Run `pg_dump`, and return its file."""
+    file = database.server.directory / f"{database.name}.dump"
+    database.server.run([program("pg_dump"), "-Fc", "--no-sync", "-f", str(file), database.url()])
+    return file
+
+
+def restore(file: Path, database: Database) -> None:
+    """Run `pg_restore` in one transaction, which first drops the tables that the dump has."""
+    options = ["--clean", "--if-exists", "--single-transaction"]
+    database.server.run([program("pg_restore"), *options, "-d", database.url(), str(file)])
+
+
+def program(name: str) -> str:
+    """The path of one of PostgreSQL's programs: in the folder $QUORATE_TEST_POSTGRES, or else of
+    the newest version from Debian."""
+    if folder := os.environ.get("QUORATE_TEST_POSTGRES"):
+        return str(Path(folder, name))
+    path = max(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), default=None)
+    assert path, "PostgreSQL is missing: sudo apt-get install postgresql"
+    return str(path)

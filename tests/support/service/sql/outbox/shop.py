@@ -1,0 +1,71 @@
+"""An outbox and its relays on simulated hosts."""
+
+from __future__ import annotations
+
+import contextlib
+import sqlite3
+import uuid
+from collections.abc import Awaitable, Callable, Iterator
+from typing import Any
+
+from quorate import AsyncClient
+from quorate.service.client.async_client import core_of
+from quorate.service.sql.status import read_statuses
+from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox
+from quorate.testing import World, run_seed, start_service
+from support.service.mistakes.table import Immediate
+
+OUTBOX = Outbox("orders")
+Handler = Callable[[OutboxMessage], Awaitable[None]]
+
+
+class Shop:
+    """A database in memory, a store, and hosts that relay."""
+
+    def __init__(self, world: World, uri: str, database: sqlite3.Connection) -> None:
+        self._world = world
+        self._uri = uri
+        self.database = database
+        self.endpoints = start_service(world, ["n1"])
+
+    def send(self, payload: object, key: str | None = None, **options: Any) -> str:
+        with self.database:
+            return OUTBOX.send(self.database, payload, key=key, **options)
+
+    def client(self, handler: Handler, **options: Any) -> AsyncClient:
+        async def connect() -> sqlite3.Connection:
+            return sqlite3.connect(self._uri, uri=True, factory=Immediate)
+
+        client = AsyncClient(self.endpoints)
+        OUTBOX.relay(client, connect, ttl=1, **options)(handler)
+        return client
+
+    def relay(self, host: str, handler: Handler, **options: Any) -> None:
+        async def program() -> None:
+            await self.client(handler, **options).run()
+
+        self._world.host(host).run(program)
+
+    async def statuses(self) -> Any:
+        async with AsyncClient(self.endpoints) as client:
+            return await read_statuses(core_of(client))
+
+
+@contextlib.contextmanager
+def open_shop(world: World, uri: str) -> Iterator[Shop]:
+    with contextlib.closing(sqlite3.connect(uri, uri=True)) as database:
+        create_outbox(database)
+        create_inbox(database)
+        yield Shop(world, uri, database)
+
+
+def simulate(scenario: Callable[[World, Shop], Awaitable[Any]], seed: int = 0) -> Any:
+    uri = f"file:{uuid.uuid4()}?mode=memory&cache=shared"
+
+    async def in_shop(world: World) -> Any:
+        with open_shop(world, uri) as shop:
+            return await scenario(world, shop)
+
+    result = run_seed(in_shop, seed)
+    assert result.error is None, result.error
+    return result.result
