@@ -69,7 +69,7 @@ nightly-rest: $(READY) mysql
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
-	$(PY) -m benchmarks.campaigns seeds traitors coverage
+	$(PY) -m benchmarks.campaigns seeds traitors
 nightly-ablation: $(READY)
 	$(PY) -m benchmarks.campaigns ablation
 nightly-seeds: $(READY)

@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
-Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
-       [jobs] [postgres_seeds] [liars]
+Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [simulated] [guards] [jobs]
+       [postgres_seeds] [liars]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.machine import describe_machine
-from quorate.protocols import build_world, names, worlds_of
+from quorate.protocols import names
 
 RESULTS = Path(__file__).parent / "results"
 PROTOCOL_SEEDS = 2_000
@@ -31,9 +31,6 @@ LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
 """The first seed of the service on PBFT, and the one after the last."""
 LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
-COVERAGE_SEEDS = (100, 1_000)
-NO_PROGRESS = ["--set", "unsafe_ms=5000", "--set", "heal_ms=1000"]
-"""Short limits, because runs of worlds that are small enough to search seldom make progress."""
 
 
 def simulate(*arguments: str) -> tuple[str, Any]:
@@ -76,22 +73,6 @@ def ablation() -> dict[str, Any]:
     """How many of 1,000 seeds it takes to find each mutant."""
     command, data = simulate("--all", "--mutants")
     return {"command": command, "machine": describe_machine(), "rows": data}
-
-
-def coverage() -> dict[str, Any]:
-    """The share of each small world's reachable states that a growing number of seeds visits."""
-    rows = []
-    for name in names():
-        if "small" not in worlds_of(name) or build_world(name, "small").network.value != "set":
-            continue
-        for count in COVERAGE_SEEDS:
-            arguments = [name, "--world", "small", "--seeds", str(count), *NO_PROGRESS]
-            command, data = simulate(*arguments, "--coverage")
-            if data["reachable"] is None:
-                break
-            kept = ("protocol", "seeds", "reachable", "visited", "share", "pairs", "pairs_possible")
-            rows.append({key: data[key] for key in kept} | {"command": command})
-    return {"machine": describe_machine(), "rows": rows}
 
 
 def simulated() -> dict[str, Any]:
@@ -208,7 +189,6 @@ if __name__ == "__main__":
         "liars": liars,
         "traitors": traitors,
         "ablation": ablation,
-        "coverage": coverage,
     }
     for name in sys.argv[1:] or made:
         result = made[name]()

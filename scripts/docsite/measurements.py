@@ -645,7 +645,7 @@ def _jobs() -> Parts:
 
 
 def _campaigns() -> Parts:
-    found = {name: load_result(name) for name in ("seeds", "traitors", "ablation", "coverage")}
+    found = {name: load_result(name) for name in ("seeds", "traitors", "ablation")}
 
     def violations(name: str, subject: str) -> str:
         return table(
@@ -656,7 +656,6 @@ def _campaigns() -> Parts:
             ],
         )
 
-    visited = ("protocol", "seeds", "reachable", "visited")
     return {
         "machine": found["seeds"]["machine"],
         "seeds": violations("seeds", "protocol"),
@@ -665,17 +664,6 @@ def _campaigns() -> Parts:
         "guards": table(
             ("protocol", "guard removed", "seeds, random", "seeds, pct", "steps"),
             _ablation_rows(found["ablation"]["rows"]),
-        ),
-        "coverage": table(
-            ("protocol", "seeds", "reachable states", "visited", "share", "state × fault pairs"),
-            [
-                (
-                    *map(each.get, visited),
-                    f"{each['share']:.1%}",
-                    f"{each['pairs']} of {each['pairs_possible']}",
-                )
-                for each in found["coverage"]["rows"]
-            ],
         ),
     }
 

@@ -41,7 +41,7 @@ def test_a_written_configuration_can_be_read_again(tmp_path: Path) -> None:
 def test_a_file_is_on_disk_before_it_gets_its_name(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Otherwise, it might be empty after a power failure, and the secret of a grown folder lost."""
+    """Otherwise, it might be empty after a power failure, and the cluster's secret lost."""
     path, synced = tmp_path / "n1.toml", []
     monkeypatch.setattr(os, "fsync", lambda fd: synced.append((path.exists(), os.fstat(fd))))
     save_config(GOOD, path)

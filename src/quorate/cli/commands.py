@@ -235,11 +235,6 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Rebuild a damaged member's data.",
             ["quorate member replace n3 --dir /etc/quorate", "quorate member replace n3"],
         ),
-        "grow": Command(
-            f"{SERVICE}.grow:grow_command",
-            "Migrate a folder to a cluster.",
-            ["quorate grow ./.quorate host1 host2 host3"],
-        ),
         "recover": Command(
             f"{SERVICE}.recover:recover_command",
             "Replace the keys of a Byzantine cluster's replica.",
@@ -435,11 +430,8 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "check-history": Command(
             f"{WORKBENCH}.check_history:history_command",
-            "Check a recorded history for linearizability or isolation.",
-            [
-                "quorate check-history history.jsonl --model register",
-                "quorate check-history txns.edn --model list-append --isolation serializable",
-            ],
+            "Check a recorded history for linearizability.",
+            ["quorate check-history history.jsonl --model register"],
         ),
     },
     "Studies": {

@@ -200,7 +200,7 @@ def _from_path(path: str) -> ConnectionString:
     """Resolve a folder or a TOML file.
 
     The folder of a secured cluster has root's credentials in its file `connection`. Reading them
-    lets the clients of a folder keep working after `quorate grow` has turned it into a cluster.
+    lets that folder name the cluster, as in `quorate status --endpoints ./cluster`.
     """
     members = find_members(path)
     found = ConnectionString((path,)) if members is None else ConnectionString.of(members)

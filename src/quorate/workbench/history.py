@@ -1,25 +1,13 @@
-"""Checks recorded histories: operations for linearizability, transactions for isolation.
+"""Checks recorded histories of operations for linearizability.
 
 Record a history with `Recorder`, or read a log with `read_history`. `check_history` then checks it
 against a model such as `CasRegister`, and `report` explains the result. For another kind of object,
 write a `Model`.
 
-For transactions, the same steps are `Recorder` or `read_transactions`, `check_transactions`, and
-`report_isolation`.
-
 In a world of actors, clients output `Called` and `Returned`, the observer `History` records their
 operations, and the property `linearizable(model)` checks them.
 """
 
-from quorate.properties.history.isolation import (
-    Anomaly,
-    IsolationResult,
-    Transaction,
-    check_transactions,
-    read_transactions,
-    report_isolation,
-)
-from quorate.properties.history.isolation.transactions import Access
 from quorate.properties.history.linearizability import LinearizabilityResult, check_history
 from quorate.properties.history.models import (
     UNKNOWN,
@@ -44,15 +32,12 @@ from quorate.properties.linearizable import Called, History, Returned, lineariza
 
 __all__ = [
     "UNKNOWN",
-    "Access",
-    "Anomaly",
     "Called",
     "CasRegister",
     "Counter",
     "Counterexample",
     "FifoQueue",
     "History",
-    "IsolationResult",
     "KeyValue",
     "LinearizabilityResult",
     "Lock",
@@ -64,13 +49,9 @@ __all__ = [
     "Returned",
     "Set",
     "TextRegister",
-    "Transaction",
     "UnorderedQueue",
     "check_history",
-    "check_transactions",
     "linearizable",
     "read_history",
-    "read_transactions",
     "report",
-    "report_isolation",
 ]

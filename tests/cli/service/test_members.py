@@ -174,14 +174,14 @@ def test_new_members_are_added_to_the_files_of_existing_ones(
     assert prepare(tmp_path, 2, None, None, signed=False) == [first, second]
 
 
-def test_a_folder_must_grow_before_other_members_can_join(
+def test_no_member_can_join_a_folder(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "folder-01234567").mkdir()
     monkeypatch.setattr(admin, "status", AsyncMock(side_effect=Unavailable))
     new = ["--peer", "host2:7101", "--client", "host2:7001"]
     assert run(["member", "add", "n2", *new, "--endpoints", str(tmp_path)]) == BAD_ARGUMENTS
-    assert "`quorate grow" in " ".join(capsys.readouterr().err.split())
+    assert "`quorate restore" in " ".join(capsys.readouterr().err.split())
 
 
 def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(

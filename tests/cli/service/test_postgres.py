@@ -71,7 +71,7 @@ def test_no_command_shows_the_password(
     for each in urls:
         lines = [(*command.split(), "--endpoints", each) for command in commands]
         if "/" in each:  # anything else is the name of a new folder
-            lines += [("restore", tmp_path / "file", each), ("grow", each)]
+            lines += [("restore", tmp_path / "file", each)]
         for line in (*lines, ("status", each), ("import", each)):
             _, out, err = quorate(*line)
             assert PASSWORD not in out + err, line

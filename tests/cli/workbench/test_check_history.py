@@ -242,10 +242,6 @@ def test_errors_in_a_custom_model_are_named(
         ("key-value", "put", ["x", 1], None),
         ("lock", "acquire", None, True),
         ("lock", "release", None, None),
-        ("list-append", "write", 1, 1),
-        ("list-append", "txn", [["w", "x", 1]], [["w", "x", 1]]),
-        ("list-append", "txn", [["r", "x", None]], [["r", "x", 1]]),
-        ("rw-register", "txn", [["append", "x", 1]], [["append", "x", 1]]),
         ("cas-register", "cas", {"old": None, "new": 1}, True),
     ],
 )
@@ -267,10 +263,6 @@ def test_independent_registers_in_an_unusual_form_need_an_option_that_is_named(
     assert run(command) == 1
     assert capsys.readouterr().out.endswith("each value is [key value]: see --independent\n")
     assert run([*command, "--independent"]) == 0
-    txn = [7, [["append", "x", 1]]]
-    file.write_text(entry(0, "invoke", "txn", txn) + entry(0, "ok", "txn", txn))
-    assert run(["check-history", str(file), "--model", "list-append"]) == BAD_ARGUMENTS
-    assert "try --independent" in refusal(capsys)
 
 
 def test_advice_that_cannot_be_followed_does_not_change_the_verdict(tmp_path: Path) -> None:
@@ -304,50 +296,6 @@ def test_a_register_may_be_read_by_get_and_written_by_put(tmp_path: Path) -> Non
         assert run(["check-history", str(file), "--model", "register"]) == code
 
 
-def test_transactions_are_checked_at_the_requested_level(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    recorder = Recorder()
-    for process, value in ((0, [["append", "x", 1], ["r", "y", None]]), (1, [["r", "x", None]])):
-        recorder.call(process, "txn", value)
-        if process:
-            recorder.ok(0, [["append", "x", 1], ["r", "y", None]])
-            recorder.ok(1, [["r", "x", None], ["append", "y", 1]])
-    recorder.write(tmp_path / "skew")
-    command = ["check-history", str(tmp_path / "skew"), "--model"]
-    assert run([*command, "list-append"]) == 1
-    assert capsys.readouterr().out == (
-        "list-append, strict-serializable: violated; 2 transactions\n\n"
-        "G2-item (write skew)\n"
-        "    T1  process 0: append x 1, read y –\n"
-        "    T2  process 1: read x –, append y 1\n"
-        "    T1 before T2: 1 in y was not read yet (rw)\n"
-        "    T2 before T1: 1 in x was not read yet (rw)\n"
-    )
-    assert run([*command, "list-append", "--isolation", "snapshot-isolation"]) == 0
-    capsys.readouterr()
-    assert run([*command, "list-append", "--json"]) == 1
-    assert json.loads(capsys.readouterr().out)["anomalies"][0]["name"] == "G2-item"
-    assert run([*command, "register"]) == BAD_ARGUMENTS
-    assert "try --model list-append or rw-register" in refusal(capsys)
-    assert run([*command, "list-append", "--isolation", "serial"]) == BAD_ARGUMENTS
-    assert "Did you mean serializable" in refusal(capsys)
-    assert run([*command, "list-append", "--initial", "0"]) == BAD_ARGUMENTS
-    assert run([*command, "register", "--isolation", "serializable"]) == BAD_ARGUMENTS
-
-
-def test_transactions_on_registers_take_an_initial_value_and_a_budget(tmp_path: Path) -> None:
-    file = tmp_path / "h.jsonl"
-    txns = [[["r", "x", 0], ["w", "x", 1]], [["r", "x", 1]]]
-    file.write_text(
-        "".join(entry(0, kind, "txn", each) for each in txns for kind in ("invoke", "ok"))
-    )
-    command = ["check-history", str(file), "--model", "rw-register"]
-    assert run(command) == 1
-    assert run([*command, "--initial", "0"]) == 0
-    assert run([*command, "--initial", "0", "--steps-max", "1"]) == 2
-
-
 def entry(process: object, kind: str, name: str, value: object = None) -> str:
     return json.dumps({"process": process, "type": kind, "f": name, "value": value}) + "\n"
 
@@ -377,12 +325,6 @@ def test_a_text_is_different_from_a_number(
     out = capsys.readouterr().out
     assert "The state is then 1." in out
     assert "read → '1'" in out
-    txns = [["append", "x", 1]], [["r", "x", ["1"]]]
-    file.write_text(
-        "".join(entry(0, kind, "txn", each) for each in txns for kind in ("invoke", "ok"))
-    )
-    assert run(["check-history", str(file), "--model", "list-append"]) == 1
-    assert "read x ('1')" in capsys.readouterr().out
 
 
 def test_a_history_may_be_compressed_and_contain_a_nemesis(

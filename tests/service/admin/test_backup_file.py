@@ -52,10 +52,8 @@ def test_no_command_makes_a_store_of_a_damaged_backup(
     file.write_bytes(file.read_bytes()[:-1])
     assert run(["verify-backup", str(file)]) == 1
     assert run(["restore", str(file), str(file.with_name("folder"))]) == BAD_ARGUMENTS
-    assert run(["grow", str(file)]) == BAD_ARGUMENTS
     said = " ".join(capsys.readouterr().err.split())
     assert said.count("is damaged or incomplete") == 2
-    assert "use `quorate restore`" in said
     assert [*file.parent.iterdir()] == [file]
 
 

@@ -33,7 +33,7 @@ def test_a_damaged_file_stops_only_its_own_replica(
 def test_a_cluster_does_not_replace_the_data_of_a_folder(tmp_path: Path) -> None:
     folder = tmp_path / "my data"
     (folder / "folder-0123abcd").mkdir(parents=True)
-    with pytest.raises(UsageError, match=r"`quorate grow '.*/my data'`"):
+    with pytest.raises(UsageError, match=r"my data .* `quorate restore`"):
         prepare(folder, 0, 0, None, signed=False)
     assert not list(folder.glob("*.toml"))
 

@@ -34,7 +34,6 @@ from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.config import load_config
 from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.server.auth import Principal
-from quorate.service.server.folder_daemon import kill_server
 from quorate.service.server.replica import Server
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
@@ -157,7 +156,9 @@ def test_a_byzantine_cluster_needs_four_hosts(
 
 
 @pytest.mark.nightly
-def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(tmp_path: Path) -> None:
+def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(
+    tmp_path: Path, folder: Path
+) -> None:
     file = str(tmp_path / "saved")
     with (
         LocalCluster(tmp_path / "c", port=0, protocol="pbft") as cluster,
@@ -167,10 +168,9 @@ def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(tmp_pat
         client.put("colour", "green")
         former_token = held.token
         assert not quorate(["backup", file, "--endpoints", str(cluster.cluster_file)])
-    assert not quorate(["restore", file, str(tmp_path / "folder")])
-    with Client(tmp_path / "folder", timeout=PATIENT_S) as client, client.lock("job") as held:
+    assert not quorate(["restore", file, str(folder)])
+    with Client(folder, timeout=PATIENT_S) as client, client.lock("job") as held:
         assert [item.value for item in client.range("colour", "colous")] == [b"green"]
         assert held.token > former_token
-    kill_server(tmp_path / "folder")
     assert not quorate(["restore", file, str(tmp_path / "again"), *hosts(), "--protocol", "pbft"])
     assert [path.name for path in (tmp_path / "again").glob("*.restore")] == ["n1.restore"]

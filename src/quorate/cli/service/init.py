@@ -21,7 +21,6 @@ from quorate.service.connection_string import ConnectionString
 from quorate.service.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
-COPY_FILES = "Copy each replica's files to its host, and start it there:"
 Insecure = Annotated[
     bool, typer.Option("--insecure", help="Disable TLS and authentication: trust the network.")
 ]
@@ -64,16 +63,13 @@ def init_command(
         print_next_steps(directory, connection)
 
 
-def print_replicas(directory: Path, on_hosts: str = COPY_FILES) -> None:
-    """Print the files and the command of each replica.
-
-    `on_hosts` tells the user how to distribute the files. It is omitted if all replicas are local.
-    """
+def print_replicas(directory: Path) -> None:
+    """Print the files and the command of each replica."""
     members = load_members(directory / CLUSTER_FILE)
     if is_local(members.replicas):
         print(f"Start all replicas with `quorate up --dir {shlex.quote(str(directory))}`, or each:")
     else:
-        print(on_hosts)
+        print("Copy each replica's files to its host, and start it there:")
     replicas = members.clients()
     is_secure = resolve(directory).credentials.uses_tls
     for node, endpoint in replicas.items():
@@ -83,11 +79,9 @@ def print_replicas(directory: Path, on_hosts: str = COPY_FILES) -> None:
         print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
 
 
-def print_next_steps(
-    directory: Path, connection: ConnectionString, on_hosts: str = COPY_FILES
-) -> None:
+def print_next_steps(directory: Path, connection: ConnectionString) -> None:
     """Print the replicas as `print_replicas` does, and the connection string."""
-    print_replicas(directory, on_hosts)
+    print_replicas(directory)
     print("To connect programs and commands to the cluster:")
     print(f"  export QUORATE={shlex.quote(connection.reveal())}")
     if connection.credentials.uses_tls:

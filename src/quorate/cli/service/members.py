@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import shlex
 import shutil
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -183,8 +182,8 @@ def _change(endpoints: str, request: Reconfigure) -> int:
     target = require_store(endpoints).connection_string()
     if not all(port for _, port in map(client_address, target.endpoints)):
         raise UsageError(
-            f"{endpoints} is a folder, not a cluster; migrate it with `quorate grow "
-            f"{shlex.quote(target.endpoints[0])}`"
+            f"{endpoints} is a folder, not a cluster; move its data to a cluster with "
+            "`quorate backup FILE --retire`, and then `quorate restore FILE DIRECTORY HOST…`"
         )
     try:
         asyncio.run(reconfigure(target, request))

@@ -20,16 +20,6 @@ from quorate.errors import UsageError
 from quorate.kernel import brief
 from quorate.properties.history.edn import Symbol, read_edn
 from quorate.properties.history.entries import Entry, operations_of
-from quorate.properties.history.isolation import (
-    LEVELS,
-    SHOWN_MAX,
-    STRICTEST,
-    IsolationResult,
-    check_transactions,
-    report_isolation,
-    transactions_of,
-)
-from quorate.properties.history.isolation import MODELS as TRANSACTION_MODELS
 from quorate.properties.history.linearizability import STEPS_MAX
 from quorate.properties.history.models import MODELS
 from quorate.properties.history.parse import read_entries, split_keys
@@ -60,17 +50,7 @@ File = Annotated[
 ]
 ModelName = Annotated[
     str | None,
-    typer.Option(
-        metavar="NAME",
-        help=", ".join([*MODELS, *TRANSACTION_MODELS]) + ", or your own as FILE.py:Name.",
-    ),
-]
-Isolation = Annotated[
-    str | None,
-    typer.Option(
-        metavar="LEVEL",
-        help=f"The isolation level to check: {', '.join(LEVELS)}. Default: {STRICTEST}.",
-    ),
+    typer.Option(metavar="NAME", help=", ".join(MODELS) + ", or your own as FILE.py:Name."),
 ]
 Initial = Annotated[
     str | None, typer.Option(metavar="VALUE", help="The initial value of registers. Default: nil.")
@@ -86,7 +66,6 @@ Independent = Annotated[
 def history_command(
     history: File,
     model: ModelName = None,
-    isolation: Isolation = None,
     initial: Initial = None,
     independent: Independent = None,
     steps_max: Annotated[
@@ -107,7 +86,7 @@ def history_command(
     ] = False,
     json: terminal.Json = False,
 ) -> int:
-    """Check a history of concurrent operations for linearizability or transaction isolation.
+    """Check a history of concurrent operations for linearizability.
 
     FILE is a Jepsen history, or JSON lines with two entries for each operation. The invocation
     looks like {"process": 0, "type": "invoke", "f": "write", "value": 3}. The completion has the
@@ -115,23 +94,6 @@ def history_command(
     several objects, "key" names the object.
     """
     began = time.perf_counter()
-    if model in TRANSACTION_MODELS:
-        if sequential:
-            raise UsageError("--sequential requires --model register")
-        level = isolation or STRICTEST
-        if level not in LEVELS:
-            raise unknown("level of isolation", level, LEVELS)
-        judged = check_transactions(
-            transactions_of(_read(history, independent)),
-            model,
-            level,
-            initial=None if initial is None else _parse_initial(initial),
-            steps_max=steps_max,
-            timeout_s=timeout,
-        )
-        return _print_isolation(judged, began, everything, json)
-    if isolation is not None:
-        raise UsageError(f"--isolation requires --model {' or '.join(TRANSACTION_MODELS)}")
     known = find_model(model, initial) if model else None
     entries = _read(history, independent)  # once: it may be a pipe
     known, operations = _adapted(known, recorded := operations_of(entries))
@@ -223,15 +185,7 @@ def _unknown_if_vacuous(result: LinearizabilityResult) -> LinearizabilityResult:
     return msgspec.structs.replace(result, verdict="unknown", reason=why)
 
 
-def _print_isolation(result: IsolationResult, began: float, everything: bool, json: bool) -> int:
-    if json:
-        _print_json(result, began)
-    else:
-        print(report_isolation(result, terminal.width(), None if everything else SHOWN_MAX))
-    return EXIT_CODES[result.verdict]
-
-
-def _print_json(result: LinearizabilityResult | IsolationResult, began: float) -> None:
+def _print_json(result: LinearizabilityResult, began: float) -> None:
     seconds = time.perf_counter() - began
     data = to_json_value(_with_sets_in_order(msgspec.to_builtins(result)))
     terminal.print_json(data | {"seconds": seconds})
@@ -252,7 +206,7 @@ def find_model(name: str, initial: str | None = None) -> Model:
     Raises UsageError, with the known names, for any other.
     """
     if name not in MODELS and ".py:" not in name:
-        raise unknown("model", name, [*MODELS, *TRANSACTION_MODELS])
+        raise unknown("model", name, MODELS)
     found = MODELS[name] if name in MODELS else _load_model(*name.rsplit(":", 1))
     if initial is None:
         return found
@@ -308,14 +262,11 @@ def _is_model_class(value: object) -> bool:
 
 def _wrong_model_error(model: Model | None, operations: Sequence[Operation]) -> UsageError:
     """The error for a model that lacks operations of the history, or is missing. Names others."""
-    names = {operation.name for operation in operations}
     fitting = [
         name
         for name, other in MODELS.items()
         if {op.name for op in _translated(other, operations)} <= set(other.operations)
     ]
-    if names & {"txn", ""}:
-        fitting += TRANSACTION_MODELS
     hint = " or ".join(fitting) or "FILE.py:Name, a model of your own"
     if model is None:
         return UsageError(f"--model is required; try --model {hint}")

@@ -52,12 +52,6 @@ Mutants = Annotated[
     bool,
     typer.Option("--mutants", help=f"Count how many of {MUTANT_SEEDS:,} seeds detect each mutant."),
 ]
-Coverage = Annotated[
-    bool,
-    typer.Option(
-        "--coverage", help="Report which faults occurred in which states of the protocol."
-    ),
-]
 Adversaries = Annotated[
     list[str],
     typer.Option(
@@ -101,7 +95,6 @@ def simulate_command(
     dask: Dask = None,
     mutant: display.MutantName = None,
     mutants: Mutants = False,
-    covering: Coverage = False,
     adversaries: Adversaries = [],  # noqa: B006
     scenario: ScenarioName = None,
     shrinking: Shrinking = None,
@@ -120,8 +113,8 @@ def simulate_command(
         raise UsageError("--seeds cannot be combined with --seed or --scenario")
     if (protocol is None) != everything:
         raise UsageError("exactly one of PROTOCOL and --all is required")
-    if shrinking and (mutants or covering or scenario):
-        raise UsageError("--shrink cannot be combined with --mutants, --coverage or --scenario")
+    if shrinking and (mutants or scenario):
+        raise UsageError("--shrink cannot be combined with --mutants or --scenario")
     if (jobs > 1 or dask) and not (seed is None and scenario is None):
         raise UsageError(
             "--jobs and --dask cannot be combined with --seed or --scenario, which make a "
@@ -136,7 +129,6 @@ def simulate_command(
                 "--scheduler": scheduler,
                 "--jobs": jobs > 1,
                 "--dask": dask,
-                "--coverage": covering,
                 "--adversary": adversaries,
                 "--scenario": scenario,
             }
@@ -146,8 +138,7 @@ def simulate_command(
         walks = range(count) if seed is None else range(seed, seed + 1)
         return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
     refuse_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
-    one = bool(adversaries or scenario or seed is not None)
-    special = one or bool(mutant or world != "main")
+    special = bool(adversaries or scenario or seed is not None or mutant or world != "main")
     if mutants and (special or given or calm or trace):
         raise UsageError(
             "--mutants runs each mutant in its own world, so it cannot be combined with "
@@ -157,11 +148,6 @@ def simulate_command(
         raise UsageError(
             "--all runs the main world of each protocol, so it cannot be combined with "
             "--mutant, --world, --seed, --scenario or --adversary"
-        )
-    if covering and (one or everything or mutants or trace):
-        raise UsageError(
-            "--coverage requires many seeds of one protocol, so it cannot be combined with "
-            "--seed, --scenario, --adversary, --all, --mutants or --trace"
         )
     if mutants:
         return _mutants(protocol, seeds, scheduler, executor_for(jobs, dask, watch), json)
@@ -176,9 +162,8 @@ def simulate_command(
         return play(tasks[0], scenario, seed, trace, json)
     if seed is not None:
         return _run_one_seed(tasks[0], seed, bool(shrinking), trace, json)
-    executor = executor_for(jobs, dask, watch)
-    number = seeds or SEEDS
-    return _run_many_seeds(tasks, covering, number, executor, shrinking, trace, json)
+    with executor_for(jobs, dask, watch) as running, checking_determinism(tasks[0]):
+        return run_and_report(tasks, seeds or SEEDS, running, shrinking is not False, trace, json)
 
 
 def _walks(
@@ -201,25 +186,6 @@ def _walks(
         {"--mutant": target.mutant, "--trace": trace}, "cannot be combined with --mutants"
     )
     return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)
-
-
-def _run_many_seeds(
-    tasks: list[Task],
-    covering: bool,
-    number: int,
-    executor: AbstractContextManager[Executor | None],
-    shrinking: bool | None,
-    trace: Path | None,
-    json: bool,
-) -> int:
-    with executor as running, checking_determinism(tasks[0]):
-        if covering:
-            from quorate.workbench.studies.state_coverage import (
-                coverage,  # explores states, with numpy
-            )
-
-            return coverage(tasks[0], number, running, json)
-        return run_and_report(tasks, number, running, shrinking is not False, trace, json)
 
 
 def _mutants(

@@ -1,1 +1,1 @@
-"""Linearizability, sequential consistency and isolation of recorded histories."""
+"""Linearizability and sequential consistency of recorded histories."""

@@ -11,7 +11,6 @@ from typing import Any
 import msgspec
 
 from quorate.properties.history.entries import Entry, operations_of
-from quorate.properties.history.isolation import Transaction, transactions_of
 from quorate.properties.history.models import Operation
 from quorate.properties.history.values import to_json_value
 
@@ -81,21 +80,6 @@ class Recorder:
         """
         with self._lock:
             return operations_of(tuple(self._entries))
-
-    def transactions(self) -> tuple[Transaction, ...]:
-        """Return the history so far, for `check_transactions`.
-
-        The argument and the result of each call must be a list of accesses, each of the form
-        `("r", key, value)`, `("w", key, value)` or `("append", key, value)`.
-
-        Returns:
-            The transactions in the order of their calls.
-
-        Raises:
-            UsageError: If a value is not such a list, or calls and their ends do not match.
-        """
-        with self._lock:
-            return transactions_of(tuple(self._entries))
 
     def write(self, path: Path | str) -> None:
         """Write the history so far as lines of JSON, which `quorate check-history` reads.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from quorate.kernel import brief
 from quorate.properties.history.linearizability import LinearizabilityResult
@@ -34,16 +34,11 @@ def report(result: LinearizabilityResult, width: int = 80, last: int | None = LA
         lines.append(f"unknown, because {result.reason}")
     if result.counterexample is not None:
         lines += ["", *_explain(result.counterexample, last)]
-    return wrapped(lines, width, 12)
-
-
-def wrapped(lines: Iterable[str], width: int, indent: int) -> str:
-    """Wrap lines to `width` columns, unless a word is longer; continuation lines are indented."""
     return "\n".join(
         textwrap.fill(
             line,
             width,
-            subsequent_indent=" " * indent,
+            subsequent_indent=" " * 12,
             break_long_words=False,
             break_on_hyphens=False,
         )

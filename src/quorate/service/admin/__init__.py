@@ -2,7 +2,6 @@
 
 - Creating a cluster: `cluster_init` writes its files, with `certificates`. `local_cluster_configs`
   does the same for a cluster on this machine, which `supervisor` and `local_cluster` run.
-  `folder_migration` turns a folder into a cluster.
 - Changing it: `reconfigure` changes the members, and `member_change_files` updates their files.
   `pbft_rekey` gives a PBFT replica new keys.
 - Replacing credentials: `rotation` and `revocation` change the replicas' files, which `rollout`

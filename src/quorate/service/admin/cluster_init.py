@@ -134,8 +134,8 @@ def init_cluster(
         make_directory(directory)
         if any(path.name != "lost+found" for path in directory.iterdir()):
             raise UsageError(
-                f"{directory} is not empty; choose a new directory with --dir. To turn a folder "
-                "that programs have used into a cluster, use `quorate grow`"
+                f"{directory} is not empty; choose a new directory with --dir. To move a folder's "
+                "data to a cluster, use `quorate backup FILE --retire`, and then `quorate restore`"
             )
         return cluster.save(directory, secure=not insecure)
 

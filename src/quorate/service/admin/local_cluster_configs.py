@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import logging
 import secrets
-import shlex
 import socket
 from collections.abc import Container
 from pathlib import Path
@@ -128,8 +127,8 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
 def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     if data_directories(directory) or missing_data(directory):
         raise UsageError(
-            f"{directory} is in use as a folder; to turn it into a cluster and keep its data, run "
-            f"`quorate grow {shlex.quote(str(directory))}`"
+            f"{directory} is in use as a folder; choose another directory. To move its data to a "
+            "cluster, use `quorate backup FILE --retire`, and then `quorate restore`"
         )
     if settings.signed and settings.protocol != "pbft":
         raise UsageError("--signed requires --protocol pbft")

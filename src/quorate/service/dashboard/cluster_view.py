@@ -33,7 +33,7 @@ class ClusterView:
 
     async def read(self) -> dict[str, Any]:
         """The replicas, their leader, and their warnings and events."""
-        target = find_target(self._where)  # each time, because a folder may grow into a cluster
+        target = find_target(self._where)  # each time, because the files that it reads may change
         if not target.has_replicas:
             return await self._read_status(target)
         await target.start(self._timeout_s)

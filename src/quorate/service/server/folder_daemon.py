@@ -16,7 +16,6 @@ replace the child quickly.
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import fcntl
 import os
@@ -96,15 +95,6 @@ def acquire_folder(lock: int) -> bool:
             return False
         time.sleep(POLL_INTERVAL_S)
     return False
-
-
-def kill_server(folder: Path) -> None:
-    """Kill the server of a folder, and wait until its lock is free."""
-    with open(folder / LOCK_FILE, "r+", opener=open_file) as lock:
-        while (holder := lock_holder(lock.fileno())) > 0:
-            with contextlib.suppress(ProcessLookupError):  # it has just exited
-                os.kill(holder, signal.SIGKILL)
-            time.sleep(POLL_INTERVAL_S)
 
 
 def _try_lock(lock: int) -> bool:
@@ -243,7 +233,7 @@ def enter_folder(folder: Path) -> int:
 
 
 def _run_server(folder: Path, lock: int) -> None:
-    """Serve the folder, unless another process does or it has been converted to a cluster."""
+    """Serve the folder, unless another process does or the folder belongs to a cluster."""
     import logging
     import shlex
 

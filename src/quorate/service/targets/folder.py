@@ -106,8 +106,6 @@ class Folder(NativeTarget):
 
     async def status(self) -> StatusTable:
         status = await super().status()
-        if len(status.rows) != 1:  # the folder is growing into a cluster
-            return status
         # The name, the role and the ballot of the only replica mean nothing to a folder's user.
         replica = dict(zip(status.headings, status.rows[0], strict=True))
         state = "available" if status.is_available else "unavailable"

@@ -167,7 +167,7 @@ def test_copies_that_wait_for_a_member_name_it() -> None:
     assert_is(first, FindingCode.COPIES_WAITING, "n1, n3", "n2")
 
 
-def test_a_copy_of_a_newly_grown_cluster_waits_for_the_others() -> None:
+def test_a_copy_of_the_only_voter_waits_for_the_expected_members() -> None:
     members = {"n1": "voter", "n2": "expected", "n3": "expected"}
     alone = msgspec.structs.replace(HEALTHY, node="n1", role="joining", members=members)
     assert_is(

@@ -257,7 +257,7 @@ async def connect(
     """
     host, port = address
     if not port:
-        # The folder may have grown into a cluster.
+        # `quorate up` may have created a cluster in the folder since the client was created.
         folder = resolve(host)
         host, port = client_address(random.choice(folder.endpoints))
         if port:
