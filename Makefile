@@ -32,9 +32,11 @@ check: $(READY)
 	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
+MUTATION := $(addprefix nightly-mutation-,store replication paxos pbft recipes jobs postgres \
+	two-phase outbox rest)
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
-	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods nightly-mutation \
+	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
 	nightly-ablation nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -76,8 +78,10 @@ nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs postgres_seeds
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
 	$(PY) -m benchmarks.campaigns liars
-nightly-mutation: $(READY) # ARGS="--resume lease.py" continues a run, for one file
-	PYTHONPATH=tests $(PY) -m campaigns.mutation $(ARGS)
+.PHONY: nightly-mutation
+nightly-mutation: $(MUTATION)
+$(MUTATION): nightly-mutation-%: $(READY) # ARGS=lease.py continues the last run, for one file
+	PYTHONPATH=tests $(PY) -m campaigns.mutation $* $(or $(ARGS),--fresh)
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m campaigns.live_faults 1800 $(SEED)
 nightly-commit: $(READY) mysql

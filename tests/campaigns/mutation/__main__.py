@@ -1,25 +1,35 @@
-"""Mutation testing of the files that decide safety: `make nightly-mutation`.
+"""Mutation testing of one part of the service: `make nightly-mutation-PART`.
 
-Fails if a mutant survives that is not in `accepted.toml`, or if an entry there matches no mutant.
+Fails if a mutant survives that is not in `accepted/PART.toml`, or if an entry there matches no
+mutant. Earlier results are kept for as long as their test and the mutated function are unchanged.
 """
 
 from __future__ import annotations
 
 import argparse
 import gc
-import math
+import itertools
 import sys
-from pathlib import Path
+from collections import Counter
+from typing import Any
 
 import pytest
 
-from campaigns.mutation.campaign import Campaign, Journal
+from campaigns.mutation.campaign import Campaign
 from campaigns.mutation.injection import SourceFile
-from campaigns.mutation.scope import FILES, PACKAGE, TESTS, AcceptedSurvivors
+from campaigns.mutation.journal import Journal
+from campaigns.mutation.mutants import Mutant
+from campaigns.mutation.scope import (
+    PACKAGE,
+    PARTS,
+    ROOT,
+    UNREVIEWED_BUDGET_S,
+    AcceptedSurvivors,
+    files_of,
+    find_tests,
+)
 
-ROOT = Path(__file__).parents[3]
-TESTS_ROOT = ROOT / "tests/service"
-JOURNAL = ROOT / "build/mutation.jsonl"
+JOURNALS = ROOT / "build/mutation"
 
 
 class Plugin:
@@ -32,68 +42,102 @@ class Plugin:
     def __init__(self, options: argparse.Namespace) -> None:
         self.problems: list[str] = []
         self._options = options
+        self._accepted = AcceptedSurvivors(options.part)
 
     @pytest.hookimpl(tryfirst=True)
-    def pytest_runtestloop(self, session: pytest.Session) -> bool:
+    def pytest_runtestloop(self, session: Any) -> bool:
         if session.testsfailed:
             raise session.Interrupted("some tests could not be collected")
-        files = {name: SourceFile(PACKAGE, name) for name in FILES}
+        session.config._tmp_path_factory.getbasetemp()  # or else each worker would leave its own
+        gc.unfreeze()
+        files = {name: SourceFile(PACKAGE, name) for name in files_of(self._options.part)}
         gc.freeze()  # or else each worker would copy the pages of all objects
-        accepted = AcceptedSurvivors()
         mutants = [mutant for file in files.values() for mutant in file.mutants]
-        self.problems += [f"accepted, but no such mutant: {key}" for key in accepted.stale(mutants)]
-        campaign = Campaign(session.items, files, Journal(JOURNAL))
+        stale = self._accepted.stale(mutants)
+        self.problems += [f"accepted, but no such mutant: {entry}" for entry in stale]
+        path = JOURNALS / f"{self._options.part}.jsonl"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if self._options.fresh:
+            path.unlink(missing_ok=True)
+        campaign = Campaign(session.items, files, Journal(path), not self._options.tests)
+        names = self._options.only or [""]
+        chosen = [m for m in mutants if any(name in f"{m.file} {m.function}" for name in names)]
         try:
-            self.problems += [f"fails without a mutant: {test}" for test in campaign.survey()]
-            for name, file in files.items():
-                if any(part in name for part in self._options.files or [""]):
-                    self._test_file(name, file, campaign, accepted)
+            self._test(chosen, campaign)
         finally:
             campaign.close()
         return True
 
-    def _test_file(
-        self, name: str, file: SourceFile, campaign: Campaign, accepted: AcceptedSurvivors
-    ) -> None:
-        required = [mutant for mutant in file.mutants if accepted.reason(mutant) is None]
-        survivors = [each for each in required if not campaign.catch(each, self._options.seconds)]
-        self.problems += [f"survived (line {each.line}): {each.key}" for each in survivors]
-        print(
-            f"{name}: {len(file.mutants)} mutants, {len(required) - len(survivors)} caught, "
-            f"{len(file.mutants) - len(required)} accepted, {len(survivors)} survived",
-            flush=True,
+    def _test(self, mutants: list[Mutant], campaign: Campaign) -> None:
+        if not mutants:
+            self.problems.append(f"no mutant matches {self._options.only}")
+        remaining = [m for m in mutants if not (self._accepted.reason(m) or campaign.is_caught(m))]
+        failing = campaign.survey(max(map(self._budget_s, remaining), default=0))
+        self.problems += [f"fails without a mutant: {test}" for test in failing]
+        if remaining and (unused := campaign.unused_tests()):
+            print(f"{len(unused)} tests are not used, because they fail or exceed the budget")
+        total = Counter[str]()
+        for file, its_mutants in itertools.groupby(mutants, key=lambda each: each.file):
+            total.update(self._test_file(file, list(its_mutants), campaign))
+        print(f"{self._options.part}: {_summary(total)}")
+        if total["survived"]:
+            self.problems.append("each survivor needs a test, or a reason to be accepted")
+
+    def _test_file(self, file: str, mutants: list[Mutant], campaign: Campaign) -> Counter[str]:
+        required = [mutant for mutant in mutants if self._accepted.reason(mutant) is None]
+        survivors = [each for each in required if not campaign.catch(each, self._budget_s(each))]
+        counts = Counter(
+            mutants=len(mutants),
+            caught=len(required) - len(survivors),
+            accepted=len(mutants) - len(required),
         )
+        is_reviewed = file not in self._accepted.unreviewed
+        counts["survived" if is_reviewed else "survived and not yet reviewed"] = len(survivors)
+        print(f"{file}: {_summary(counts)}")
+        for function, its_survivors in itertools.groupby(survivors, key=lambda each: each.function):
+            print(f"  {function}")
+            for mutant in its_survivors:
+                passed, reaching = campaign.attempts(mutant)
+                tests = f"{passed} of {reaching} tests tried" if reaching else "not reached"
+                print(f"  {mutant.line:6}  {mutant.change}  [{tests}]")
+        sys.stdout.flush()
+        return counts
+
+    def _budget_s(self, mutant: Mutant) -> float:
+        if self._options.seconds is not None:
+            return float(self._options.seconds)
+        if mutant.file in self._accepted.unreviewed:
+            return UNREVIEWED_BUDGET_S
+        return PARTS[self._options.part].budget_s
+
+
+def _summary(counts: Counter[str]) -> str:
+    return ", ".join(f"{count} {name}" for name, count in counts.items())
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m campaigns.mutation", description=__doc__)
+    parser.add_argument("part", choices=PARTS)
     parser.add_argument(
-        "files", nargs="*", help="mutate only files whose path contains one of these"
+        "only", nargs="*", help="mutate only files or functions whose name contains one of these"
     )
-    parser.add_argument(
-        "--resume",
-        action="store_true",
-        help="keep the results of the last run, and try only new tests and remaining mutants",
-    )
+    parser.add_argument("--fresh", action="store_true", help="discard all earlier results")
     parser.add_argument(
         "--seconds",
         type=float,
-        default=math.inf,
-        help="limit the tests of each mutant to this time",
+        help="the time for the tests of each mutant; 0 runs nothing, and lists the survivors",
     )
     parser.add_argument(
-        "--tests", nargs="+", default=TESTS, help="use these files; patterns below tests/service"
+        "--tests", nargs="+", help="use only these folders, files or patterns below tests/service"
     )
     options = parser.parse_args()
-    JOURNAL.parent.mkdir(exist_ok=True)
-    if not options.resume:
-        JOURNAL.unlink(missing_ok=True)
-    tests = [str(path) for each in options.tests for path in sorted(TESTS_ROOT.glob(each))]
+    tests = find_tests(options.tests or PARTS[options.part].tests)
     plugin = Plugin(options)
     # pytest blames an exception in a finalizer or a thread on whichever test runs at that time.
     unrelated = ["-p", "no:unraisableexception", "-p", "no:threadexception"]
+    frugal = ["--assert=plain", "-o", "tmp_path_retention_policy=failed"]
     status = pytest.main(
-        ["-qq", "--tb=short", "--capture=sys", *unrelated, *tests], plugins=[plugin]
+        ["-qq", "--capture=sys", *unrelated, *frugal, *map(str, tests)], plugins=[plugin]
     )
     print(*plugin.problems, sep="\n")
     return int(status or bool(plugin.problems))

@@ -22,10 +22,13 @@ from unittest import mock
 from campaigns.mutation.mutants import Kind, Mutant, mutants_of, mutated
 
 Rewrite = Callable[[Any], ast.AST]
+Codes = dict[FunctionType, CodeType]
 
 
 class SourceFile:
     """A module, its mutants and its live functions.
+
+    The module's functions must not be frozen by `gc.freeze`, which hides them from the search.
 
     Args:
         package: The name of the package that `file` is relative to.
@@ -33,48 +36,61 @@ class SourceFile:
     """
 
     def __init__(self, package: str, file: str) -> None:
-        module = importlib.import_module(f"{package}.{file.removesuffix('.py').replace('/', '.')}")
+        name = file.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
+        module = importlib.import_module(f"{package}.{name}")
         self.path = str(module.__file__)
         self._source = Path(self.path).read_text()
         self.mutants = mutants_of(file, self._source)
-        gc.unfreeze()  # `get_referrers` does not see frozen objects
         self._functions = [
             each
             for each in gc.get_referrers(vars(module))
             if isinstance(each, FunctionType) and each.__code__.co_filename == self.path
         ]
+        self._caches = [each for each in vars(module).values() if hasattr(each, "cache_clear")]
+        self._with_probes = self._compiled_with_probes()  # once, and not in each worker
 
     def with_mutant(self, mutant: Mutant) -> contextlib.AbstractContextManager[None]:
         """A context in which the module behaves as if its source had this one change."""
-        return self._rewritten({mutant.node: [lambda node: mutated(node, mutant)]})
+        return self._replaced(self._compiled({mutant.node: [lambda node: mutated(node, mutant)]}))
 
     def with_probes(self) -> contextlib.AbstractContextManager[None]:
         """A context in which the module behaves as usual, and reports to the active `Probes`."""
+        return self._replaced(self._with_probes)
+
+    def _compiled_with_probes(self) -> Codes:
         rewrites: dict[int, list[Rewrite]] = defaultdict(list)
         # A boundary needs the bare comparison, so its probe is the innermost.
         for mutant in sorted(self.mutants, key=lambda each: each.kind is not Kind.BOUNDARY):
             rewrites[mutant.node].append(_probe_for(mutant))
-        return self._rewritten(rewrites)
+        return self._compiled(rewrites)
 
-    @contextlib.contextmanager
-    def _rewritten(self, rewrites: dict[int, list[Rewrite]]) -> Iterator[None]:
+    def _compiled(self, rewrites: dict[int, list[Rewrite]]) -> Codes:
+        """The new code of each live function, after the nodes at these positions are rewritten."""
         tree = ast.parse(self._source)
         nodes = list(ast.walk(tree))
         tree = _Rewriter({nodes[position]: each for position, each in rewrites.items()}).visit(tree)
         module = compile(ast.fix_missing_locations(tree), self.path, "exec", dont_inherit=True)
         codes = {_location(code): code for code in _codes_in(module)}
-        originals = {
-            function: function.__code__
+        return {
+            function: codes[_location(function.__code__)]
             for function in self._functions
             if "<" not in function.__code__.co_qualname  # inner functions are part of the outer
         }
-        for function, original in originals.items():
-            function.__code__ = codes[_location(original)]
+
+    @contextlib.contextmanager
+    def _replaced(self, codes: Codes) -> Iterator[None]:
+        originals = {function: function.__code__ for function in codes}
+        self._install(codes)
         try:
             yield
         finally:
-            for function, original in originals.items():
-                function.__code__ = original
+            self._install(originals)
+
+    def _install(self, codes: Codes) -> None:
+        for function, code in codes.items():
+            function.__code__ = code
+        for cache in self._caches:
+            cache.cache_clear()
 
 
 class Probes:
@@ -85,7 +101,7 @@ class Probes:
     coverage of lines would.
 
     Attributes:
-        reached: The keys of those mutants.
+        reached: The versions of those mutants.
     """
 
     def __init__(self) -> None:
@@ -120,7 +136,7 @@ class Probes:
 def _probe_for(mutant: Mutant) -> Rewrite:
     def call(method: str, *arguments: ast.expr) -> ast.Call:
         function = ast.Attribute(ast.Name("__probes__", ast.Load()), method, ast.Load())
-        return ast.Call(function, [ast.Constant(mutant.key), *arguments], [])
+        return ast.Call(function, [ast.Constant(mutant.version), *arguments], [])
 
     def rewrite(node: Any) -> ast.AST:
         if mutant.kind is Kind.DELETE:

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import ast
 import enum
+import hashlib
 import re
 from collections import Counter
 from collections.abc import Iterator
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef
 
@@ -54,6 +55,7 @@ class Mutant(NamedTuple):
         kind: How the node is changed.
         node: The position of the node in `ast.walk` of the module.
         line: The node's line, for reports only.
+        digest: A digest of the function's code.
         replacement: The clock reading that a LATE mutant inserts.
     """
 
@@ -63,12 +65,18 @@ class Mutant(NamedTuple):
     kind: Kind
     node: int
     line: int
+    digest: str
     replacement: str = ""
 
     @property
     def key(self) -> str:
         """The identity of the mutant, which survives changes to other code."""
         return f"{self.file} | {self.function} | {self.change}"
+
+    @property
+    def version(self) -> str:
+        """The identity in a journal, which changes with the code of the function."""
+        return f"{self.key} @{self.digest}"
 
 
 def mutants_of(file: str, source: str) -> list[Mutant]:
@@ -80,26 +88,37 @@ def mutants_of(file: str, source: str) -> list[Mutant]:
     for name, function in _functions(tree):
         sites = [(kind, node, "") for kind, node in _sites(function)]
         sites += _late_readings(function)
+        code = digest(ast.dump(function))
         for kind, node, replacement in dict.fromkeys(sites):
             change = f"{kind.value}: {_summary(node)}"
             seen[name, change] += 1
             if seen[name, change] > 1:
                 change += f" #{seen[name, change]}"
-            position = positions[node]
-            mutants.append(Mutant(file, name, change, kind, position, node.lineno, replacement))
+            place = positions[node], node.lineno
+            mutants.append(Mutant(file, name, change, kind, *place, code, replacement))
     return mutants
 
 
-def mutated(node: ast.AST, mutant: Mutant) -> ast.AST:
-    """The node that takes the place of `node` in a mutant."""
+def digest(code: str) -> str:
+    """A short name for this version of some code."""
+    return hashlib.sha256(code.encode()).hexdigest()[:8]
+
+
+def mutated(node: Any, mutant: Mutant) -> ast.AST:
+    """The node that takes the place of `node` in a mutant.
+
+    Removed code stays in the function, where it never runs. Without its only `super()`, a method
+    would have other free variables, and its code could not replace that of the live function.
+    """
     if mutant.kind is Kind.DELETE:
-        return ast.Pass()
+        return ast.If(ast.Constant(False), [node], [])
     if mutant.kind is Kind.LATE:
         return ast.parse(mutant.replacement, mode="eval").body
     if mutant.kind is Kind.BOUNDARY:
         assert isinstance(node, ast.Compare)
         return ast.Compare(node.left, [FLIPPED[type(node.ops[0])]()], node.comparators)
-    return ast.Constant(mutant.kind is Kind.TRUE)
+    is_true = mutant.kind is Kind.TRUE
+    return ast.BoolOp(ast.Or() if is_true else ast.And(), [ast.Constant(is_true), node])
 
 
 def _functions(

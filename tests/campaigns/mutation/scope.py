@@ -3,74 +3,117 @@
 from __future__ import annotations
 
 import tomllib
-from pathlib import Path
+from pathlib import Path, PurePosixPath
+from typing import NamedTuple
 
 from campaigns.mutation.mutants import Mutant
 
+ROOT = next(each for each in Path(__file__).parents if (each / "pyproject.toml").exists())
 PACKAGE = "quorate.service"
-FILES = (
-    # Leases, on both sides.
-    "client/recipes/lease.py",
-    "store/leases.py",
-    "replication/paxos/lease_clock.py",
-    # Locks.
-    "client/recipes/lock_queue.py",
-    # Jobs.
-    "client/jobs/worker.py",
-    "client/jobs/repository.py",
-    "client/jobs/state.py",
-    "client/jobs/scheduled_job.py",
-    # Sessions, on both sides.
-    "client/rpc/session.py",
-    "store/sessions.py",
-    # Reads and permissions.
-    "replication/paxos/read_index.py",
-    "store/permissions.py",
-    "server/auth.py",
-    # Fences.
-    "client/fencing/tokens.py",
-    "client/fencing/files.py",
-    "sql/fence.py",
-    "client/fencing/middleware.py",
-    # Atomic commit.
-    "sql/two_phase/decision_log.py",
-    "sql/two_phase/commit.py",
-    "sql/two_phase/recovery.py",
-    "sql/two_phase/garbage_collector.py",
-)
-
-TESTS = (
-    "client/recipes/test_l*.py",
-    "client/recipes/test_group.py",
-    "client/jobs/test_[crw]*.py",
-    "client/jobs/test_s[cit]*.py",
-    "client/rpc/test_session*.py",
-    "client/rpc/test_dispatcher.py",
-    "client/fencing/test_files*.py",
-    "client/fencing/test_middleware.py",
-    "sql/test_fence*.py",
-    "store/test_*.py",
-    "replication/paxos/test_lease_clock*.py",
-    "replication/paxos/test_re*.py",
-    "server/test_rights.py",
-    "server/test_auth*.py",
-    "server/etcd/test_users.py",
-    "sql/two_phase/test_[cdr]*.py",
-)
-"""Patterns below `tests/service`. Tests that are marked `nightly` are left out. So are those that
-run the code in other processes only, where no mutant is active."""
-
-ACCEPTED = Path(__file__).with_name("accepted.toml")
+SOURCE_ROOT = ROOT / "src/quorate/service"
+TESTS_ROOT = ROOT / "tests/service"
+ACCEPTED = Path(__file__).with_name("accepted")
 WHOLE_FUNCTION = "*"
+UNREVIEWED_BUDGET_S = 2.0
+"""The budget of a mutant in a file that is not yet reviewed, where many survive."""
+
+
+class Part(NamedTuple):
+    """Source that is mutated in one run, with its own journal and its own accepted survivors.
+
+    Attributes:
+        sources: Folders or files below `src/quorate/service`. A folder includes its subfolders,
+            except those that another part names.
+        tests: Folders, files or patterns below `tests/service`. Tests that are marked `nightly`
+            are left out, because `make test` must notice a missing guard.
+        budget_s: The time for the tests of one mutant. Only a survivor uses all of it.
+    """
+
+    sources: tuple[str, ...]
+    tests: tuple[str, ...]
+    budget_s: float = 20.0
+
+
+PARTS = {
+    "store": Part(
+        ("store",),
+        (
+            "store",
+            "client/rpc/test_session*.py",
+            "replication/paxos/test_lease_clock*.py",
+            "server/test_rights.py",
+            "server/test_auth*.py",
+            "server/etcd/test_kv.py",
+            "server/etcd/test_users.py",
+        ),
+    ),
+    "replication": Part(("replication",), ("replication", "test_audit_log.py")),
+    "paxos": Part(("replication/paxos",), ("replication/paxos",)),
+    "pbft": Part(("replication/pbft",), ("replication/pbft",)),
+    "recipes": Part(("client/recipes",), ("client/recipes",)),
+    "jobs": Part(("client/jobs",), ("client/jobs",)),
+    "postgres": Part(("client/postgres",), ("client/postgres",)),
+    "two-phase": Part(("sql/two_phase",), ("sql/two_phase",)),
+    "outbox": Part(("sql/outbox",), ("sql/outbox",)),
+    # The client's side of sessions, authentication, and the fences.
+    "rest": Part(
+        ("client/rpc/session.py", "server/auth.py", "client/fencing", "sql/fence.py"),
+        (
+            "client/rpc/test_session*.py",
+            "client/rpc/test_dispatcher.py",
+            "client/fencing",
+            "sql/test_fence*.py",
+            "server/test_rights.py",
+            "server/test_auth*.py",
+            "server/etcd/test_users.py",
+        ),
+    ),
+}
+
+
+def part_of(file: str) -> str | None:
+    """The name of the part that mutates a file below `src/quorate/service`, if there is one."""
+    owners = {source: name for name, part in PARTS.items() for source in part.sources}
+    nearest_first = map(str, (file, *PurePosixPath(file).parents))
+    return next((owners[path] for path in nearest_first if path in owners), None)
+
+
+def files_of(part: str) -> list[str]:
+    """The source files of a part, relative to `src/quorate/service`."""
+    files = (path.relative_to(SOURCE_ROOT).as_posix() for path in SOURCE_ROOT.rglob("*.py"))
+    return sorted(file for file in files if part_of(file) == part)
+
+
+def find_tests(patterns: tuple[str, ...] | list[str]) -> list[Path]:
+    """The test files that these folders, files or patterns below `tests/service` stand for.
+
+    Raises:
+        FileNotFoundError: A pattern matches no test file.
+    """
+    files: list[Path] = []
+    for pattern in patterns:
+        is_folder = (TESTS_ROOT / pattern).is_dir()
+        matches = sorted(TESTS_ROOT.glob(f"{pattern}/**/test_*.py" if is_folder else pattern))
+        if not matches:
+            raise FileNotFoundError(f"no test file in {TESTS_ROOT} matches {pattern!r}")
+        files += matches
+    return list(dict.fromkeys(files))
 
 
 class AcceptedSurvivors:
-    """The mutants that no test has to catch, each with its reason."""
+    """The mutants of a part that no test has to catch, each with its reason.
 
-    def __init__(self, path: Path = ACCEPTED) -> None:
+    Attributes:
+        unreviewed: The files whose survivors nobody has examined yet. Their survivors are
+            reported, and do not fail the run.
+    """
+
+    def __init__(self, part: str) -> None:
+        files = tomllib.loads((ACCEPTED / f"{part}.toml").read_text())
+        self.unreviewed: list[str] = files.pop("unreviewed", [])
         self._reasons: dict[str, str] = {
             f"{file} | {function} | {change}": reason
-            for file, functions in tomllib.loads(path.read_text()).items()
+            for file, functions in files.items()
             for function, changes in functions.items()
             for change, reason in changes.items()
         }
@@ -81,8 +124,8 @@ class AcceptedSurvivors:
 
     def stale(self, mutants: list[Mutant]) -> list[str]:
         """The entries that match none of these mutants."""
-        known = {mutant.key for mutant in mutants} | set(map(_function_key, mutants))
-        return [key for key in self._reasons if key not in known]
+        known = {name for each in mutants for name in (each.key, _function_key(each), each.file)}
+        return [entry for entry in (*self._reasons, *self.unreviewed) if entry not in known]
 
 
 def _function_key(mutant: Mutant) -> str:

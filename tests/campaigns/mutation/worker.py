@@ -10,6 +10,7 @@ import enum
 import multiprocessing
 import os
 import signal
+import traceback
 from collections.abc import Mapping
 from multiprocessing.connection import Connection
 from typing import Any, NamedTuple
@@ -40,7 +41,7 @@ class Result(NamedTuple):
         outcome: How it has ended.
         cpu_s: The processor time of the worker, without that of servers which it has started.
         idle_s: The time for which the worker had nothing to do.
-        reached: With probes, the keys of the mutants that could have made a difference.
+        reached: With probes, the versions of the mutants that could have made a difference.
     """
 
     outcome: Outcome
@@ -68,8 +69,9 @@ class Worker:
     def run(self, test: str, change: Mutant | type[Probes] | None, limit: Result) -> Result:
         """Run a test. It counts as hung once it has used more time of either kind than `limit`."""
         process, connection = self._child = self._child or self._start()
-        cpu_before_s, idle_s = _cpu_s(process), 0.0
         connection.send((test, change))
+        connection.recv()  # raises if the injection has failed, which must not count as a catch
+        cpu_before_s, idle_s = _cpu_s(process), 0.0
         outcome, reached = Outcome.HUNG, frozenset[str]()
         while _cpu_s(process) - cpu_before_s < limit.cpu_s and idle_s < limit.idle_s:
             if connection.poll(POLL_S):
@@ -108,6 +110,8 @@ class Worker:
             ours.close()
             signal.signal(signal.SIGINT, signal.default_int_handler)
             self._serve(theirs)
+        except Exception:
+            traceback.print_exc()
         finally:
             os._exit(0)
 
@@ -123,7 +127,9 @@ class Worker:
                         stack.enter_context(self._files[change.file].with_mutant(change))
                     elif change is Probes:
                         stack.enter_context(probes.installed(list(self._files.values())))
+                connection.send("injected")
                 item: Any = self._items[test]
+                item.config.option.tbstyle = "short" if change is Probes else "no"
                 fixtures.teardown_exact(item)  # those of another module
                 probes.reached.clear()
                 with catch_warnings_for_item(item.config, item.ihook, "runtest", item):
