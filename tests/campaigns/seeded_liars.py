@@ -25,6 +25,7 @@ from quorate.kernel import NodeId, Output
 from quorate.protocols.pbft.messages import ReadAccepted
 from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
 from quorate.service.admin.doctor.findings import FindingCode
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
@@ -264,7 +265,7 @@ def _workload(world: World, plan: Plan, setting: Setting, witness: Witness) -> W
 async def _examine(setting: Setting, plan: Plan, _: str) -> None:
     """Raise Violated if `quorate doctor` calls a correct replica faulty."""
     await asyncio.sleep(plan.busy_s)
-    findings = (await find_target(setting.admin).examine()).findings
+    findings = (await admin_of(find_target(setting.admin)).examine()).findings
     for finding in findings:
         if finding.code is FindingCode.FAULTY_REPLICA and not finding.problem.startswith(plan.seat):
             raise Violated("doctor", finding.problem)

@@ -16,6 +16,7 @@ from quorate import AsyncClient, PermissionDenied
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment
 from quorate.service.admin.restore import restore
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import QuotaExceeded, StoreRetired
 from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
@@ -131,10 +132,10 @@ def test_a_retired_store_stays_retired_and_can_still_move(
         async with AsyncClient(retired, timeout=WAIT_S) as client:
             with pytest.raises(StoreRetired):
                 await client.put("after", "the retirement")
-        await find_target(retired).backup(tmp_path / "today.backup", WAIT_S)
+        await admin_of(find_target(retired)).backup(tmp_path / "today.backup", WAIT_S)
         for file in RECORDINGS / version / "retired.backup", tmp_path / "today.backup":
             moved = f"{postgres.url()}?store=from_{file.stem}"
-            await find_target(moved).restore(file)
+            await admin_of(find_target(moved)).restore(file)
             async with AsyncClient(moved, timeout=WAIT_S) as client:
                 assert [item.key for item in await client.range()] == [b"after", b"before"]
 

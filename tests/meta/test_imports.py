@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import ast
 import importlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
@@ -69,18 +69,15 @@ MAY_IMPORT: dict[str, set[str]] = {
         "service.targets",
     },
     "service.client.namespaces": {*API, "service.client.rpc"},
-    # A target loads its administrative procedures on demand. None of those imports a target.
     "service.targets": {
-        *API, "service.admin.backup", "service.admin.backup_file", "service.admin.doctor.findings",
-        "service.admin.doctor.collect", "service.admin.pbft_backup", "service.client.etcd",
-        "service.client.rpc", "service.etcd", "service.server.folder_daemon",
-        "service.client.health", "service.client.postgres", "service.admin.doctor.postgres",
-        "service.admin.retirement",
+        *API, "service.client.etcd", "service.client.health", "service.client.postgres",
+        "service.client.rpc", "service.etcd",
     },
     "service.etcd": API,
     "service.sql": {*API, "service.client", "service.postgres_url"},
     "service.dashboard": {
-        *API, "service.client", "service.sql.status", "service.targets",
+        *API, "service.admin.store_admin", "service.client", "service.sql.status",
+        "service.targets",
     },
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
@@ -169,13 +166,6 @@ def own_imports(path: Path) -> set[str]:
     return {relative(name) for name in imports(ast.walk(tree(path))) if name in MODULES}
 
 
-def outside_functions(node: ast.AST) -> Iterator[ast.AST]:
-    for child in ast.iter_child_nodes(node):
-        if not isinstance(child, ast.FunctionDef | ast.AsyncFunctionDef):
-            yield child
-            yield from outside_functions(child)
-
-
 def test_each_part_imports_only_what_it_may() -> None:
     offenders = []
     for name, path in MODULES.items():
@@ -196,11 +186,8 @@ def test_no_rule_lets_one_half_import_the_other(half: str, other: str) -> None:
 
 
 def test_no_module_imports_itself_through_others() -> None:
-    """Imports for type checkers count, too; imports within functions do not."""
-    graph = {
-        name: imports(outside_functions(tree(path))) & MODULES.keys()
-        for name, path in MODULES.items()
-    }
+    """Imports within functions count, too, and so do those for type checkers."""
+    graph = {name: imports(ast.walk(tree(path))) & MODULES.keys() for name, path in MODULES.items()}
     try:
         TopologicalSorter(graph).prepare()
     except CycleError as error:

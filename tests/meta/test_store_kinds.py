@@ -1,4 +1,4 @@
-"""Only `service/targets` decides what to do by the kind of store."""
+"""Only `service/targets` and `admin/store_admin` decide what to do by the kind of store."""
 
 from __future__ import annotations
 
@@ -45,13 +45,15 @@ ALLOWED = {
     "service/admin/pbft_rekey.py": 1,
     "service/admin/restore.py": 1,
     "service/admin/rotation.py": 1,
+    # A local Byzantine cluster has no operator key, and is examined like a Paxos cluster.
+    "service/admin/store_admin.py": 1,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
     # The handshake, in which the credentials decide how a replica is verified.
     "service/client/rpc/connection.py": 2,
     "service/client/rpc/tls_verification.py": 1,
 }
-"""How many tests of the kind each file may have. Add a method to `StoreTarget` instead."""
+"""How many tests of the kind each file may have. Add a method to a target or its admin instead."""
 
 
 def kind_tests(module: ast.AST) -> Iterator[str]:

@@ -9,6 +9,7 @@ from unittest import mock
 
 import pytest
 
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import (
     MemberAction,
 )
@@ -237,7 +238,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
         await client.put("other", "write")
     world.host(leader).restart()
     await asyncio.sleep(5)
-    findings = (await find_target(ENDPOINTS).examine()).findings
+    findings = (await admin_of(find_target(ENDPOINTS)).examine()).findings
     assert any(f"{leader} against" in finding.problem for finding in findings), findings
 
 

@@ -17,6 +17,7 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.backup_file import BackupWriter, read_backup
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import Grant, MemberAction, Put, RaiseTokens
 from quorate.service.client.core import ClientCore
 from quorate.service.client.rpc.admin import status
@@ -78,7 +79,9 @@ def test_a_backup_is_of_one_revision_while_writes_go_on(leader_dies: bool) -> No
             for key in KEYS:
                 await write(key, b"first")
             leader = world.host((await status(ENDPOINTS[0])).leader)
-            saving = asyncio.create_task(find_target(ENDPOINTS).backup(backup_path(world), 30))
+            saving = asyncio.create_task(
+                admin_of(find_target(ENDPOINTS)).backup(backup_path(world), 30)
+            )
             writing = asyncio.create_task(keep_writing())
             while leader_dies and not any(backup_path(world).parent.iterdir()):
                 await asyncio.sleep(0.001)
@@ -105,7 +108,7 @@ async def test_a_deposed_leader_makes_no_stale_backup(world: World) -> None:
     leader = (await status(ENDPOINTS[0])).leader
     world.partition([leader], set(NAMES) - {leader})
     with pytest.raises(Unavailable):
-        await find_target(f"{leader}:7001").backup(backup_path(world), 0.2)
+        await admin_of(find_target(f"{leader}:7001")).backup(backup_path(world), 0.2)
 
 
 @simulate(seeds=1)
@@ -118,7 +121,7 @@ async def test_a_backup_ends_and_leaves_nothing_if_the_cluster_ends(world: World
 
     start_replicas(world)
     with mock.patch.object(BackupWriter, "add", crash_all), pytest.raises(Unavailable):
-        await find_target(ENDPOINTS).backup(backup_path(world), 10)
+        await admin_of(find_target(ENDPOINTS)).backup(backup_path(world), 10)
     assert not any(backup_path(world).parent.iterdir())
 
 
@@ -128,7 +131,7 @@ async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: Wor
     async with AsyncClient("old", timeout=10) as client, client.lock("invoices"):
         await client.put("colour", "green")
         original = await client.get("colour")
-        await find_target("old").backup(backup_path(world), 10)
+        await admin_of(find_target("old")).backup(backup_path(world), 10)
     await restore_on(world, "n1", backup_path(world))
     start(world, "n1")
     await until("n1", lambda it: it.leads)
@@ -148,7 +151,7 @@ async def test_a_restored_key_ends_after_the_time_that_its_lease_had_left(world:
         lease = (await store.write(Grant(20_000))).lease
         await store.write(Put(b"session", b"", lease))
     await asyncio.sleep(10)
-    await find_target("old").backup(backup_path(world), 10)
+    await admin_of(find_target("old")).backup(backup_path(world), 10)
     await asyncio.sleep(15)
     await restore_on(world, "copy", backup_path(world))
     start(world, "copy")
@@ -168,7 +171,7 @@ def test_tokens_rise_in_whichever_order_restored_stores_are_put_to_use(
         tokens = []
         for day in ("monday", "tuesday"):
             tokens.append(await next_token("live"))
-            await find_target("live").backup(backup_path(world, day), 10)
+            await admin_of(find_target("live")).backup(backup_path(world, day), 10)
             await asyncio.sleep(5)
             await restore_on(world, day, backup_path(world, day))
         tokens.append(await next_token("live"))
@@ -186,7 +189,7 @@ async def test_tokens_that_are_ahead_of_the_clock_rise_after_a_restore(world: Wo
     start(world, "live")
     async with ClientCore("live", 10) as store:
         await store.write(RaiseTokens(1 << 52))
-    await find_target("live").backup(backup_path(world), 10)
+    await admin_of(find_target("live")).backup(backup_path(world), 10)
     for _ in range(3):
         latest = await next_token("live")
     await restore_on(world, "copy", backup_path(world))

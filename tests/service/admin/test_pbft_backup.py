@@ -18,6 +18,7 @@ from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
 from quorate.service.admin.restore import restore_new_cluster
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.messages import (
     AddToken,
@@ -125,7 +126,7 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                     assert fencing_token(info.store_id, info.revision) > fencing_token(
                         store.store_id, 3
                     )
-                await find_target(connection).backup(tmp_path / "second", PATIENT_S)
+                await admin_of(find_target(connection)).backup(tmp_path / "second", PATIENT_S)
                 token = connection.credentials.token
                 async with AsyncClient(
                     connection.reveal().replace(token, app), timeout=PATIENT_S
@@ -135,7 +136,7 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                         await user.get("new")
                 stranger = connection.reveal().replace(token, former_root)
                 with pytest.raises(Unauthenticated):
-                    await find_target(stranger).backup(tmp_path / "third", PATIENT_S)
+                    await admin_of(find_target(stranger)).backup(tmp_path / "third", PATIENT_S)
             finally:
                 for server in servers:
                     await server.stop()

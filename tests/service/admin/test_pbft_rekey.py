@@ -26,6 +26,7 @@ from quorate.runtime.rejections import Rejection
 from quorate.service.addresses import address
 from quorate.service.admin import pbft_rekey
 from quorate.service.admin.cluster_init import replicas_on, with_keys
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials, signed_config
@@ -97,7 +98,7 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(
                     assert event.item is not None
                     assert event.item.value == value
         await asyncio.sleep(2)
-        examination = await find_target(where).examine()
+        examination = await admin_of(find_target(where)).examine()
         assert examination.findings == []
         reports = examination.reports
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}

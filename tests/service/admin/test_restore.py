@@ -20,6 +20,7 @@ from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.admin.restore import ClusterRestore
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import node_credentials
 from quorate.service.api.pbft.signed_config import encode_config
@@ -92,7 +93,7 @@ def test_a_running_program_continues_with_its_connection_string(
                 await root.users.set_quota("backup", 5 << 20)
                 limited = with_token((await root.users.create_token("backup")).secret)
                 await root.put("colour", "green")
-                await find_target(limited).backup(file, HANG_S)
+                await admin_of(find_target(limited)).backup(file, HANG_S)
                 await root.put("colour", "red")
                 async with root.lock("report", ttl=HANG_S) as lock:
                     token = lock.token

@@ -8,6 +8,7 @@ import pytest
 
 from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
 from quorate.service.admin.backup_file import read_backup
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RETIRED_KEY, Put
 from quorate.service.store.audited_changes import Retirement
 from quorate.service.store.state_machine import StateMachine
@@ -25,7 +26,7 @@ def test_a_store_is_not_retired_while_a_lock_is_held() -> None:
         async with AsyncClient() as client:
             async with client.lock("report"):
                 with pytest.raises(UsageError, match="quorate locks"):
-                    await find_target(None).retire(10)
+                    await admin_of(find_target(None)).retire(10)
             async with client.lock("report") as lock:
                 assert lock.held
 
@@ -40,10 +41,10 @@ def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -
             await running.put("colour", "green")
             changes = running.watch("colour")
             await anext(changes)
-            await target.retire(10)
+            await admin_of(target).retire(10)
             with pytest.raises(StoreRetired):
                 await asyncio.wait_for(anext(changes), 10)
-            await target.retire(10)
+            await admin_of(target).retire(10)
             for client in (running, new):
                 for call in (
                     client.lock("report").acquire,
@@ -55,7 +56,7 @@ def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -
                     with pytest.raises(StoreRetired):
                         await call()
         file = world.host("operator").directory / "backup"
-        await target.backup(file, 10)
+        await admin_of(target).backup(file, 10)
         _, store = read_backup(file)
         assert store.is_retired
         store.detach_from_original(1)
@@ -68,7 +69,7 @@ def test_a_retired_store_serves_nothing_but_backups(audit_events: AuditEvents) -
 
 def test_a_retired_byzantine_cluster_rejects_each_kind_of_read() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
-        await find_target(cluster.members).retire(10)
+        await admin_of(find_target(cluster.members)).retire(10)
         for read in client.get("colour"), client.range(prefix="c"):
             with pytest.raises(StoreRetired):
                 await read
@@ -86,7 +87,7 @@ def test_a_plain_put_that_retires_the_store_is_reported() -> None:
 def test_a_forgotten_worker_runs_nothing_and_reports_why() -> None:
     async def main(world: World) -> None:
         start_service(world)
-        await find_target(None).retire(10)
+        await admin_of(find_target(None)).retire(10)
         runs = []
         client = AsyncClient()
 

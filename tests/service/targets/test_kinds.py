@@ -11,9 +11,11 @@ import pytest
 from quorate import AsyncClient, Unsupported
 from quorate.cli.service.doctor import doctor_command
 from quorate.cli.service.status import status_command
+from quorate.service.admin.status import StatusTable
+from quorate.service.admin.store_admin import ADMINS, StoreAdmin
 from quorate.service.client.async_client import core_of
 from quorate.service.client.rpc.transport import ClientTransport
-from quorate.service.targets.base import StatusTable, StoreTarget
+from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
 from quorate.service.targets.folder import Folder
 from quorate.service.targets.kinds import URL_SCHEMES, find_target
@@ -65,11 +67,13 @@ class NewKind(StoreTarget):
     def transport(self) -> ClientTransport:
         raise Connected
 
+
+class NewAdmin(StoreAdmin[NewKind]):
     async def status(self) -> StatusTable:
         return StatusTable(["server"], [["row-of-the-new-kind"]], {}, [], is_available=True)
 
 
-def test_a_new_kind_needs_only_an_entry_in_the_table(
+def test_a_new_kind_needs_only_an_entry_in_each_table(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setitem(URL_SCHEMES, "new://", NewKind)
@@ -78,6 +82,9 @@ def test_a_new_kind_needs_only_an_entry_in_the_table(
     assert asyncio.run(core_of(client).target.clocks(1)) == []
     with pytest.raises(Connected):
         asyncio.run(client.get("key"))
+    with pytest.raises(Unsupported, match=url):
+        status_command(url)
+    monkeypatch.setitem(ADMINS, NewKind, NewAdmin)
     assert status_command(url) == 0
     assert "row-of-the-new-kind" in capsys.readouterr().out
     with pytest.raises(Unsupported, match=url):

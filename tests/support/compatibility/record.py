@@ -41,6 +41,7 @@ from msgspec.structs import replace
 import quorate
 import quorate.sql
 from quorate import AsyncClient, Key
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import QuotaExceeded
@@ -175,7 +176,7 @@ def record_folder(target: Path) -> None:
     async def save(contents: dict[str, Any]) -> None:
         write_json(target / "folder.json", contents)
         write_zip(target / "folder.zip", Path())
-        await find_target("./").backup(target / "folder.backup", WAIT_S)
+        await admin_of(find_target("./")).backup(target / "folder.backup", WAIT_S)
 
     async def main() -> None:
         server = Server(folder_config(Path()), lambda _: None)
@@ -214,7 +215,7 @@ def record_cluster(target: Path, members: Members, directory: Path) -> None:
             write_json(target / f"{name}.json", contents)
             for node in members.replicas:
                 shutil.copytree(world.host(node).directory, directory / node, dirs_exist_ok=True)
-            await find_target(where).backup(target / f"{name}.backup", WAIT_S)
+            await admin_of(find_target(where)).backup(target / f"{name}.backup", WAIT_S)
 
         writes = CHECKPOINT_INTERVAL if is_pbft else WRITES_PER_SNAPSHOT
         await record_store(where, writes, save, extend)
@@ -232,12 +233,12 @@ def record_postgres(target: Path, server: Postgres) -> None:
             await client.put("before", "the break")
             database.sql("UPDATE quorate_head SET txid = 0 WHERE store = 'retired'")
             await client.put("after", "the break")
-        await find_target(url).retire(WAIT_S)
-        await find_target(url).backup(target / "retired.backup", WAIT_S)
+        await admin_of(find_target(url)).retire(WAIT_S)
+        await admin_of(find_target(url)).backup(target / "retired.backup", WAIT_S)
 
     async def save(contents: dict[str, Any]) -> None:
         write_json(target / "postgres.json", contents)
-        await find_target(database.url()).backup(target / "postgres.backup", WAIT_S)
+        await admin_of(find_target(database.url())).backup(target / "postgres.backup", WAIT_S)
         command = [program("pg_dump"), "--inserts", "--no-owner", "--no-privileges", database.url()]
         dump = subprocess.check_output(command, text=True)
         # Commands of psql and most settings would tie the dump to one tool or server version.

@@ -26,6 +26,7 @@ from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.admin.restore import ClusterRestore, lock_wait_s, restore, restore_new_cluster
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.core import ClientCore
 from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
@@ -96,11 +97,11 @@ def backup_command(
     if survivor:
         info = _salvage(survivor, file)
     else:
-        target = require_store(endpoints)
+        admin = admin_of(require_store(endpoints))
         with exit_on_service_error(endpoints), progress_on_stderr() as on_progress:
             if retire:
-                asyncio.run(target.retire(timeout))
-            info = asyncio.run(target.backup(file, timeout, on_progress=on_progress))
+                asyncio.run(admin.retire(timeout))
+            info = asyncio.run(admin.backup(file, timeout, on_progress=on_progress))
     _print(f"{file} has", replace(info, retired=retire), json)
     if keep is not None:
         _delete_older(file, keep)
@@ -247,7 +248,7 @@ def _where_the_data_is(file: Path) -> str:
 def _restore_to_url(file: Path, url: str) -> None:
     target = find_target(url)
     with exit_on_service_error(url), progress_on_stderr() as on_progress:
-        info = asyncio.run(target.restore(file, on_progress=on_progress))
+        info = asyncio.run(admin_of(target).restore(file, on_progress=on_progress))
     _print_restored(target.name, info)
 
 

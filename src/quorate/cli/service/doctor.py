@@ -13,6 +13,7 @@ from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
 
@@ -54,10 +55,10 @@ def doctor_command(
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    target = require_store(endpoints)
-    examination = asyncio.run(target.examine())
+    admin = admin_of(require_store(endpoints))
+    examination = asyncio.run(admin.examine())
     findings = examination.findings
-    if examination.is_available and asyncio.run(target.check_retired()):
+    if examination.is_available and asyncio.run(admin.check_retired()):
         findings.append(retired_finding())
     elif examination.is_available:
         findings += asyncio.run(examine_jobs(endpoints, namespace))

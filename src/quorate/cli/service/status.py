@@ -7,6 +7,7 @@ import asyncio
 from quorate._util import terminal
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.cli.service.options import Endpoints, require_store
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.config import DEFAULT_FOLDER
 
 
@@ -15,7 +16,7 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
 
     Exits with 3 if the store is unavailable or retired.
     """
-    status = asyncio.run(require_store(endpoints).status())
+    status = asyncio.run(admin_of(require_store(endpoints)).status())
     if json:
         terminal.print_json(status.details)
     else:

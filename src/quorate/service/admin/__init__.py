@@ -9,7 +9,8 @@
 - Saving and restoring it: `backup` and `pbft_backup` write a `backup_file`, from which `restore`
   creates a new store. `force_new_cluster` reads the disks of a cluster that has lost its quorum.
   `etcd_import` copies keys from etcd, and `retirement` stops a store whose data is moving.
-- Checking it: `doctor`.
+- Checking it: `status` and `doctor`.
+- `store_admin` chooses among the procedures for saving and checking, by the kind of store.
 
 Invariants:
 

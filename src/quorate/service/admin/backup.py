@@ -23,7 +23,7 @@ SILENCE_S = 10.0
 async def back_up_from_leader(
     search: Connector, file: Path, timeout_s: float, on_progress: OnProgress
 ) -> BackupInfo:
-    """Download a snapshot from the leader into `file`. See `StoreTarget.backup`."""
+    """Download a snapshot from the leader into `file`. See `StoreAdmin.backup`."""
     deadline = time.monotonic() + timeout_s
     while time.monotonic() < deadline:
         inbox = _Inbox()

@@ -34,7 +34,7 @@ SILENCE_S = 10.0
 async def back_up_pbft(
     connector: PbftConnector, file: Path, timeout_s: float, on_progress: OnProgress
 ) -> BackupInfo:
-    """Fetch and verify the store, and write it to `file`. See `StoreTarget.backup`."""
+    """Fetch and verify the store, and write it to `file`. See `StoreAdmin.backup`."""
     cluster, tree = await copy_store(connector, timeout_s, on_progress)
     header, chunks = state_tree.snapshot_of(tree)
     info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
@@ -57,7 +58,7 @@ class ClusterView:
     async def _read_status(self, target: StoreTarget) -> dict[str, Any]:
         """What `quorate status` shows, for a store that has no replicas."""
         if time.monotonic() >= self._status_expires:
-            status = await target.status()
+            status = await admin_of(target).status()
             self._status = {
                 "name": target.name,
                 "available": status.is_available,

@@ -4,15 +4,10 @@ from __future__ import annotations
 
 import math
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
-from pathlib import Path
+from collections.abc import Mapping
 from types import MappingProxyType
-from typing import TYPE_CHECKING
 
-import msgspec
-
-from quorate._util.progress import OnProgress, no_progress
-from quorate.service.api.errors import StoreRetired, Unsupported
+from quorate.service.api.errors import Unsupported
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.client.rpc.transport import ClientTransport
@@ -20,34 +15,12 @@ from quorate.service.config import Members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.location import Where
 
-if TYPE_CHECKING:
-    from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Examination
-
-
-class StatusTable(msgspec.Struct, frozen=True):
-    """The status of a store, as `quorate status` shows it.
-
-    Attributes:
-        headings: The names of the columns.
-        rows: One row for each server.
-        details: The full status of each server by endpoint, or None if it did not respond.
-        warnings: Problems to print after the table.
-        is_available: Whether the store can serve requests.
-    """
-
-    headings: Sequence[str]
-    rows: Sequence[Sequence[str]]
-    details: Mapping[str, object]
-    warnings: Sequence[str]
-    is_available: bool
-
 
 class StoreTarget(ABC):
     """One store, and the operations whose implementation depends on its kind.
 
     Creating a target reads local files, but opens no connection. A kind must implement the
-    abstract methods; the administrative ones raise Unsupported unless it overrides them.
+    abstract methods. Its status, diagnosis and backups are in `admin.store_admin`.
 
     Attributes:
         name: Identifies the store in messages and within this process. It contains no secret.
@@ -61,7 +34,7 @@ class StoreTarget(ABC):
         aligns_renewals: Whether a process renews its leases at common times, so that they share
             one request. That pays where each request is a transaction in a database.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
-        has_replicas: Whether `replicas` works. If not, the dashboard shows the rows of `status`.
+        has_replicas: Whether `replicas` works. If not, the dashboard shows the status table.
     """
 
     name: str
@@ -111,20 +84,9 @@ class StoreTarget(ABC):
         """Return the dashboard's heading, given the cluster name that the replicas report."""
         return cluster
 
-    @abstractmethod
-    async def status(self) -> StatusTable:
-        """Query the status of each server."""
-
-    async def check_retired(self) -> StoreRetired | None:
-        """Return the error with which the store rejects reads, if a read shows that it is retired.
-
-        A kind whose `status` and `examine` see the store's state directly need not implement this.
-        """
-        return None
-
     def connection_string(self) -> ConnectionString:
         """Return the endpoints, name and credentials of Quorate's own replicas."""
-        raise self._unsupported("this command")
+        raise self.unsupported("this command")
 
     def check_dashboard(self) -> None:
         """Raise Unsupported unless the dashboard can show this store."""
@@ -132,48 +94,17 @@ class StoreTarget(ABC):
 
     def check_reconfigurable(self) -> None:
         """Raise Unsupported unless `quorate member` can change the members."""
-        raise self._unsupported("changing the members")
+        raise self.unsupported("changing the members")
 
     async def start(self, timeout_s: float) -> None:  # noqa: B027 (most kinds run on their own)
         """Start the store's server, if it is one that runs on demand. Raises RequestFailed."""
 
     async def replicas(self) -> list[ReplicaStatus]:
         """Query the status of the known replicas, and of all others that those report."""
-        raise self._unsupported("querying replicas")
+        raise self.unsupported("querying replicas")
 
-    async def examine(self) -> Examination:
-        """Return the problems of the store."""
-        raise self._unsupported("`quorate doctor`")
-
-    async def backup(
-        self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
-    ) -> BackupInfo:
-        """Save the store at one revision, which includes every write acknowledged before the call.
-
-        Args:
-            file: Where to write the backup. The file appears only when it is complete.
-            timeout_s: How long to keep starting new attempts. An attempt that makes progress may
-                take longer.
-            on_progress: Called with the amount saved. Each attempt starts again at 0.
-
-        Raises:
-            RequestFailed: If no attempt received a complete snapshot.
-            UsageError: If a folder has lost its data, or the file cannot be written.
-        """
-        raise self._unsupported("`quorate backup`")
-
-    async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
-        """Create this store from a backup, if it is named by a URL. Folders and clusters are
-        created from files instead; see `admin.restore`."""
-        raise Unsupported(
-            f"cannot restore into {self.name}; pass a new folder or a postgresql:// URL"
-        )
-
-    async def retire(self, timeout_s: float) -> None:
-        """Make the store reject everything but backups, for good. See `admin.retirement`."""
-        raise self._unsupported("`quorate backup`")
-
-    def _unsupported(self, action: str) -> Unsupported:
+    def unsupported(self, action: str) -> Unsupported:
+        """Return the error for an action that this kind of store does not have."""
         return Unsupported(
             f"{action} requires a Quorate cluster or folder, got {self.name}; "
             "manage that store with its own tools"

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from quorate._util.sizes import format_size
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.rpc.transport import ClientTransport
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
-from quorate.service.targets.base import StatusTable, StoreTarget
-
-HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
-STATUS_TIMEOUT_S = 3.0
+from quorate.service.targets.base import StoreTarget
 
 
 class EtcdCluster(StoreTarget):
@@ -53,27 +49,3 @@ class EtcdCluster(StoreTarget):
         from quorate.service.client.etcd.transport import EtcdTransport
 
         return EtcdTransport(self.url)
-
-    async def status(self) -> StatusTable:
-        require_extra()
-        from quorate.service.client.etcd.member_status import MemberStatus, has_quorum, survey
-
-        members: dict[str, MemberStatus | None] = {}
-        rows = []
-        warnings = []
-        for endpoint, status in (await survey(self.url, STATUS_TIMEOUT_S)).items():
-            if not isinstance(status, MemberStatus):
-                warnings.append(str(status))
-                members[endpoint] = None
-                rows.append((endpoint, "–", "no response", "", "", "", ""))
-                continue
-            warnings += [f"etcd at {endpoint}: {error}" for error in status.errors]
-            members[endpoint] = status
-            role = "leader" if status.leads else "follower" if status.leader else "has no leader"
-            counts = str(status.term), str(status.revision), format_size(status.size_bytes)
-            rows.append((endpoint, status.member, role, status.version, *counts))
-        has_leader = any(member and member.leads for member in members.values())
-        if not has_leader and any(member and member.leader for member in members.values()):
-            # The leader is not among the addresses, for example because a proxy chose a follower.
-            has_leader = await has_quorum(self.url, STATUS_TIMEOUT_S)
-        return StatusTable(HEADINGS, rows, members, warnings, is_available=has_leader)

@@ -6,19 +6,11 @@ import os
 import re
 import shlex
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-import msgspec
-
-from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
 from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
-from quorate.service.targets.base import StatusTable
 from quorate.service.targets.native import NativeTarget
-
-if TYPE_CHECKING:
-    from quorate.service.admin.backup_file import BackupInfo
 
 FILES_OF_A_NEW_FOLDER = {
     ".gitignore",
@@ -36,7 +28,6 @@ FILE_NAME = re.compile(
 """Matches a name that has an extension, or a word that describes a connection string."""
 SETTINGS_DIRECTORIES = {"etc", "secrets", ".secrets", "credentials"}
 """Directories that hold files with settings, and no data."""
-HEADINGS = ("folder", "state", "revision", "keys")
 
 
 class Folder(NativeTarget):
@@ -103,22 +94,6 @@ class Folder(NativeTarget):
             await transport.read(messages.Info(), timeout_s)
         finally:
             await transport.close()
-
-    async def status(self) -> StatusTable:
-        status = await super().status()
-        # The name, the role and the ballot of the only replica mean nothing to a folder's user.
-        replica = dict(zip(status.headings, status.rows[0], strict=True))
-        state = "available" if status.is_available else "unavailable"
-        row = (self.path, state, replica["revision"], replica["keys"])
-        return msgspec.structs.replace(status, headings=HEADINGS, rows=[row])
-
-    async def backup(
-        self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
-    ) -> BackupInfo:
-        from quorate.service.server.folder_daemon import folder_config
-
-        folder_config(Path(self.path))  # raises UsageError at once if the folder has lost its data
-        return await super().backup(file, timeout_s, on_progress=on_progress)
 
 
 def _is_meant_as_file(path: Path) -> bool:

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import math
 import time
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api.errors import RequestFailed, Unsupported
 from quorate.service.client.rpc.admin import ReplicaStatus, survey_members
 from quorate.service.client.rpc.pbft.config_fetch import fetch_config
@@ -15,8 +13,6 @@ from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
 from quorate.service.targets.native import NativeTarget
 
 if TYPE_CHECKING:
-    from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Examination
     from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 
 
@@ -72,21 +68,6 @@ class PbftCluster(NativeTarget):
         except RequestFailed as error:
             return [ReplicaStatus(endpoint, error=error) for endpoint in self.endpoints]
         return await survey_members(members, credentials)
-
-    async def examine(self) -> Examination:
-        from quorate.service.admin.doctor.collect import examine_pbft
-
-        if not self._connection.credentials.operator:
-            return await super().examine()
-        return await examine_pbft(self._connection)
-
-    async def backup(
-        self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
-    ) -> BackupInfo:
-        from quorate.service.admin.pbft_backup import back_up_pbft
-
-        self.check_client()
-        return await back_up_pbft(self.connector(), file, timeout_s, on_progress)
 
 
 def _clamp_extremes(readings: list[float], count: int) -> list[float]:

@@ -4,25 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import functools
-import time
-from pathlib import Path
-from typing import TYPE_CHECKING
 
-from quorate._util.progress import OnProgress, no_progress
-from quorate._util.sizes import format_size
-from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported
+from quorate.service.api.errors import RequestFailed, Unsupported
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.postgres import require_extra
 from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.postgres_url import PostgresUrl
-from quorate.service.targets.base import StatusTable, StoreTarget
-
-if TYPE_CHECKING:
-    from quorate.service.admin.backup_file import BackupInfo
-    from quorate.service.admin.doctor.findings import Examination
-
-HEADINGS = ("endpoint", "role", "version", "revision", "keys", "memory")
-RETRY_S = 0.5
+from quorate.service.targets.base import StoreTarget
 
 
 class PostgresDatabase(StoreTarget):
@@ -95,69 +83,7 @@ class PostgresDatabase(StoreTarget):
     def check_dashboard(self) -> None:
         pass
 
-    async def status(self) -> StatusTable:
-        require_extra()
-        from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
-
-        try:
-            survey = await survey_database(self.url)
-        except RequestFailed as error:
-            rows = [(endpoint, "unavailable", "", "", "", "") for endpoint in self.endpoints]
-            return StatusTable(HEADINGS, rows, dict.fromkeys(self.endpoints), [str(error)], False)
-        server, store = survey.server, survey.store
-        role = "retired" if survey.is_retired else "primary"
-        counts = str(store.revision), str(store.keys), format_size(store.used_bytes)
-        return StatusTable(
-            headings=HEADINGS,
-            rows=[(server.endpoint, role, server.server_version, *counts)],
-            details={server.endpoint: survey},
-            warnings=[finding.problem for finding in diagnose_database(survey)],
-            is_available=not survey.is_retired,
-        )
-
-    async def examine(self) -> Examination:
-        require_extra()
-        from quorate.service.admin.doctor import postgres
-        from quorate.service.admin.doctor.findings import Examination
-
-        try:
-            survey = await postgres.survey_database(self.url)
-        except RequestFailed as error:
-            return Examination([postgres.diagnose_failure(error)], is_available=False)
-        return Examination(list(postgres.diagnose_database(survey)), not survey.is_retired)
-
-    async def backup(
-        self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
-    ) -> BackupInfo:
-        require_extra()
-        from quorate.service.admin.backup import save_store
-        from quorate.service.client.postgres.admin import load_store
-
-        deadline = time.monotonic() + timeout_s
-        while True:
-            try:
-                return save_store(await load_store(self.url), self.name, file)
-            except Unavailable:
-                if time.monotonic() + RETRY_S >= deadline:
-                    raise
-            await asyncio.sleep(RETRY_S)
-
-    async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
-        require_extra()
-        from quorate.service.admin.backup_file import read_backup
-        from quorate.service.client.postgres.admin import install_store
-
-        info, store = read_backup(file, on_progress=on_progress)
-        await install_store(self.url, store)
-        return info
-
-    async def retire(self, timeout_s: float) -> None:
-        require_extra()
-        from quorate.service.admin.retirement import retire
-
-        await retire(self.transport(), timeout_s)
-
-    def _unsupported(self, action: str) -> Unsupported:
+    def unsupported(self, action: str) -> Unsupported:
         return Unsupported(
             f"{action} requires a Quorate cluster, got {self.name}; a store in PostgreSQL has no "
             "members or users of its own, so manage its servers and roles in the database"

@@ -14,6 +14,7 @@ import pytest
 from campaigns.pbft_guards import without
 from quorate import AsyncClient
 from quorate.service.admin.doctor.findings import Finding, FindingCode
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
 from quorate.service.dashboard.cluster_view import ClusterView
@@ -45,7 +46,7 @@ def observed(
                 await client.put("key", str(number))
             fault(world)
             await asyncio.sleep(1)
-            findings = (await find_target(where).examine()).findings
+            findings = (await admin_of(find_target(where)).examine()).findings
             return findings, await ClusterView(where, client).read()
 
     run = run_seed(scenario, 0)

@@ -24,7 +24,7 @@ def test_commands_show_etcd_or_refuse_it(
     etcd: Etcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("QUORATE", etcd.url)
-    monkeypatch.setattr("quorate.service.targets.etcd.STATUS_TIMEOUT_S", 60)
+    monkeypatch.setattr("quorate.service.admin.status.ETCD_TIMEOUT_S", 60)
     assert cli.run(["status", "--json"]) == 0
     (member,) = json.loads(capsys.readouterr().out).values()
     assert member["member"] == member["leader"]

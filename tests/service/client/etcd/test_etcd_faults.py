@@ -12,6 +12,7 @@ from unittest import mock
 import pytest
 
 import quorate
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.async_client import core_of
 from quorate.service.client.etcd.member_connection import ResponseStream
@@ -47,9 +48,9 @@ async def test_a_watch_and_a_lock_outlast_a_silent_member_and_a_killed_leader() 
             changes = watcher.watch("k/")
             await anext(changes)
             follower = next(each for each in etcd.members if each is not etcd.leader())
-            with mock.patch("quorate.service.targets.etcd.STATUS_TIMEOUT_S", HANG_S):
+            with mock.patch("quorate.service.admin.status.ETCD_TIMEOUT_S", HANG_S):
                 target = core_of(connect(etcd.url_for(members=[follower]))).target
-                assert (await target.status()).is_available  # as through a proxy
+                assert (await admin_of(target).status()).is_available  # as through a proxy
             async with writer.lock("a", ttl=600) as lock:
                 silent = member_of(watcher, etcd)
                 silent.pause()

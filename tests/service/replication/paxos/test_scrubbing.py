@@ -12,6 +12,7 @@ import pytest
 from quorate import AsyncClient, LocalCluster
 from quorate.cli import run
 from quorate.service.admin.doctor.findings import FindingCode
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import ScrubStatus, Status
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.replication import log_compaction
@@ -85,11 +86,11 @@ def test_doctor_has_damage_repaired_and_reports_it(
 ) -> None:
     async def scenario(world: World) -> None:
         await fill(world)
-        assert (await find_target(ENDPOINTS).examine()).findings == []
+        assert (await admin_of(find_target(ENDPOINTS)).examine()).findings == []
         for _ in range(2):  # the second repair of a snapshot is at the same slot
             for name in NAMES:
                 damage(file_of(world, name, suffix))
-            examination = await find_target(ENDPOINTS).examine()
+            examination = await admin_of(find_target(ENDPOINTS)).examine()
             findings, reports = examination.findings, examination.reports
             assert all(finding.code is FindingCode.REPAIRED_FILE for finding in findings)
             assert all(report.scrub.repaired for report in reports)

@@ -13,6 +13,7 @@ import pytest
 
 from quorate import AsyncClient, LocalCluster
 from quorate.service.admin.backup_file import read_backup
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd import schema
@@ -67,7 +68,7 @@ def test_the_largest_values_are_written_watched_backed_up_and_restarted(tmp_path
         writer.close()
         etcd.writer.close()
         target = find_target(ConnectionString.parse(cluster.connection_string))
-        await target.backup(tmp_path / "backup", HANG_S)
+        await admin_of(target).backup(tmp_path / "backup", HANG_S)
 
     with LocalCluster(tmp_path / "cluster", port=0, etcd=True) as cluster:
         asyncio.run(asyncio.wait_for(write(cluster), HANG_S))

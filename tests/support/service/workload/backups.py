@@ -10,6 +10,7 @@ from campaigns.counting import stop_server
 from quorate import AsyncClient, Item
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.restore import restore
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.folder_layout import LOG_FILE
 from quorate.service.targets.kinds import find_target
 from support.service.workload.journal import Journal
@@ -31,7 +32,9 @@ class Backups:
 
     async def _back_up(self, _: AsyncClient) -> None:
         acknowledged = self._journal.acknowledged
-        info = await find_target(self._setting.admin).backup(self._file, self._setting.timeout_s)
+        info = await admin_of(find_target(self._setting.admin)).backup(
+            self._file, self._setting.timeout_s
+        )
         if info.revision < acknowledged:
             raise Violated("backup", f"it ends at revision {info.revision}, not {acknowledged}")
         _, store = read_backup(self._file)
