@@ -11,6 +11,7 @@ import pytest
 
 import quorate
 import quorate.sql
+import quorate.testing
 from support.meta.source import PACKAGE, tree
 
 
@@ -20,7 +21,10 @@ def test_each_public_name_exists_and_is_documented(module: ModuleType) -> None:
     assert [name for name in module.__all__ if not getattr(module, name).__doc__] == []
 
 
-@pytest.mark.parametrize(("module", "file"), [(quorate, "__init__.py"), (quorate.sql, "sql.py")])
+@pytest.mark.parametrize(
+    ("module", "file"),
+    [(quorate, "__init__.py"), (quorate.sql, "sql.py"), (quorate.testing, "testing/__init__.py")],
+)
 def test_type_checkers_see_the_names_that_programs_find(module: ModuleType, file: str) -> None:
     block = next(node for node in tree(PACKAGE / file).body if isinstance(node, ast.If))
     typed = {
@@ -49,6 +53,15 @@ def modules_after(code: str) -> set[str]:
 def test_importing_quorate_loads_nothing_else_of_it() -> None:
     loaded = {name for name in modules_after("import quorate") if name.startswith("quorate")}
     assert loaded == {"quorate", "quorate._version", "quorate._util", "quorate._util.exports"}
+
+
+def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
+    """pytest imports the plugin in each run of any project that has Quorate installed."""
+    loaded = modules_after("import quorate.testing.pytest_plugin")
+    assert {name for name in loaded if name.startswith("quorate.")} == {
+        "quorate._version", "quorate._util", "quorate._util.exports", "quorate.testing",
+        "quorate.testing.pytest_plugin",
+    }  # fmt: skip
 
 
 def test_a_client_loads_no_kernel() -> None:

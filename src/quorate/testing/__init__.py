@@ -60,42 +60,54 @@ run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the n
 of a set of your own objects differs in every run: use a dict, which keeps its order.
 """
 
-from quorate.testing.campaigns import Failed, simulate
-from quorate.testing.clocks import Clocks
-from quorate.testing.cluster import FaultyCluster
-from quorate.testing.disk import Disk
-from quorate.testing.event_queue import BypassWarning, Event, SimulationError
-from quorate.testing.faults import DATA_LOSS_FAULTS, DEFAULT_FAULTS, Fault, FaultKind
-from quorate.testing.host import Host
-from quorate.testing.isolation import isolate_unittests, temporary_store
-from quorate.testing.job_runs import job_run, singleton_run, stop_run
-from quorate.testing.network import Link
-from quorate.testing.service import start_service
-from quorate.testing.single_run import Run, run_seed
-from quorate.testing.world import World
+from quorate._util.exports import lazy
 
-__all__ = [
-    "DATA_LOSS_FAULTS",
-    "DEFAULT_FAULTS",
-    "BypassWarning",
-    "Clocks",
-    "Disk",
-    "Event",
-    "Failed",
-    "Fault",
-    "FaultKind",
-    "FaultyCluster",
-    "Host",
-    "Link",
-    "Run",
-    "SimulationError",
-    "World",
-    "isolate_unittests",
-    "job_run",
-    "run_seed",
-    "simulate",
-    "singleton_run",
-    "start_service",
-    "stop_run",
-    "temporary_store",
-]
+# pytest imports this package for our plugin, in each run of any project that has Quorate installed.
+# So the names are imported on first use: the simulator loads the whole server, and needs modules
+# that Windows lacks.
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from quorate.testing.campaigns import Failed as Failed
+    from quorate.testing.campaigns import simulate as simulate
+    from quorate.testing.clocks import Clocks as Clocks
+    from quorate.testing.cluster import FaultyCluster as FaultyCluster
+    from quorate.testing.disk import Disk as Disk
+    from quorate.testing.event_queue import BypassWarning as BypassWarning
+    from quorate.testing.event_queue import Event as Event
+    from quorate.testing.event_queue import SimulationError as SimulationError
+    from quorate.testing.faults import DATA_LOSS_FAULTS as DATA_LOSS_FAULTS
+    from quorate.testing.faults import DEFAULT_FAULTS as DEFAULT_FAULTS
+    from quorate.testing.faults import Fault as Fault
+    from quorate.testing.faults import FaultKind as FaultKind
+    from quorate.testing.host import Host as Host
+    from quorate.testing.isolation import isolate_unittests as isolate_unittests
+    from quorate.testing.isolation import temporary_store as temporary_store
+    from quorate.testing.job_runs import job_run as job_run
+    from quorate.testing.job_runs import singleton_run as singleton_run
+    from quorate.testing.job_runs import stop_run as stop_run
+    from quorate.testing.network import Link as Link
+    from quorate.testing.service import start_service as start_service
+    from quorate.testing.single_run import Run as Run
+    from quorate.testing.single_run import run_seed as run_seed
+    from quorate.testing.world import World as World
+
+_EXPORTS = {
+    "quorate.testing.campaigns": ("Failed", "simulate"),
+    "quorate.testing.clocks": ("Clocks",),
+    "quorate.testing.cluster": ("FaultyCluster",),
+    "quorate.testing.disk": ("Disk",),
+    "quorate.testing.event_queue": ("BypassWarning", "Event", "SimulationError"),
+    "quorate.testing.faults": ("DATA_LOSS_FAULTS", "DEFAULT_FAULTS", "Fault", "FaultKind"),
+    "quorate.testing.host": ("Host",),
+    "quorate.testing.isolation": ("isolate_unittests", "temporary_store"),
+    "quorate.testing.job_runs": ("job_run", "singleton_run", "stop_run"),
+    "quorate.testing.network": ("Link",),
+    "quorate.testing.service": ("start_service",),
+    "quorate.testing.single_run": ("Run", "run_seed"),
+    "quorate.testing.world": ("World",),
+}
+
+__all__ = [name for names in _EXPORTS.values() for name in names]
+
+if not TYPE_CHECKING:  # otherwise type checkers would accept any name
+    __getattr__, __dir__ = lazy(__name__, _EXPORTS)
