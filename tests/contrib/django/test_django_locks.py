@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
+from quorate.contrib.django import locks
 from support.contrib.django_project import manage, write_project
 from support.servers.server import HOST, Database
 
@@ -206,6 +208,20 @@ def test_locks_last_until_the_transaction_ends(postgres: Database, tmp_path: Pat
     )
     write_project(tmp_path, settings, models=MODELS, urls=URLS, tests=TESTS)
     assert "Ran 20 tests" in manage(tmp_path, "test", "--noinput")
+
+
+@pytest.mark.parametrize("is_held", [True, False], ids=["held", "lost"])
+def test_a_transaction_takes_a_lock_again_without_queuing_only_if_it_is_still_held(
+    is_held: bool,
+) -> None:
+    block = mock.Mock(_from_testcase=False)
+    connection = mock.Mock(closed_in_transaction=False, in_atomic_block=True, atomic_blocks=[block])
+    contender = mock.Mock(held=True)
+    scope = locks.TransactionScope()
+    with mock.patch.object(locks, "connections", mock.Mock(all=lambda **_: [connection])):
+        assert scope.defer(contender, contender.release)
+        contender.held = is_held
+        assert scope.reclaim(contender.spec) is (contender if is_held else None)
 
 
 WITHOUT_APP = """

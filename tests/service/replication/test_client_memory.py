@@ -67,6 +67,19 @@ def test_the_requests_of_all_connections_of_a_user_share_its_quota(
     asyncio.run(main())
 
 
+def test_the_keys_of_a_user_count_against_its_watches(tmp_path: Path) -> None:
+    async def main() -> None:
+        replica = await SecuredReplica(tmp_path).start()
+        alice = await replica.add_user("alice", read=(b"",), write=(b"",))
+        await replica.write(ROOT, m.SetQuota("alice", QUOTA))
+        assert (await replica.write(alice, m.Put(b"key", bytes(QUOTA // 2)))).succeeded
+        watch, code = REQUESTS["watches"]
+        assert errors_of(*(replica.send(alice, watch(id)) for id in range(100, 200))) == {code}
+        assert replica.replicator.memory.by_user["alice"] < QUOTA // 2 + client_memory.WATCH_BYTES
+
+    asyncio.run(main())
+
+
 def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> None:
     async def main() -> None:
         replica, alice, bob = await with_users(tmp_path)

@@ -48,6 +48,8 @@ class TransactionScope:
         entries = self._own_entries()
         for contender in [each for entry in entries for each in entry]:
             own = contender.spec
+            # The lease may have expired since the first block, and another process may hold the
+            # lock now. The second block must then queue, or it would run beside that holder.
             if (own.store, own.prefix) == (spec.store, spec.prefix) and contender.held:
                 for entry in entries:
                     entry.pop(contender, None)

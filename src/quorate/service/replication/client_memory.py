@@ -50,6 +50,8 @@ class ClientMemory:
         quota_bytes = self._machine.quota_of(user)
         if quota_bytes is None:
             return held_bytes <= self._machine.quota_bytes
+        # One quota covers both kinds of memory. Otherwise a user could fill its quota with keys,
+        # and then make each replica keep as much again in watches and queued requests.
         return held_bytes + self._machine.used_bytes_of(user) <= quota_bytes
 
     def charge(self, user: str, size: int) -> None:

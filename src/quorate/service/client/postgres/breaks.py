@@ -54,6 +54,9 @@ def is_break_due(head: Head, lost_epoch: int) -> bool:
 
 def declaration(head: Head, lost_epoch: int) -> Append:
     """The request that declares a break. If several processes send one, only the first counts."""
+    # The new primary's clock may be behind the old one's. An epoch from that clock alone could be
+    # lower than the last, and so would the store's new id and its fencing tokens: a fence would
+    # then accept the lost holder of a lock, and reject the new one.
     epoch = max(new_epoch(head.clock_ms), head.epoch + 1, lost_epoch + 1)
     entry = encode_entry(DatabaseEntry(Action.BREAK, RELEASE, epoch=epoch))
     return Append(entry, head.epoch, new_epoch=epoch)

@@ -157,6 +157,8 @@ END $$;
 
 -- Returns the head and the next entries as JSON, or NULL if there is no such store.
 -- The function is STABLE, so all of its queries see the same snapshot.
+-- It rejects a standby, whose log may lack acknowledged writes. A client checks the server when it
+-- connects, but a pooler can move that connection to a standby later.
 CREATE OR REPLACE FUNCTION quorate_read(_store text, _after bigint) RETURNS text
 LANGUAGE plpgsql STABLE
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$

@@ -123,6 +123,9 @@ def database_clock(url: PostgresUrl) -> float | None:
 def _inherited_copy(url: PostgresUrl) -> StoreCopy | None:
     """The parent's copy of the store, whose memory a forked child has anyway."""
     copy = _latest[url].follower.reader.copy if url in _latest else None
+    # A fork does not copy the follower's thread, which may be in the middle of an entry. The copy's
+    # slot then counts that entry, but its keys have only some of the writes. A child that continued
+    # from there would serve a state that no other process has, so it loads the store instead.
     if copy is None or not copy.is_at_rest:
         return None
     copy.machine.keyspace.history.stop_recording()  # for the parent's watches

@@ -94,6 +94,9 @@ class SqlTable(LogTable):
             request = ";".join((*statements, _BEGIN_READ, read, "COMMIT"))
             results = await self.connection.execute(request)
         except StatementFailed as error:
+            # AppendFailed lets the caller report that the write did not happen, or send it again.
+            # If the commit or the read after it fails, the entry may be in the log nevertheless,
+            # and the same is true of any error that a pooler has made up.
             is_before_commit = error.completed < len(statements) - 1
             if append is not None and is_before_commit and error.sqlstate in _FROM_EXECUTION:
                 if error.sqlstate != _LOCK_TIMEOUT:

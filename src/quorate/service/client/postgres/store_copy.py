@@ -69,6 +69,9 @@ class StoreCopy:
             return chain != next_chain(self.chain, now_ms, entry)
         if head.slot <= self.machine.slot:
             return head.chain != self.chain
+        # The entries after this copy's slot have been trimmed, so no hash can be compared. If a
+        # failover lost slots 91 to 100 while this process was paused, it would otherwise load the
+        # latest snapshot, and never tell its clients that their acknowledged writes are gone.
         return not breaks.has_survived(self.machine.slot, self.epoch, head)
 
     def apply(self, row: LogRow) -> list[list[Result] | RequestFailed]:
