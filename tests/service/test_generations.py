@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError
 from quorate.service.admin.backup import save_store
 from quorate.service.admin.backup_file import read_backup
+from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import ReplicaRole
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Members, Replica
@@ -56,7 +57,7 @@ class Cluster:
             sys.exit(str(error))
 
     async def back_up(self) -> None:
-        await self._backup.run(find_target(ENDPOINTS).backup, self._file, 20.0)
+        await self._backup.run(admin_of(find_target(ENDPOINTS)).backup, self._file, 20.0)
 
     @property
     def _file(self) -> Path:
