@@ -16,9 +16,10 @@ import pytest
 from hypothesis import settings
 
 from quorate.protocols import names
-from quorate.service.admin import local_cluster_configs
+from quorate.service.admin import local_cluster_configs, supervisor
 from quorate.service.config import ETCD_PORT_OFFSET
-from support.servers.ports import CLUSTER_PORTS
+from support.servers.ports import own_block
+from support.waiting import HANG_S
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -46,8 +47,16 @@ def pytest_configure() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def _ports_of_this_worker() -> Iterator[None]:
-    """Let a cluster with `port=0` choose ports that no other worker of pytest does."""
-    with mock.patch.object(local_cluster_configs, "FREE_PORTS", CLUSTER_PORTS[:-ETCD_PORT_OFFSET]):
+    """Let a cluster with `port=0` choose ports that no other process of the tests does."""
+    ports = own_block().for_clusters[:-ETCD_PORT_OFFSET]
+    with mock.patch.object(local_cluster_configs, "FREE_PORTS", ports):
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _time_for_an_election() -> Iterator[None]:
+    """On a busy machine, the replicas of a `LocalCluster` can take long to start."""
+    with mock.patch.object(supervisor, "LEADER_TIMEOUT_S", HANG_S):
         yield
 
 

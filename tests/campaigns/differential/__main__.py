@@ -17,7 +17,6 @@ from multiprocessing import get_context
 import uvloop
 
 from campaigns.differential.comparison import Mismatch, comparison
-from support.servers.ports import use_ports_of
 
 WORKERS = 3
 """One more than there are cores, because etcd lets watches of the past wait."""
@@ -33,8 +32,7 @@ async def _check(seeds: range) -> Counter[str]:
     return counts
 
 
-def _work(worker: int, seeds: range) -> Counter[str]:
-    use_ports_of(worker)
+def _work(seeds: range) -> Counter[str]:
     try:
         return uvloop.run(_check(seeds))
     except Mismatch as mismatch:
@@ -50,7 +48,7 @@ def main() -> None:
     began_s = time.monotonic()
     # Only a forked worker finds `_work`: other kinds do not import a package's `__main__`.
     with ProcessPoolExecutor(WORKERS, mp_context=get_context("fork")) as pool:
-        counts = sum(pool.map(_work, range(WORKERS), shares), Counter())
+        counts = sum(pool.map(_work, shares), Counter())
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
     print(json.dumps({"first_seed": first, **took, **counts}, indent=1))
     sys.exit(counts["mismatches"] > 0)

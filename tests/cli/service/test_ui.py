@@ -17,6 +17,7 @@ from typing import IO
 import pytest
 
 from support.cli.runner import Quorate
+from support.servers.ports import free_port
 
 
 @contextlib.contextmanager
@@ -46,7 +47,7 @@ def leader_at(url: str) -> str:
 @pytest.mark.slow
 def test_up_and_ui_serve_the_dashboard_and_keep_its_secret(tmp_path: Path) -> None:
     data = tmp_path / "data"
-    with running("up", "--nodes", "1", "--port", "0", "--dir", data) as output:
+    with running("up", "--nodes", "1", "--port", str(free_port()), "--dir", data) as output:
         assert f"{data}/" in (created := output.readline())
         assert not created[0].isdigit()  # it precedes the number of replicas that are up
         first = next(line.split()[1] for line in output if line.startswith("Dashboard: "))
