@@ -1,14 +1,15 @@
-# Install the hooks with `pre-commit install`.
+# Install the hooks with `pre-commit install`. They take a second; `make check` does the rest.
 repos:
-  # The tools come from the project's lock file, so that hooks and CI cannot disagree.
+  # ruff comes from the project's lock file, so that hooks and CI cannot disagree.
   - repo: local
     hooks:
-      - id: check
-        name: make check
-        entry: make check
+      - id: ruff-check
+        name: ruff check
+        entry: .venv/bin/ruff check --force-exclude
         language: system
-        pass_filenames: false
-  - repo: https://github.com/rhysd/actionlint
-    rev: v1.7.12
-    hooks:
-      - id: actionlint
+        types: [python]
+      - id: ruff-format
+        name: ruff format
+        entry: .venv/bin/ruff format --force-exclude
+        language: system
+        types: [python]

@@ -3,33 +3,56 @@ PY := .venv/bin/python
 RUN := .venv/.run
 READY := .venv/.ready
 
-.PHONY: run test check nightly bench docs fmt lock setup
+.PHONY: run test test-service test-workbench test-docs coverage check check-code check-changes \
+	check-workflows nightly nightly-parts bench docs fmt lock setup
 
 setup: $(READY)
 $(RUN): requirements-run.lock requirements-installer.lock pyproject.toml scripts/setup
 	bash scripts/setup run && touch $@
-$(READY): requirements.lock pyproject.toml scripts/setup scripts/fetch_pyodide.py
+$(READY): requirements.lock requirements-installer.lock pyproject.toml scripts/setup \
+		scripts/fetch_pyodide.py
 	bash scripts/setup && touch $(RUN) $@
 
 run: $(RUN)
 	.venv/bin/quorate up --dir quorate-data
 
-# The tests start hundreds of processes, which are much faster with bytecode. There are three workers
-# for two cores, because some tests wait for those processes.
+# The tests start hundreds of processes, which are much faster with bytecode.
+unexport PYTHONDONTWRITEBYTECODE
+# There are three workers for two cores, because some tests wait for those processes.
+GATE := -m pytest -n 3 --dist worksteal
+SERVICE_TESTS := $(addprefix tests/,service contrib cli/service compatibility deploy testing runtime)
+WORKBENCH_TESTS := $(addprefix tests/,workbench cli/workbench protocols properties kernel)
+DOCS_TESTS := $(addprefix tests/meta/test_,api.py docs.py examples.py guides.py site.py)
+
 test: $(READY)
-	$(PY) -m compileall -q src
-	$(PY) -m pytest -n 3 --dist worksteal
+	$(PY) -m compileall -q -j 0 src
+	$(PY) $(GATE)
+test-service: $(READY)
+	$(PY) $(GATE) $(SERVICE_TESTS)
+test-workbench: $(READY)
+	$(PY) $(GATE) $(WORKBENCH_TESTS)
+test-docs: $(READY)
+	$(PY) $(GATE) $(DOCS_TESTS)
+
+# Writes the report even if a test has failed, and then fails.
+coverage: $(READY) # ARGS=tests/kernel measures only those tests
+	rm -rf build/coverage
+	$(PY) -m coverage run $(GATE) $(ARGS); status=$$?; \
+	$(PY) -m coverage combine -q && $(PY) -m coverage report && $(PY) -m coverage html && exit $$status
 
 CODE := src tests scripts examples benchmarks
-# The test folders of uncommitted changes: for src/quorate/workbench/sim, this is tests/workbench/sim.
-CHANGED = $(shell git status --porcelain -uall | sed -nE 's!.*(src/quorate|tests)/(.+)/[^/]+\.py$$!tests/\2!p' | sort -u)
 
 check: $(READY)
+	@$(MAKE) --no-print-directory --jobs 2 --output-sync check-code check-changes
+check-code: $(READY)
 	.venv/bin/ruff format --check $(CODE)
 	.venv/bin/ruff check $(CODE)
 	.venv/bin/mypy
 	$(PY) scripts/lint_docstrings.py
-	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
+check-changes: $(READY)
+	$(PY) -m pytest -q -n 2 --dist worksteal --changed
+check-workflows:
+	bash scripts/actionlint
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 MUTATION := $(addprefix nightly-mutation-,store replication paxos pbft recipes jobs postgres \
@@ -38,7 +61,8 @@ NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service n
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
 	nightly-ablation nightly-package first-hour
-LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
+LONG := $(PY) -m pytest -o faulthandler_timeout=2700
+LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
 PROTOCOLS := tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -51,6 +75,8 @@ FIRST_HOUR := tests/meta/test_first_hour.py
 .PHONY: $(NIGHTLY) mysql fuzz-floods
 
 nightly: $(NIGHTLY)
+nightly-parts: # for the scheduled workflow, which runs each as a job
+	@echo $(NIGHTLY)
 nightly-checker: $(READY)
 	$(LARGE) $(CHECKER)
 nightly-protocols: $(READY)
@@ -97,7 +123,7 @@ nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 	for version in oldest newest; do \
 		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
 		tests/service/conformance tests/service/client/postgres/live \
-		-k "postgres-calm or pgbouncer-calm or postgres_live" || exit; \
+		-k "postgres-calm or pgbouncer-calm or not conformance" || exit; \
 	done
 	$(call record,postgres-faults,$(PY) -m campaigns.postgres.faults 1200 $(SEED))
 	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 800)
@@ -106,9 +132,9 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m campaigns.differential 2000 $(SEED)
 	bash scripts/kube-apiserver
 	bash scripts/etcd-clients
-	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
+	QUORATE_SEEDS=1 $(LONG) $(APPLICATIONS)
 first-hour: $(READY) # follows the README in a new virtual environment
-	QUORATE_SEEDS=1 $(PY) -m pytest -v $(FIRST_HOUR)
+	QUORATE_SEEDS=1 $(LONG) -v $(FIRST_HOUR)
 
 # `make bench` measures the figures of the README and the site again, which takes about an hour on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
@@ -169,9 +195,9 @@ fmt: $(READY)
 	.venv/bin/ruff check --fix $(CODE)
 	.venv/bin/ruff format $(CODE)
 
-LOCK := .venv/bin/uv pip compile -q --universal --generate-hashes --no-emit-index-url --no-header
+LOCK := .venv/bin/uv pip compile -q --universal --generate-hashes --no-emit-index-url --no-header $(ARGS)
 
-lock: $(READY)
+lock: $(READY) # ARGS=--upgrade takes the newest versions
 	$(LOCK) --group dev --all-extras pyproject.toml -o requirements.lock
 	$(LOCK) --group run pyproject.toml -c requirements.lock -o requirements-run.lock
 	$(LOCK) --group installer -c requirements.lock -o requirements-installer.lock

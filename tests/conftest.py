@@ -18,6 +18,7 @@ from hypothesis import settings
 from quorate.protocols import names
 from quorate.service.admin import local_cluster_configs, supervisor
 from quorate.service.config import ETCD_PORT_OFFSET
+from support.changes import ChangedTests, changed_files
 from support.servers.ports import own_block
 from support.waiting import HANG_S
 
@@ -38,9 +39,14 @@ SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
 TRACES = Path(__file__).parent / "golden"
 
 
-def pytest_configure() -> None:
-    """A shell starts background commands with SIGINT ignored. The processes that tests start would
-    inherit that, and a test that presses Ctrl-C would wait forever."""
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--changed"):
+        try:
+            config.pluginmanager.register(ChangedTests(changed_files()))
+        except LookupError as error:
+            raise pytest.UsageError(error) from error
+    # A shell starts background commands with SIGINT ignored. The processes that tests start would
+    # inherit that, and a test that presses Ctrl-C would wait forever.
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, signal.default_int_handler)
 
@@ -61,7 +67,8 @@ def _time_for_an_election() -> Iterator[None]:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--rewrite", action="store_true", help="write golden files anew")
+    parser.addoption("--rewrite", action="store_true", help="rewrite the golden files")
+    parser.addoption("--changed", action="store_true", help="test only what differs from main")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

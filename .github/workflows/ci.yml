@@ -15,21 +15,43 @@ concurrency:
 
 jobs:
   test:
+    name: Python ${{ matrix.python }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    # A bare Debian, so that each run also shows that the Makefile installs all that it needs.
-    # This release of it has the oldest Python that we support.
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.15"] # the oldest and the newest of the classifiers in pyproject.toml
+    # A bare Debian with Python, so that each run also shows that the Makefile installs all it needs.
     container:
-      image: debian:12
-      options: --init # some tests wait until orphaned processes have been reaped
+      image: python:${{ matrix.python }}-slim-bookworm
+      # Some tests wait until orphaned processes have been reaped, and some create namespaces.
+      options: --init --privileged
     steps:
-      - name: Install Python, git and make
+      - name: Install git and make
         run: |
           apt-get update -q
-          apt-get install -y -q --no-install-recommends ca-certificates git make python3
+          apt-get install -y -q --no-install-recommends git make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make check
+      - run: make check-code
       - run: make test
+
+  workflows:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    container:
+      image: mambaorg/micromamba:2-debian12-slim
+      options: --user root
+    steps:
+      - name: Install git and make
+        run: |
+          apt-get update -q
+          apt-get install -y -q --no-install-recommends ca-certificates git make
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make check-workflows

@@ -1,0 +1,58 @@
+# Runs each part of `make nightly` as a job. The Makefile has the only list of them.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: nightly
+
+jobs:
+  parts:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "parts=$(make nightly-parts | jq -cR 'split(" ")')" >> "$GITHUB_OUTPUT"
+
+  part:
+    name: ${{ matrix.part }}
+    needs: parts
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.parts) }}
+    # Debian with micromamba, which installs the servers that Debian lacks. See ci.yml for the options.
+    container:
+      image: mambaorg/micromamba:2-debian12-slim
+      options: --init --privileged --user root
+    steps:
+      - name: Install Python, git and make
+        run: |
+          apt-get update -q
+          apt-get install -y -q --no-install-recommends ca-certificates git make python3
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Install the compilers for etcd and its clients
+        if: matrix.part == 'nightly-etcd'
+        run: |
+          apt-get install -y -q --no-install-recommends default-jdk-headless maven
+          micromamba create -y -q -p /opt/compilers --override-channels -c conda-forge go-nocgo nodejs
+          echo /opt/compilers/bin >> "$GITHUB_PATH"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make "$PART"
+        env:
+          PART: ${{ matrix.part }}
