@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import gc
 import os
 import re
@@ -116,6 +117,14 @@ def pytest_collection_finish() -> None:
     collection. Scanning it again and again made some tests take seconds longer."""
     gc.collect()
     gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _heap_stays_frozen() -> Iterator[None]:
+    """`simulate` freezes the heap for its runs and unfreezes all of it afterwards, which would
+    undo the freezing above for all later tests."""
+    with mock.patch("quorate.testing.campaigns._frozen_heap", contextlib.nullcontext):
+        yield
 
 
 @pytest.fixture

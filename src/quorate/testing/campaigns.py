@@ -138,7 +138,6 @@ def _seeds_to_run(seeds: Iterable[int]) -> Iterator[tuple[int, frozenset[int] | 
 @contextlib.contextmanager
 def _frozen_heap() -> Iterator[None]:
     """Speed up garbage collection between runs: it skips all objects that existed before."""
-    gc.collect()
     gc.freeze()
     try:
         yield
