@@ -28,12 +28,17 @@ class FakeNode:
         self.disk_is_full = False
         self.room_bytes = 1 << 20
         self.log_bytes = 0
+        self.synced_log: tuple[Path, int] | None = None
+        self.told: list[tuple[NodeId, Message]] = []
+        self.compact = mock.Mock()
+        self.recheck_free_space = mock.Mock()
+        self.fail = mock.Mock()
 
     def submit(self, src: NodeId, message: Message) -> None:
         self.submitted.append(message)
 
-    def compact(self) -> None:
-        pass
+    def tell(self, peer: NodeId, message: Message) -> None:
+        self.told.append((peer, message))
 
     def proposed(self) -> list[bytes]:
         """The values that were proposed."""

@@ -40,3 +40,20 @@ def test_a_stuck_round_is_reported_at_intervals() -> None:
     assert [now for now in range(100, 110) if batcher.report_stuck(now)] == [103, 106, 109]
     batcher.end(110.0, completed=1, waiting=0)
     assert not batcher.report_stuck(120.0)
+
+
+def test_the_end_of_a_round_ends_its_stall_and_records_its_duration() -> None:
+    latency = Histogram()
+    batcher = Batcher(latency)
+    batcher.begin(100.0)
+    assert stalled(batcher, 101.0)
+    batcher.end(101.0, completed=2, waiting=0)
+    assert not batcher.stalled
+    assert (latency.count, latency.sum_s) == (2, 2.0)
+
+
+def test_a_round_of_an_earlier_term_may_end_without_having_begun() -> None:
+    """A leader that steps down replaces its batchers, but may still apply its own entry."""
+    latency = Histogram()
+    Batcher(latency).end(100.0, completed=1, waiting=0)
+    assert latency.sum_s == 0
