@@ -8,8 +8,12 @@ import math
 import pytest
 
 from quorate.errors import UsageError
+from quorate.service.api.errors import PermissionDenied, Unavailable
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes.group import RETRY_S, membership
 from quorate.testing import World, simulate
+from support.service.client.helpers import spy
+from support.service.client.recipes.scripted_core import ScriptedCore, scripted_core
 from support.service.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 1.0
@@ -53,3 +57,29 @@ async def test_a_membership_cannot_last_forever(world: World) -> None:
     async with AsyncClient(ENDPOINTS) as client:
         with pytest.raises(UsageError, match="ttl"):
             await client.join_group("web", "me", ttl=math.inf).__aenter__()
+
+
+@pytest.mark.parametrize(("error", "attempts"), [(Unavailable, 3), (PermissionDenied, 1)])
+@simulate(seeds=1)
+async def test_a_member_retries_joining_with_a_delay_unless_access_is_denied(
+    world: World, error: type[Exception], attempts: int
+) -> None:
+    core = scripted_core()
+    async with membership(core, "web", "me", TTL_S):
+        core.keep_alive.return_value = False
+        core.grant_error = error("scripted")
+        core.grant_s = 0.01
+        with spy(ScriptedCore, "enqueue") as enqueue:
+            await asyncio.sleep(TTL_S / 2 + 2.25 * RETRY_S)
+        assert enqueue.call_count == attempts
+
+
+@simulate(seeds=1)
+async def test_a_member_that_leaves_while_rejoining_has_revoked_both_leases(world: World) -> None:
+    core = scripted_core()
+    async with membership(core, "web", "me", TTL_S):
+        core.keep_alive.return_value = False
+        core.grant_s = 2 * TTL_S
+        await asyncio.sleep(TTL_S)
+        assert core.revoke.call_count == 1, "the old lease is revoked before the member rejoins"
+    assert core.revoke.call_count == 2

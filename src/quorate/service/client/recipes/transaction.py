@@ -155,8 +155,7 @@ class _Attempt:
         return await self._end_with(self.writes)
 
     async def reads_were_consistent(self) -> bool:
-        """End without writing. Returns whether all reads came from one state of the store."""
-        self.has_ended = True
+        """Whether all reads came from one state of the store. This writes nothing."""
         return len(self.revisions) < 2 or await self._end_with({})
 
     async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
