@@ -12,7 +12,7 @@ import pytest
 
 from support.meta.source import NEED_A_PROJECT, files, label, module, tree
 
-EVERYWHERE = {"_util", "_version", "errors"}
+EVERYWHERE = {"_platform", "_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}
 CORE = {*CATALOGUE, "runtime"}
 CONFIG = {
@@ -28,6 +28,7 @@ API = {*CONFIG, "service.api"}
 MAY_IMPORT: dict[str, set[str]] = {
     "": {"service"},
     "__main__": {"cli"},
+    "_platform": set(),
     "_util": set(),
     "_version": set(),
     "contrib": {"cli", "service.api", "service.client", "service.sql", "testing.isolation"},
