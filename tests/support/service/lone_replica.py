@@ -52,21 +52,13 @@ def codes(responses: list[Any]) -> list[Code | None]:
 
 
 class PbftNode(FakeNode):
-    """Also records what is sent to other nodes, and how often the log is compacted."""
+    """A node that is connected to its peers and to two clients."""
 
     def __init__(self, actor: Any) -> None:
         super().__init__(actor)
-        self.told: list[tuple[NodeId, Message]] = []
-        self.compactions = 0
         self.transport.peers = set(PEERS)
         self.transport.linked = {*PEERS, ROOT, ALICE}
         self.transport.host_of.return_value = "10.0.0.1"
-
-    def tell(self, peer: NodeId, message: Message) -> None:
-        self.told.append((peer, message))
-
-    def compact(self) -> None:
-        self.compactions += 1
 
 
 class LoneReplica:

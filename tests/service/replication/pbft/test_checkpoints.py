@@ -137,10 +137,10 @@ async def test_a_long_log_is_compacted_once_for_each_stable_checkpoint(tmp_path:
     for excess, compactions in ((0, 0), (1, 1), (1, 1)):
         replica.node.log_bytes = checkpoints.LOG_BYTES_MIN + excess
         replica.order()
-        assert replica.node.compactions == compactions
+        assert replica.node.compact.call_count == compactions
     replica.stabilize(8)
     replica.need(1, SMALL.digest)
-    assert replica.node.compactions == 2
+    assert replica.node.compact.call_count == 2
 
 
 @in_virtual_time
