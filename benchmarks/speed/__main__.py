@@ -2,7 +2,7 @@
 
 import sys
 
-import typer
+import click
 
 from benchmarks.speed import (
     byzantine_replicas,
@@ -16,26 +16,26 @@ from benchmarks.speed import (
     sizing,
     store,
 )
+from quorate._util.parameters import FunctionCommand
 from quorate.errors import QuorateError
 
-# Each command returns its exit code.
-app = typer.Typer(
-    result_callback=sys.exit,
-    add_completion=False,
-    pretty_exceptions_enable=False,
-    rich_markup_mode=None,
+COMMANDS = {
+    "byzantine": byzantine_replicas.byzantine_command,
+    "catch-up": catch_up.catch_up_command,
+    "check": checker.check_command,
+    "etcd-api": etcd_api.etcd_api_command,
+    "etcd-watch": etcd_api.etcd_watch_command,
+    "failover": failover.failover_command,
+    "security": security.security_command,
+    "service": service.service_command,
+    "simulate": simulator.simulate_command,
+    "sizing": sizing.sizing_command,
+    "store": store.store_command,
+}
+app = click.Group(
+    commands=[FunctionCommand(name, function) for name, function in COMMANDS.items()],
+    result_callback=sys.exit,  # each command returns its exit code
 )
-app.command("byzantine")(byzantine_replicas.byzantine_command)
-app.command("catch-up")(catch_up.catch_up_command)
-app.command("check")(checker.check_command)
-app.command("etcd-api")(etcd_api.etcd_api_command)
-app.command("etcd-watch")(etcd_api.etcd_watch_command)
-app.command("failover")(failover.failover_command)
-app.command("security")(security.security_command)
-app.command("service")(service.service_command)
-app.command("simulate")(simulator.simulate_command)
-app.command("sizing")(sizing.sizing_command)
-app.command("store")(store.store_command)
 
 if __name__ == "__main__":
     try:

@@ -21,13 +21,13 @@ from pathlib import Path
 from typing import Annotated, NamedTuple
 
 import msgspec
-import typer
 from msgspec.structs import replace
 
 from benchmarks.machine import describe_machine
 from benchmarks.speed.load import Load, load, used_s
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
@@ -109,13 +109,13 @@ class ByzantineFigures(msgspec.Struct, frozen=True):
 
 
 def byzantine_command(
-    clients: Annotated[int, typer.Option(min=1, help="Each has one request at a time.")] = 64,
-    seconds: Annotated[float, typer.Option(min=1, help="How long each row lasts.")] = 5.0,
+    clients: Annotated[int, Option(min=1, help="Each has one request at a time.")] = 64,
+    seconds: Annotated[float, Option(min=1, help="How long each row lasts.")] = 5.0,
     adversary: Annotated[
         list[str] | None,
-        typer.Option(metavar="NAME", help="Only these adversaries. Default: all."),
+        Option(metavar="NAME", help="Only these adversaries. Default: all."),
     ] = None,
-    attacks: Annotated[bool, typer.Option(help="Whether to attack the cluster, too.")] = True,
+    attacks: Annotated[bool, Option(help="Whether to attack the cluster, too.")] = True,
     json: terminal.Json = False,
 ) -> int:
     """Compare PBFT on four local replicas with Multi-Paxos on three, then attack it.

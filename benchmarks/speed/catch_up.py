@@ -22,10 +22,10 @@ from pathlib import Path
 from typing import Annotated
 
 import msgspec
-import typer
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.runtime.disk import used_mark
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
@@ -73,9 +73,9 @@ class CatchUpFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def catch_up_command(
-    store_mb: Annotated[int, typer.Option(min=1, help="The size of the values together.")] = 500,
-    value_bytes: Annotated[int, typer.Option(min=1, help="The size of each.")] = 5_000,
-    seconds: Annotated[float, typer.Option(min=1, help="How long to measure before.")] = 10.0,
+    store_mb: Annotated[int, Option(min=1, help="The size of the values together.")] = 500,
+    value_bytes: Annotated[int, Option(min=1, help="The size of each.")] = 5_000,
+    seconds: Annotated[float, Option(min=1, help="How long to measure before.")] = 10.0,
     json: terminal.Json = False,
 ) -> int:
     """Let a replica of a PBFT cluster return under load: with its old disk, and with none."""

@@ -15,10 +15,9 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
-
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.studies.plots import log_log
@@ -39,11 +38,11 @@ PAXOS: tuple[tuple[dict[str, object], int, bool], ...] = (
 
 def check_command(
     participants_max: Annotated[
-        int, typer.Option(min=7, max=10, help="The most in two-phase commit.")
+        int, Option(min=7, max=10, help="The most in two-phase commit.")
     ] = 9,
     plot: Annotated[
         Path | None,
-        typer.Option(metavar="FILE", help="Draw states against seconds: .svg, .png, .pdf."),
+        Option(metavar="FILE", help="Draw states against seconds: .svg, .png, .pdf."),
     ] = None,
     json: terminal.Json = False,
 ) -> int:

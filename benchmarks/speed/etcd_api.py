@@ -17,11 +17,10 @@ from itertools import product
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
-
 from benchmarks.machine import describe_machine
 from benchmarks.speed.service import Etcd, load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.service.admin.local_cluster import LocalCluster
 
 GO_SHAPES = ((1, 1), (16, 16), (64, 64), (64, 1))
@@ -70,10 +69,10 @@ class Rounds:
 
 
 Programs = Annotated[
-    Path, typer.Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
+    Path, Option(metavar="DIRECTORY", help="The programs that scripts/peers built.")
 ]
-Seconds = Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")]
-Times = Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")]
+Seconds = Annotated[float, Option(min=0.5, help="How long each load lasts.")]
+Times = Annotated[int, Option(min=1, help="Rounds; the median counts.")]
 
 
 def etcd_api_command(

@@ -16,11 +16,10 @@ import time
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
-
 from benchmarks.machine import describe_machine
 from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.runtime.event_loop import run
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
@@ -98,7 +97,7 @@ async def _all_gaps(directory: Path, times: int) -> dict[str, list[float]]:
 
 
 def failover_command(
-    times: Annotated[int, typer.Option(min=1, help="Repetitions of each fault.")] = 50,
+    times: Annotated[int, Option(min=1, help="Repetitions of each fault.")] = 50,
     json: terminal.Json = False,
 ) -> int:
     """Measure how long clients wait for a write when the leader fails."""

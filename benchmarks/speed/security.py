@@ -16,12 +16,12 @@ from itertools import product
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
 from msgspec.structs import replace
 
 from benchmarks.machine import describe_machine
 from benchmarks.speed.service import load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.connection_string import ConnectionString
 
@@ -34,11 +34,11 @@ Load = Callable[..., Row]
 
 
 def security_command(
-    seconds: Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")] = 1.0,
-    times: Annotated[int, typer.Option(min=1, help="Rounds; the median counts.")] = 7,
+    seconds: Annotated[float, Option(min=0.5, help="How long each load lasts.")] = 1.0,
+    times: Annotated[int, Option(min=1, help="Rounds; the median counts.")] = 7,
     etcd: Annotated[
         Path | None,
-        typer.Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
+        Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
     ] = None,
     json: terminal.Json = False,
 ) -> int:

@@ -23,11 +23,11 @@ from pathlib import Path
 from typing import Annotated, Any, NamedTuple
 
 import msgspec
-import typer
 
 from benchmarks.machine import describe_machine
 from benchmarks.speed.load import load, used_s
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.errors import UsageError
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
@@ -45,13 +45,13 @@ class Etcd(NamedTuple):
 
 def service_command(
     callers: Annotated[
-        list[int] | None, typer.Option(min=1, help="Concurrent callers; repeatable.")
+        list[int] | None, Option(min=1, help="Concurrent callers; repeatable.")
     ] = None,
-    seconds: Annotated[float, typer.Option(min=0.5, help="How long each load lasts.")] = 3.0,
-    times: Annotated[int, typer.Option(min=1, help="Repetitions; the median counts.")] = 3,
+    seconds: Annotated[float, Option(min=0.5, help="How long each load lasts.")] = 3.0,
+    times: Annotated[int, Option(min=1, help="Repetitions; the median counts.")] = 3,
     etcd: Annotated[
         Path | None,
-        typer.Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
+        Option(metavar="DIRECTORY", help="Also load the etcd that scripts/peers built."),
     ] = None,
     json: terminal.Json = False,
 ) -> int:

@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import msgspec
-import typer
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim.faults import Faults
@@ -178,13 +178,13 @@ def measure(
 
 
 def simulate_command(
-    seconds: Annotated[float, typer.Option(min=0.5, help="How long each part lasts.")] = 5.0,
+    seconds: Annotated[float, Option(min=0.5, help="How long each part lasts.")] = 5.0,
     simloop: Annotated[
         Path | None,
-        typer.Option(metavar="DIR", help="Also load simloop, of which this is a checkout."),
+        Option(metavar="DIR", help="Also load simloop, of which this is a checkout."),
     ] = None,
     simloop_python: Annotated[
-        str, typer.Option(metavar="PYTHON", help="3.12 or newer, with pytest: simloop needs it.")
+        str, Option(metavar="PYTHON", help="3.12 or newer, with pytest: simloop needs it.")
     ] = "python3",
     json: terminal.Json = False,
 ) -> int:

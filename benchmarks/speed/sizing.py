@@ -18,12 +18,11 @@ from functools import partial
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
-
 from benchmarks.machine import describe_machine
 from benchmarks.speed.distant_cluster import DistantCluster
 from quorate import AsyncClient, LocalCluster
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.runtime.event_loop import run
 from quorate.service.server.replica import raise_file_limit
 
@@ -213,7 +212,7 @@ def measure_distance(directory: Path, round_trip_ms: int) -> Row:
 
 
 def sizing_command(
-    scale: Annotated[float, typer.Option(min=0, help="Multiplies the numbers of items.")] = 1.0,
+    scale: Annotated[float, Option(min=0, help="Multiplies the numbers of items.")] = 1.0,
     json: terminal.Json = False,
 ) -> int:
     """Measure the cost of clients, watches, locks and keys, and of distance between replicas."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 
-import typer
+import click
 
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
 from support.cli.runner import Quorate
@@ -38,7 +38,7 @@ def test_every_example_parses(quorate: Quorate) -> None:
             name, arguments = split_command(shlex.split(without_redirection)[1:])
             try:
                 load(name).make_context(name, arguments)
-            except typer.TyperException as error:
+            except click.ClickException as error:
                 offenders.append(f"{example}: {error.format_message()}")
     assert offenders == []
 

@@ -66,4 +66,4 @@ def test_the_pytest_plugin_loads_nothing_until_a_fixture_is_used() -> None:
 
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
-    assert not {"quorate.kernel", "quorate.service.server", "django", "numpy", "typer"} & loaded
+    assert not {"quorate.kernel", "quorate.service.server", "django", "numpy", "click"} & loaded

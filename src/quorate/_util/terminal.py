@@ -16,9 +16,9 @@ from contextlib import contextmanager
 from typing import Annotated, Any, TextIO, TypeVar
 
 import msgspec
-import typer
 
 from quorate._util.escaping import LAYOUT, escaped, escaped_json, unescaped
+from quorate._util.parameters import Option
 
 PROGRESS_AFTER_S = 2.0
 WIDTH_MIN = 20
@@ -29,7 +29,7 @@ COLUMN_GAPS = (3, 2)  # the spaces between columns; fewer only if the table does
 T = TypeVar("T")
 COLOURS = {"holds": "32", "violated": "1;31", "unknown": "33"}  # ANSI codes
 
-Json = Annotated[bool, typer.Option("--json", help="Print JSON.")]
+Json = Annotated[bool, Option("--json", help="Print JSON.")]
 
 
 def width() -> int:

@@ -21,9 +21,8 @@ import re
 import signal
 import sys
 from collections.abc import Sequence
-from typing import Any
 
-import typer
+import click
 
 from quorate._util import terminal
 from quorate._util.escaping import LAYOUT, escaped
@@ -107,7 +106,7 @@ def _invoke(name: str, arguments: list[str]) -> int:
     ours = arguments[: arguments.index("--")] if has_separator else arguments
     if _runs_a_program(command) and not has_separator:
         _check_no_options_are_consumed(command, arguments)
-    if set(HELP_FLAGS) & set(ours):  # Typer would write UTF-8 even to an ASCII terminal
+    if set(HELP_FLAGS) & set(ours):  # click would write UTF-8 even to an ASCII terminal
         print(command.get_help(command.make_context(f"quorate {name}", [], resilient_parsing=True)))
         return 0
     if any(re.search(r"quorate://[^@/]+@", word) for word in ours):
@@ -120,18 +119,18 @@ def _invoke(name: str, arguments: list[str]) -> int:
         # Not `command(arguments)`, which would turn a broken pipe into exit code 1, "violated".
         with command.make_context(f"quorate {name}", arguments) as context, detect_hangs():
             code = command.invoke(context)
-    except typer.Exit as end:
+    except click.exceptions.Exit as end:
         return end.exit_code
-    except typer.TyperException as error:
-        raise UsageError(_with_advice(error.format_message(), command, has_separator)) from error
+    except click.ClickException as error:
+        raise UsageError(_with_advice(error, command, has_separator)) from error
     return code if isinstance(code, int) else 0
 
 
-def _runs_a_program(command: Any) -> bool:
+def _runs_a_program(command: click.Command) -> bool:
     return any(parameter.name == "command" for parameter in command.params)
 
 
-def _check_no_options_are_consumed(command: Any, arguments: list[str]) -> None:
+def _check_no_options_are_consumed(command: click.Command, arguments: list[str]) -> None:
     """Raise UsageError if Quorate would consume options that are meant for the program to run.
 
     For example, `quorate lock backup pg_dump -h db` would print a help text and do nothing.
@@ -142,9 +141,10 @@ def _check_no_options_are_consumed(command: Any, arguments: list[str]) -> None:
         raise UsageError(f"options for the command must follow '--', as in: -- {words[0]} ...")
 
 
-def _with_advice(message: str, command: Any, has_separator: bool) -> str:
-    """Append the likely fix to a parser error. Typer's error classes are private, so match text."""
-    is_unknown_option = "No such option" in message
+def _with_advice(error: click.ClickException, command: click.Command, has_separator: bool) -> str:
+    """Append the likely fix to a parser error."""
+    message = error.format_message()
+    is_unknown_option = isinstance(error, click.NoSuchOption)
     if is_unknown_option and not has_separator:
         what = (
             "the command that it belongs to"

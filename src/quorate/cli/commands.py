@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import importlib
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-import typer
-from typer.core import TyperCommand
+from quorate._util.parameters import FunctionCommand
 
 
 class Command(NamedTuple):
@@ -524,7 +523,6 @@ COMMON = (
 )
 """The commands that `quorate --help` describes, most used first. It only names the others."""
 
-METAVARS = {"int": "N", "int range": "N", "path": "PATH", "str": "TEXT"}
 HELP_FLAGS = ("-h", "--help")
 
 EXTRAS = {
@@ -557,32 +555,13 @@ def format_examples(examples: list[str]) -> str:
     return "\n  ".join((heading, *examples))
 
 
-class _CommandWithExamples(TyperCommand):
-    def format_epilog(self, ctx: Any, formatter: Any) -> None:
-        # Typer would wrap the lines, and then they could not be copied.
-        formatter.write(f"\n{self.epilog}\n")
-
-
-def load(name: str) -> Any:
-    """Import one command, and return Typer's object for it."""
+def load(name: str) -> FunctionCommand:
+    """Import one command."""
     command = all_commands()[name]
     module, function = command.function.split(":")
-    app = typer.Typer(
-        add_completion=False,
-        pretty_exceptions_enable=False,
-        rich_markup_mode=None,
+    return FunctionCommand(
+        name,
+        getattr(importlib.import_module(module), function),
+        epilog=format_examples(command.examples),
         context_settings={"help_option_names": list(HELP_FLAGS)},
     )
-    register = app.command(cls=_CommandWithExamples, epilog=format_examples(command.examples))
-    register(getattr(importlib.import_module(module), function))
-    loaded = typer.main.get_command(app)
-    for parameter in loaded.params:
-        parameter.metavar = parameter.metavar or _metavar(parameter)
-    return loaded
-
-
-def _metavar(parameter: Any) -> str | None:
-    """A placeholder in capitals, as in other programs. Typer would write `key` or `<int range>`."""
-    if parameter.param_type_name == "argument" and parameter.type.name != "choice":
-        return str(parameter.name).upper()
-    return METAVARS.get(parameter.type.name)

@@ -3,16 +3,17 @@
 At each Tab, the script runs `quorate __complete -- LINE` with the command line up to the cursor.
 That prints one candidate on each line, followed by a tab and its description.
 
-Typer's own scripts need the whole tree of commands, and importing all of them takes too long for a
-key press. So only the command on the line is loaded, and Typer parses and completes its arguments.
+The scripts of click need the whole tree of commands, and importing all of them takes too long for a
+key press. So only the command on the line is loaded, and click parses and completes its arguments.
 """
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
-import typer
+import click
 
+from quorate._util.parameters import Argument
 from quorate.cli.commands import GROUPS, all_commands, load, split_command
 from quorate.cli.help import OPTIONS
 
@@ -45,7 +46,9 @@ complete -c quorate -f -a '(__quorate_complete)'
 
 
 def completion_command(
-    shell: Annotated[Literal["bash", "zsh", "fish"], typer.Argument(help="Your shell.")],
+    shell: Annotated[
+        Literal["bash", "zsh", "fish"], Argument(help="Your shell: bash, zsh or fish.")
+    ],
 ) -> None:
     """Print a script that completes commands, options and protocol names when you press Tab.
 
@@ -79,7 +82,9 @@ def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
     return {each: summary for each, summary in summaries.items() if " " not in each} | GROUPS
 
 
-def _argument_candidates(command: Any, arguments: list[str], incomplete: str) -> dict[str, str]:
+def _argument_candidates(
+    command: click.Command, arguments: list[str], incomplete: str
+) -> dict[str, str]:
     if "--" in arguments:  # the rest belongs to another program
         return {}
     context = command.make_context("quorate", [*arguments], resilient_parsing=True)
@@ -88,20 +93,23 @@ def _argument_candidates(command: Any, arguments: list[str], incomplete: str) ->
     parameter = _parameter_at_cursor(command, context, arguments)
     if parameter is None:
         return {}
-    if parameter.name == "protocol" and parameter.param_type_name == "argument":
+    if parameter.name == "protocol" and isinstance(parameter, click.Argument):
         from quorate.protocols import names
 
         return dict.fromkeys(names(), "")
-    return dict.fromkeys(map(str, getattr(parameter.type, "choices", ())), "")
+    choices = parameter.type.choices if isinstance(parameter.type, click.Choice) else ()
+    return dict.fromkeys(choices, "")
 
 
-def _parameter_at_cursor(command: Any, context: Any, arguments: list[str]) -> Any:
+def _parameter_at_cursor(
+    command: click.Command, context: click.Context, arguments: list[str]
+) -> click.Parameter | None:
     """Return the option that expects a value next, or else the first argument without a value."""
     for parameter in command.params:
-        takes_value = parameter.param_type_name == "option" and not parameter.is_flag
+        takes_value = isinstance(parameter, click.Option) and not parameter.is_flag
         if takes_value and arguments and arguments[-1] in parameter.opts:
             return parameter
     for parameter in command.params:
-        if parameter.param_type_name == "argument" and not context.params.get(parameter.name):
+        if isinstance(parameter, click.Argument) and not context.params.get(parameter.name):
             return parameter
     return None

@@ -1,4 +1,4 @@
-"""The help of `quorate` itself and of its groups. Typer writes that of each command."""
+"""The help of `quorate` itself and of its groups. That of each command comes from click."""
 
 from __future__ import annotations
 

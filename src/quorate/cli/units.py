@@ -6,7 +6,9 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-import typer
+import click
+
+from quorate._util.parameters import Option
 
 SECONDS = {"": 1, "ms": 0.001, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
 BYTES = {
@@ -22,7 +24,7 @@ BYTES = {
 
 
 def parse_time(text: object) -> float:
-    """Return the seconds of a duration such as 90 or 2m. Raises typer.BadParameter."""
+    """Return the seconds of a duration such as 90 or 2m. Raises click.BadParameter."""
     return _parse(text, SECONDS, "expected seconds, or a duration such as 30m, 12h or 90d")
 
 
@@ -32,10 +34,10 @@ def time_option(help: str, *, least_s: float = 0.0, show_default: bool | str = T
     def parse(text: object) -> float:
         time_s = parse_time(text)
         if time_s < least_s:
-            raise typer.BadParameter(f"must be at least {least_s:g} seconds, got {text!r}")
+            raise click.BadParameter(f"must be at least {least_s:g} seconds, got {text!r}")
         return time_s
 
-    return typer.Option(parser=parse, metavar="TIME", help=help, show_default=show_default)
+    return Option(parser=parse, metavar="TIME", help=help, show_default=show_default)
 
 
 def size_option(help: str, *, show_default: bool | str = True) -> Any:
@@ -44,12 +46,12 @@ def size_option(help: str, *, show_default: bool | str = True) -> Any:
     def parse(text: object) -> int:
         return int(_parse(text, BYTES, "expected bytes, or a size such as 500MB or 2GiB"))
 
-    return typer.Option(parser=parse, metavar="SIZE", help=help, show_default=show_default)
+    return Option(parser=parse, metavar="SIZE", help=help, show_default=show_default)
 
 
 def _parse(text: object, units: Mapping[str, float], rule: str) -> float:
-    """Parse a number with a unit. Typer also passes the option's default, which is not a str."""
+    """Parse a number with a unit. An option's default is parsed too, and is not a str."""
     match = re.fullmatch(r"(\d{1,18}(?:\.\d+)?|\.\d+) ?([a-z]*)", str(text).lower())
     if match is None or match[2] not in units:
-        raise typer.BadParameter(f"{rule}, got {text!r}")
+        raise click.BadParameter(f"{rule}, got {text!r}")
     return float(match[1]) * units[match[2]]

@@ -8,8 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
+from quorate._util.parameters import Argument, Option
 from quorate._util.terminal import warn, width, wrapped
 from quorate.errors import UsageError
 from quorate.kernel import Header
@@ -21,17 +20,15 @@ if TYPE_CHECKING:
 
 PROTOCOL_HELP = "A name from `quorate protocols`, or your own FILE.py."
 
-ProtocolName = Annotated[
-    str, typer.Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")
-]
+ProtocolName = Annotated[str, Argument(metavar="PROTOCOL", help="A name from `quorate protocols`.")]
 
 Settings = Annotated[
-    list[str], typer.Option("--set", metavar="NAME=VALUE", help="Change a setting; repeatable.")
+    list[str], Option("--set", metavar="NAME=VALUE", help="Change a setting; repeatable.")
 ]
 
 MutantName = Annotated[
     str | None,
-    typer.Option(
+    Option(
         "--mutant",
         metavar="NAME",
         help="Run this mutant, a deliberately broken variant of the protocol.",
@@ -54,7 +51,7 @@ def _trace_file(path: Path | None) -> Path | None:
 
 Imports = Annotated[
     list[str],
-    typer.Option(
+    Option(
         "--import",
         metavar="FILE.py",
         help="Your own file from which a trace was recorded; repeatable. A trace cannot import "
@@ -63,7 +60,7 @@ Imports = Annotated[
 ]
 TraceFile = Annotated[
     Path | None,
-    typer.Option(
+    Option(
         "--trace",
         metavar="FILE",
         callback=_trace_file,

@@ -9,11 +9,11 @@ import time
 from pathlib import Path
 from typing import Annotated
 
-import typer
 from msgspec.structs import replace
 
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors
+from quorate._util.parameters import Argument, Option
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.databases import read_url
 from quorate.cli.service.failures import exit_on_service_error
@@ -35,13 +35,13 @@ from quorate.service.targets.kinds import find_target
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
 DATED_PATTERN = "quorate-????????T??????Z.backup"
-BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup file.")]
+BackupFile = Annotated[Path, Argument(metavar="FILE", help="The backup file.")]
 
 
 def backup_command(
     file: Annotated[
         Path,
-        typer.Argument(
+        Argument(
             metavar="FILE",
             help="The backup file to create, or a directory in which to name it after the time.",
         ),
@@ -49,7 +49,7 @@ def backup_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     survivor: Annotated[
         list[Path] | None,
-        typer.Option(
+        Option(
             metavar="DIRECTORY",
             help="Read the data directory of a stopped replica instead of a running store. Use "
             "this if a majority of the disks is permanently lost. Can be repeated.",
@@ -57,7 +57,7 @@ def backup_command(
     ] = None,
     retire: Annotated[
         bool,
-        typer.Option(
+        Option(
             "--retire",
             help="First close the store for good, because its data is moving. Programs that still "
             "use it get an error. Fails if a lock is held.",
@@ -65,7 +65,7 @@ def backup_command(
     ] = False,
     keep: Annotated[
         int | None,
-        typer.Option(
+        Option(
             min=1,
             metavar="COUNT",
             help="With a directory: after a successful backup, delete all but this many of the "
@@ -133,23 +133,22 @@ def restore_command(
     file: BackupFile,
     destination: Annotated[
         str,
-        typer.Argument(
+        Argument(
             metavar="FOLDER|URL",
             help="The directory of `quorate init`, a new folder, or the URL of a PostgreSQL "
             "database. Use env:VARIABLE to read the URL from the environment, which keeps the "
-            "password out of the process list.",
+            f"password out of the process list. Default: {DEFAULT_FOLDER}.",
         ),
     ] = DEFAULT_FOLDER,
     hosts: Annotated[
         list[str] | None,
-        typer.Argument(
+        Argument(
             metavar="HOST…",
             help="Create a new cluster with one replica per host, as `quorate init` does.",
-            show_default=False,
         ),
     ] = None,
     protocol: Annotated[
-        Protocol, typer.Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
+        Protocol, Option(help="The new cluster's protocol. pbft requires at least 4 hosts.")
     ] = "multi_paxos",
     insecure: Insecure = False,
     wait: Annotated[
@@ -162,7 +161,7 @@ def restore_command(
     ] = None,
     without: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             metavar="NODE",
             help="For the same cluster: remove a replica whose host is gone. Can be repeated.",
         ),
@@ -260,7 +259,7 @@ def _print_restored(name: object, info: BackupInfo) -> None:
 
 def raise_tokens_command(
     token: Annotated[
-        int, typer.Argument(metavar="TOKEN", min=0, help="The highest token that a fence has seen.")
+        int, Argument(metavar="TOKEN", min=0, help="The highest token that a fence has seen.")
     ],
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,

@@ -6,10 +6,9 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.service.admin import directory_audit
 from quorate.service.admin.cluster_init import checked_name, hosts_of
@@ -18,14 +17,14 @@ from quorate.service.config import CLUSTER_FILE, load_members, read_config
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
 from quorate.service.replication.audit_log import AuditEvent
 
-Directory = Annotated[Path, typer.Option("--dir", help="The directory created by `quorate init`.")]
-Days = Annotated[int, typer.Option(min=1, max=3650, help="Days until the certificate expires.")]
+Directory = Annotated[Path, Option("--dir", help="The directory created by `quorate init`.")]
+Days = Annotated[int, Option(min=1, max=3650, help="Days until the certificate expires.")]
 
 
 def renew_command(
     nodes: Annotated[
         list[str] | None,
-        typer.Argument(metavar="NODE…", help="The replicas (default: all).", show_default=False),
+        Argument(metavar="NODE…", help="The replicas (default: all)."),
     ] = None,
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 730,
@@ -55,8 +54,8 @@ def renew_command(
 
 
 def issue_command(
-    user: Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")],
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="The PEM file to create.")],
+    user: Annotated[str, Argument(metavar="USER", help="The name of the user.")],
+    file: Annotated[Path, Argument(metavar="FILE", help="The PEM file to create.")],
     directory: Directory = DEFAULT_DIRECTORY,
     days: Days = 365,
     json: terminal.Json = False,

@@ -9,8 +9,9 @@ from collections.abc import Iterable, Iterator
 from typing import Annotated
 from urllib.parse import unquote
 
-import typer
+import click
 
+from quorate._util.parameters import Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.errors import InvalidValue, UsageError
 
@@ -20,7 +21,7 @@ _PASSWORD = re.compile(r"://[^:/]*:(.*)@|[?&]\w*(?:password|passwd)=([^&]*)", re
 
 NamedUrls = Annotated[
     list[str] | None,
-    typer.Option(
+    Option(
         "--database",
         envvar="QUORATE_DATABASES",
         metavar="NAME=URL",
@@ -56,7 +57,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
     """Exit with a message if a driver raises an error, or cannot parse a URL."""
     try:
         yield
-    except (UsageError, typer.Exit):
+    except (UsageError, click.exceptions.Exit):
         raise
     except Exception as error:
         is_of_driver = type(error).__module__.partition(".")[0] in DRIVERS
@@ -65,7 +66,9 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
         if not (is_of_driver or is_expected):
             raise
         reason = _without_passwords(" ".join(str(error).split()), urls)
-        raise typer.Exit(fail(f"cannot use the database: {reason}", UNAVAILABLE)) from None
+        raise click.exceptions.Exit(
+            fail(f"cannot use the database: {reason}", UNAVAILABLE)
+        ) from None
 
 
 def _without_passwords(text: str, urls: Iterable[str]) -> str:

@@ -6,9 +6,8 @@ import asyncio
 from collections.abc import Sequence
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
@@ -19,8 +18,8 @@ from quorate.service.sql import two_phase
 
 Url = Annotated[
     str | None,
-    typer.Argument(
-        metavar="[URL]",
+    Argument(
+        metavar="URL",
         help="The URL of a database to check instead, or env:VARIABLE to read it from the "
         "environment.",
     ),

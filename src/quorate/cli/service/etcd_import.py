@@ -5,8 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
+from quorate._util.parameters import Argument, Option
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -27,11 +26,11 @@ KEY_BYTES_SHOWN = 200
 def import_command(
     source: Annotated[
         str,
-        typer.Argument(metavar="etcd://HOST,…", help="The etcd cluster, or a file with its URL."),
+        Argument(metavar="etcd://HOST,…", help="The etcd cluster, or a file with its URL."),
     ],
-    prefix: Annotated[str, typer.Argument(help="The key prefix (default: all keys).")] = "",
+    prefix: Annotated[str, Argument(help="The key prefix (default: all keys).")] = "",
     overwrite: Annotated[
-        bool, typer.Option("--overwrite", help="Replace existing keys that have a different value.")
+        bool, Option("--overwrite", help="Replace existing keys that have a different value.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,

@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Annotated
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.client.health.heartbeat import DIRECTORY_VARIABLE, WorkerReport, read_reports
@@ -20,12 +20,10 @@ UNHEALTHY = 1
 def health_command(
     directory: Annotated[
         Path | None,
-        typer.Option(
-            "--dir", envvar=DIRECTORY_VARIABLE, help="The directory of the heartbeat files."
-        ),
+        Option("--dir", envvar=DIRECTORY_VARIABLE, help="The directory of the heartbeat files."),
     ] = None,
     live: Annotated[
-        bool, typer.Option("--live", help="Fail only for problems that a restart may fix.")
+        bool, Option("--live", help="Fail only for problems that a restart may fix.")
     ] = False,
     heartbeat_timeout: Annotated[
         float, time_option("How long a worker may write no heartbeat before it counts as hung.")

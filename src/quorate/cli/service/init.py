@@ -6,9 +6,8 @@ import shlex
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.service.admin.cluster_init import init_cluster, is_local
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -22,21 +21,19 @@ from quorate.service.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
 Insecure = Annotated[
-    bool, typer.Option("--insecure", help="Disable TLS and authentication: trust the network.")
+    bool, Option("--insecure", help="Disable TLS and authentication: trust the network.")
 ]
-Etcd = Annotated[
-    bool, typer.Option("--etcd", help="Also serve the etcd API, on the client port + 300.")
-]
+Etcd = Annotated[bool, Option("--etcd", help="Also serve the etcd API, on the client port + 300.")]
 
 
 def init_command(
-    hosts: Annotated[list[str], typer.Argument(metavar="HOST…", help="The host of each replica.")],
+    hosts: Annotated[list[str], Argument(metavar="HOST…", help="The host of each replica.")],
     directory: Annotated[
-        Path, typer.Option("--dir", help="The directory to create for the files.")
+        Path, Option("--dir", help="The directory to create for the files.")
     ] = DEFAULT_DIRECTORY,
-    name: Annotated[str, typer.Option(help="The name of the cluster.", show_default="random")] = "",
+    name: Annotated[str, Option(help="The name of the cluster.", show_default="random")] = "",
     protocol: Annotated[
-        Protocol, typer.Option(help="pbft tolerates one Byzantine replica in four.")
+        Protocol, Option(help="pbft tolerates one Byzantine replica in four.")
     ] = "multi_paxos",
     insecure: Insecure = False,
     etcd: Etcd = False,

@@ -7,17 +7,17 @@ from datetime import UTC, datetime
 from typing import Annotated
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-import typer
 from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
 from quorate.service.config import DEFAULT_FOLDER
 
-Name = Annotated[str, typer.Argument(help="The name of the job.")]
+Name = Annotated[str, Argument(help="The name of the job.")]
 
 
 def jobs_command(
@@ -53,7 +53,7 @@ def jobs_command(
 
 def show_command(
     name: Name,
-    limit: Annotated[int, typer.Option(min=1, help="Records to show; the last 100 are kept.")] = 20,
+    limit: Annotated[int, Option(min=1, help="Records to show; the last 100 are kept.")] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,

@@ -13,10 +13,10 @@ from collections.abc import Iterable, Iterator
 from typing import Annotated, NamedTuple
 
 import msgspec
-import typer
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped_json
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -34,20 +34,16 @@ from quorate.service.client.rpc.watch import AsyncChangeStream
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
-Key = Annotated[str, typer.Argument(help="The key.")]
-Prefix = Annotated[bool, typer.Option("--prefix", help="Treat the key as a prefix.")]
-Revision = Annotated[
-    int | None, typer.Option(min=0, help="Read the store as it was at this revision.")
-]
-Count = Annotated[bool, typer.Option("--count", help="Print only the number of keys.")]
-Previous = Annotated[
-    bool, typer.Option("--previous", help="Also print the previous keys and values.")
-]
+Key = Annotated[str, Argument(help="The key.")]
+Prefix = Annotated[bool, Option("--prefix", help="Treat the key as a prefix.")]
+Revision = Annotated[int | None, Option(min=0, help="Read the store as it was at this revision.")]
+Count = Annotated[bool, Option("--count", help="Print only the number of keys.")]
+Previous = Annotated[bool, Option("--previous", help="Also print the previous keys and values.")]
 
 
 def put_command(
     key: Key,
-    value: Annotated[str, typer.Argument(help="The value as text; - reads it from stdin.")],
+    value: Annotated[str, Argument(help="The value as text; - reads it from stdin.")],
     ttl: Annotated[
         float | None, time_option("Let the key expire after this time.", least_s=0.001)
     ] = None,
@@ -78,7 +74,7 @@ def get_command(
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
     raw: Annotated[
-        bool, typer.Option("--raw", help="Print the value without a trailing newline.")
+        bool, Option("--raw", help="Print the value without a trailing newline.")
     ] = False,
 ) -> int:
     """Print the value of a key. Exits with 1 if the key does not exist.
@@ -113,7 +109,7 @@ def del_command(
     key: Key,
     prefix: Prefix = False,
     limit: Annotated[
-        int, typer.Option(min=0, help="With --prefix, delete at most N keys (0: no limit).")
+        int, Option(min=0, help="With --prefix, delete at most N keys (0: no limit).")
     ] = 0,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
@@ -152,13 +148,13 @@ def _apply(client: Client, operation: Operation) -> WriteResult:
 
 
 def range_command(
-    start: Annotated[str, typer.Argument(help="The first key.")] = "",
-    end: Annotated[str, typer.Argument(help="The end key, exclusive (default: no end).")] = "",
+    start: Annotated[str, Argument(help="The first key.")] = "",
+    end: Annotated[str, Argument(help="The end key, exclusive (default: no end).")] = "",
     prefix: Prefix = False,
     revision: Revision = None,
     count: Count = False,
-    limit: Annotated[int, typer.Option(min=0, help="Print at most N keys (0: no limit).")] = 0,
-    reverse: Annotated[bool, typer.Option("--reverse", help="Sort in descending order.")] = False,
+    limit: Annotated[int, Option(min=0, help="Print at most N keys (0: no limit).")] = 0,
+    reverse: Annotated[bool, Option("--reverse", help="Sort in descending order.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -189,13 +185,13 @@ def _print_items(items: Iterable[Item]) -> None:
 
 
 def watch_command(
-    prefix: Annotated[str, typer.Argument(help="The key prefix (default: all keys).")] = "",
+    prefix: Annotated[str, Argument(help="The key prefix (default: all keys).")] = "",
     since: Annotated[
         int | None,
-        typer.Option(min=0, help="Start after this revision, instead of with the current keys."),
+        Option(min=0, help="Start after this revision, instead of with the current keys."),
     ] = None,
     resync: Annotated[
-        bool, typer.Option("--resync", help="After missed changes, warn and print the differences.")
+        bool, Option("--resync", help="After missed changes, warn and print the differences.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
 from msgspec.structs import asdict
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
 from quorate.cli.service.options import Endpoints, Timeout
@@ -22,7 +22,7 @@ KEY_CHARACTERS_SHOWN = 40
 
 def list_command(
     user: Annotated[
-        str | None, typer.Option("--user", metavar="USER", help="List only this user's leases.")
+        str | None, Option("--user", metavar="USER", help="List only this user's leases.")
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -39,13 +39,13 @@ def list_command(
 
 def revoke_command(
     ids: Annotated[
-        list[int] | None, typer.Argument(metavar="[ID]...", help="IDs from `quorate lease list`.")
+        list[int] | None, Argument(metavar="ID…", help="IDs from `quorate lease list`.")
     ] = None,
     user: Annotated[
-        str | None, typer.Option("--user", metavar="USER", help="Revoke all leases of this user.")
+        str | None, Option("--user", metavar="USER", help="Revoke all leases of this user.")
     ] = None,
     force: Annotated[
-        bool, typer.Option("--force", help="Also revoke the leases of locks, groups and jobs.")
+        bool, Option("--force", help="Also revoke the leases of locks, groups and jobs.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Annotated
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
@@ -20,7 +20,7 @@ def limits_command(
         int | None, size_option("Set the memory quota for keys, values and leases, such as 2GiB.")
     ] = None,
     history_changes: Annotated[
-        int | None, typer.Option(min=0, help="Set the maximum number of changes in the history.")
+        int | None, Option(min=0, help="Set the maximum number of changes in the history.")
     ] = None,
     history_size: Annotated[
         int | None, size_option("Set the memory limit of the history, such as 64MiB.")
@@ -51,7 +51,7 @@ def limits_command(
 
 
 def compact_command(
-    revision: Annotated[int, typer.Argument(min=0, help="The oldest revision to keep.")],
+    revision: Annotated[int, Argument(min=0, help="The oldest revision to keep.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:

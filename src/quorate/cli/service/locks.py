@@ -11,10 +11,9 @@ import sys
 import time
 from typing import Annotated, Self
 
-import typer
-
 from quorate._util import terminal
 from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service import watchdog
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
@@ -43,8 +42,8 @@ FORWARDED_SIGNALS = [
 
 
 def lock_command(
-    name: Annotated[str, typer.Argument(help="The name of the lock.")],
-    command: Annotated[list[str], typer.Argument(metavar="-- COMMAND", help="The command to run.")],
+    name: Annotated[str, Argument(help="The name of the lock.")],
+    command: Annotated[list[str], Argument(metavar="-- COMMAND", help="The command to run.")],
     ttl: Annotated[
         float, time_option("The lock expires after this time if this host fails.", least_s=0.1)
     ] = 10.0,
@@ -79,7 +78,7 @@ def lock_command(
 def locks_command(
     to_break: Annotated[
         str | None,
-        typer.Option("--break", metavar="NAME", help="Break this lock: take it from its holder."),
+        Option("--break", metavar="NAME", help="Break this lock: take it from its holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,

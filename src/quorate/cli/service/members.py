@@ -9,9 +9,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.errors import UsageError
@@ -24,7 +23,7 @@ from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.targets.kinds import find_target
 
 DEFAULT_DIRECTORY = Path("quorate-data")
-Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
+Name = Annotated[str, Argument(metavar="NODE", help="The name of the member.")]
 
 
 def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
@@ -52,11 +51,11 @@ def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = Fa
 
 def add_command(
     node: Name,
-    peer: Annotated[str, typer.Option(metavar="HOST:PORT", help="The address for other replicas.")],
-    client: Annotated[str, typer.Option(metavar="HOST:PORT", help="The address for clients.")],
+    peer: Annotated[str, Option(metavar="HOST:PORT", help="The address for other replicas.")],
+    client: Annotated[str, Option(metavar="HOST:PORT", help="The address for clients.")],
     like: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             metavar="FILE",
             help="The TOML file of an existing member, as a template. The new member's file and "
             "certificate are written to the same directory, and the other files there are updated.",
@@ -106,7 +105,7 @@ def replace_command(
     node: Name,
     directory: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             "--dir",
             help="The directory that contains the member's TOML file.",
             show_default="that of $QUORATE_CONFIG, or quorate-data",
@@ -114,7 +113,7 @@ def replace_command(
     ] = None,
     endpoints: Annotated[
         str,
-        typer.Option(metavar="HOST,…", help="Other members, if those in its file no longer exist."),
+        Option(metavar="HOST,…", help="Other members, if those in its file no longer exist."),
     ] = "",
 ) -> int:
     """Prepare a member whose data is corrupt or lost to rejoin. Run this on the member's host.

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
-
+from quorate._util.parameters import Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.config import DEFAULT_FOLDER
@@ -15,7 +14,7 @@ from quorate.service.targets.kinds import find_target
 
 Endpoints = Annotated[
     str,
-    typer.Option(
+    Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
         help="The store: a connection string, a file that contains one, replica addresses, a "
@@ -25,7 +24,7 @@ Endpoints = Annotated[
 ]
 Namespace = Annotated[
     str | None,
-    typer.Option(
+    Option(
         metavar="NAME",
         help="The namespace of the keys, locks and jobs; '' for the whole store. The default is "
         "$QUORATE_NAMESPACE.",
@@ -40,7 +39,7 @@ def require_store(endpoints: str, may_create: bool = False) -> StoreTarget:
     With `may_create`, a folder or a database that has no store yet is accepted.
     """
     if endpoints == DEFAULT_FOLDER:
-        default_location()  # rejects an empty $QUORATE, which typer treats as unset
+        default_location()  # rejects an empty $QUORATE, which click treats as unset
     if not endpoints.strip(STRAY_CHARACTERS):  # such as from a shell variable that is unset
         raise UsageError("--endpoints must not be empty: pass a folder or an address (host1:7001)")
     target = find_target(endpoints)

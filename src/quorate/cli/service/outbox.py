@@ -8,10 +8,11 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import Annotated, Any, NamedTuple, TypeVar
 
-import typer
+import click
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.failures import NOT_FOUND, UNKNOWN, fail
 from quorate.errors import UsageError
@@ -27,10 +28,10 @@ T = TypeVar("T")
 TEXT_MAX = 200
 IDLE_S = 60
 
-Name = Annotated[str, typer.Argument(metavar="OUTBOX", help="The name of the outbox.")]
+Name = Annotated[str, Argument(metavar="OUTBOX", help="The name of the outbox.")]
 Database = Annotated[
     str | None,
-    typer.Option(
+    Option(
         envvar="QUORATE_OUTBOX_DATABASE",
         metavar="URL",
         help="The database of the outbox. env:VARIABLE reads the URL from the environment, which "
@@ -38,7 +39,7 @@ Database = Annotated[
         "alias, and is `default` by default.",
     ),
 ]
-AllDead = Annotated[bool, typer.Option("--dead", help="Select all dead messages.")]
+AllDead = Annotated[bool, Option("--dead", help="Select all dead messages.")]
 
 
 class MessageState(enum.StrEnum):
@@ -68,10 +69,10 @@ class _Change(NamedTuple):
 def list_command(
     outbox: Name,
     state: Annotated[
-        MessageState | None, typer.Option(help="List only the messages in this state.")
+        MessageState | None, Option(help="List only the messages in this state.")
     ] = None,
     limit: Annotated[
-        int, typer.Option(min=1, metavar="N", help="The most messages to list in each state.")
+        int, Option(min=1, metavar="N", help="The most messages to list in each state.")
     ] = 20,
     database: Database = None,
     json: terminal.Json = False,
@@ -104,9 +105,7 @@ def list_command(
 
 def retry_command(
     outbox: Name,
-    ids: Annotated[
-        list[str] | None, typer.Argument(metavar="[ID]...", help="The ids of messages.")
-    ] = None,
+    ids: Annotated[list[str] | None, Argument(metavar="ID…", help="The ids of messages.")] = None,
     dead: AllDead = False,
     database: Database = None,
     json: terminal.Json = False,
@@ -134,7 +133,7 @@ def discard_command(
     outbox: Name,
     ids: Annotated[
         list[str] | None,
-        typer.Argument(metavar="[ID]...", help="The ids of messages, or names of scheduled ones."),
+        Argument(metavar="ID…", help="The ids of messages, or names of scheduled ones."),
     ] = None,
     dead: AllDead = False,
     database: Database = None,
@@ -237,9 +236,9 @@ def _in_transaction(
     try:
         with exit_on_database_error([source]):
             run_blocking(transact())
-    except typer.Exit:
+    except click.exceptions.Exit:
         if results and is_write:  # it was the commit that failed
-            raise typer.Exit(fail("the change may have been applied", UNKNOWN)) from None
+            raise click.exceptions.Exit(fail("the change may have been applied", UNKNOWN)) from None
         raise
     return results[0]
 

@@ -8,9 +8,8 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
@@ -22,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def recover_command(
-    node: Annotated[str, typer.Argument(metavar="NODE", help="The name of the replica.")],
+    node: Annotated[str, Argument(metavar="NODE", help="The name of the replica.")],
     directory: Directory = DEFAULT_DIRECTORY,
     timeout: Annotated[float, time_option("How long to wait for the replica.", least_s=1)] = 600.0,
     json: terminal.Json = False,

@@ -9,9 +9,8 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
@@ -35,15 +34,13 @@ STEPS = {
 
 Deploy = Annotated[
     str | None,
-    typer.Option(
+    Option(
         metavar="COMMAND",
         help="A shell command that copies each replica's TOML and PEM file to its host.",
     ),
 ]
 Wait = Annotated[float, time_option("How long replicas may take to load their files.", least_s=0)]
-Skip = Annotated[
-    list[str] | None, typer.Option(metavar="NODE", help="Do not wait for this replica.")
-]
+Skip = Annotated[list[str] | None, Option(metavar="NODE", help="Do not wait for this replica.")]
 
 
 class Credential(enum.StrEnum):
@@ -61,14 +58,14 @@ class Confirmation(enum.StrEnum):
 
 
 def rotate_command(
-    what: Annotated[list[Credential], typer.Argument(metavar="WHAT…", help="ca, secret, or both.")],
+    what: Annotated[list[Credential], Argument(metavar="WHAT…", help="ca, secret, or both.")],
     directory: Directory = DEFAULT_DIRECTORY,
     deploy: Deploy = None,
     timeout: Wait = TIMEOUT_S,
     skip: Skip = None,
     confirm: Annotated[
         list[Confirmation] | None,
-        typer.Option(help="Take this step: the programs that it affects have been updated."),
+        Option(help="Take this step: the programs that it affects have been updated."),
     ] = None,
     json: terminal.Json = False,
 ) -> int:
@@ -110,15 +107,13 @@ def rotate_command(
 def revoke_command(
     certificates: Annotated[
         list[str] | None,
-        typer.Argument(
-            metavar="CERT…", help="PEM files, or IDs from `quorate cert list`.", show_default=False
-        ),
+        Argument(metavar="CERT…", help="PEM files, or IDs from `quorate cert list`."),
     ] = None,
     user: Annotated[
-        str | None, typer.Option(metavar="NAME", help="Revoke all certificates of this user.")
+        str | None, Option(metavar="NAME", help="Revoke all certificates of this user.")
     ] = None,
     replica: Annotated[
-        str | None, typer.Option(metavar="NODE", help="Revoke all certificates of this replica.")
+        str | None, Option(metavar="NODE", help="Revoke all certificates of this replica.")
     ] = None,
     directory: Directory = DEFAULT_DIRECTORY,
     deploy: Deploy = None,
@@ -163,7 +158,7 @@ def revoke_command(
 
 def rebuild_command(
     directory: Annotated[
-        Path, typer.Option("--dir", help="A directory with each replica's TOML and PEM file.")
+        Path, Option("--dir", help="A directory with each replica's TOML and PEM file.")
     ] = DEFAULT_DIRECTORY,
     deploy: Deploy = None,
     timeout: Wait = TIMEOUT_S,

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.service.client.postgres.schema import SCHEMA_SQL, grant_sql
 
 
 def schema_command(
     grant: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             metavar="ROLE",
             help="Also grant this role the permissions that programs need. Can be repeated.",
         ),

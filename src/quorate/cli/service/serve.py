@@ -16,8 +16,8 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import msgspec
-import typer
 
+from quorate._util.parameters import Option
 from quorate.cli.service.init import Etcd
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
@@ -34,40 +34,40 @@ from quorate.service.config import (
 from quorate.service.server.main import MISSING_HTTP_PACKAGES, can_serve_http, run_replica
 
 ALLOW_BYZANTINE = "--allow-byzantine"
-AllowByzantine = Annotated[bool, typer.Option(ALLOW_BYZANTINE, help="Required with --adversary.")]
+AllowByzantine = Annotated[bool, Option(ALLOW_BYZANTINE, help="Required with --adversary.")]
 POLL_INTERVAL_S = 0.2
 
 
 def up_command(
     nodes: Annotated[
         int | None,
-        typer.Option(
+        Option(
             min=1, max=10, help="The number of replicas: 3, or 4 with pbft.", show_default=False
         ),
     ] = None,
     protocol: Annotated[
         Protocol | None,
-        typer.Option(
+        Option(
             help="The replication protocol. pbft tolerates Byzantine replicas.",
             show_default="multi_paxos",
         ),
     ] = None,
     signed: Annotated[
-        bool, typer.Option("--signed", help="With pbft: use signatures instead of MACs.")
+        bool, Option("--signed", help="With pbft: use signatures instead of MACs.")
     ] = False,
     directory: Annotated[
-        Path, typer.Option("--dir", help="The directory for the replicas' data and logs.")
+        Path, Option("--dir", help="The directory for the replicas' data and logs.")
     ] = Path("quorate-data"),
     port: Annotated[
         int | None,
-        typer.Option(
+        Option(
             min=0, max=65_000, help="The first client port; 0: any free ports.", show_default="7001"
         ),
     ] = None,
     etcd: Etcd = False,
     adversary: Annotated[
         list[str] | None,
-        typer.Option(metavar="NODE=NAME", help="Make a replica Byzantine, as in n4=equivocator."),
+        Option(metavar="NODE=NAME", help="Make a replica Byzantine, as in n4=equivocator."),
     ] = None,
     allow_byzantine: AllowByzantine = False,
 ) -> None:
@@ -99,25 +99,25 @@ def up_command(
 def serve_command(
     config: Annotated[
         Path | None,
-        typer.Option(metavar="FILE", envvar="QUORATE_CONFIG", help="The replica's TOML file."),
+        Option(metavar="FILE", envvar="QUORATE_CONFIG", help="The replica's TOML file."),
     ] = None,
     log_format: Annotated[
         LogFormat | None,
-        typer.Option(
+        Option(
             help="The log format. Audit events are always JSON.",
             show_default="as in the file, or text",
         ),
     ] = None,
     record: Annotated[
-        Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")
+        Path | None, Option(metavar="FILE", help="Record every step in this new file.")
     ] = None,
     adversary: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="Be Byzantine, for exercises: silent, equivocator, …"),
+        Option(metavar="NAME", help="Be Byzantine, for exercises: silent, equivocator, …"),
     ] = None,
     allow_byzantine: AllowByzantine = False,
     with_parent: Annotated[
-        bool, typer.Option("--with-parent", help="Also exit when stdin is closed.", hidden=True)
+        bool, Option("--with-parent", help="Also exit when stdin is closed.", hidden=True)
     ] = False,
 ) -> None:
     """Run one replica until SIGTERM or Ctrl-C.

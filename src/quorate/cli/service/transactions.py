@@ -8,10 +8,9 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Annotated, Any
 
-import typer
-
 from quorate._util import terminal
 from quorate._util.escaping import escaped
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
 from quorate.cli.service.failures import fail
@@ -27,7 +26,7 @@ from quorate.service.sql.two_phase.recovery import PreparedBranch
 
 CANNOT_RESOLVE = 1
 
-Id = Annotated[str, typer.Argument(help="The id of the transaction, or the name of a branch.")]
+Id = Annotated[str, Argument(help="The id of the transaction, or the name of a branch.")]
 
 
 def list_command(
@@ -89,7 +88,7 @@ def resolve_command(
     id: Id,
     adopt: Annotated[
         bool,
-        typer.Option(
+        Option(
             "--adopt",
             help="Finish a transaction whose store is permanently lost: commit it if some database "
             "has committed it, and otherwise roll it back. First stop all programs that used that "

@@ -7,9 +7,8 @@ import sys
 import threading
 from typing import Annotated
 
-import typer
-
 from quorate._util import local_page, terminal
+from quorate._util.parameters import Option
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -18,9 +17,9 @@ def ui_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     port: Annotated[
-        int, typer.Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
+        int, Option(min=0, max=65535, metavar="N", help="The HTTP port (0: any free port).")
     ] = 0,
-    no_browser: Annotated[bool, typer.Option("--no-browser", help="Only print the URL.")] = False,
+    no_browser: Annotated[bool, Option("--no-browser", help="Only print the URL.")] = False,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:

@@ -5,10 +5,10 @@ from __future__ import annotations
 import time
 from typing import Annotated
 
-import typer
 from msgspec.structs import asdict, replace
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import NOT_FOUND, fail
@@ -19,8 +19,8 @@ from quorate.service.api.users import Identity, Role, Usage
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.targets.kinds import find_target
 
-UserName = Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")]
-RoleName = Annotated[str, typer.Argument(metavar="ROLE", help="The name of the role.")]
+UserName = Annotated[str, Argument(metavar="USER", help="The name of the user.")]
+RoleName = Annotated[str, Argument(metavar="ROLE", help="The name of the role.")]
 
 
 def whoami_command(
@@ -48,20 +48,18 @@ def set_role_command(
     name: RoleName,
     namespace: Annotated[
         str,
-        typer.Option(
-            metavar="NAME", help="A namespace whose keys, locks and jobs may all be used."
-        ),
+        Option(metavar="NAME", help="A namespace whose keys, locks and jobs may all be used."),
     ] = "",
     read: Annotated[
         list[str] | None,
-        typer.Option(metavar="PREFIX", help="Keys that may be read, compared and watched."),
+        Option(metavar="PREFIX", help="Keys that may be read, compared and watched."),
     ] = None,
     write: Annotated[
-        list[str] | None, typer.Option(metavar="PREFIX", help="Keys that may be put and deleted.")
+        list[str] | None, Option(metavar="PREFIX", help="Keys that may be put and deleted.")
     ] = None,
     lock: Annotated[
         list[str] | None,
-        typer.Option(metavar="PREFIX", help="Names of locks, groups and jobs that may be used."),
+        Option(metavar="PREFIX", help="Names of locks, groups and jobs that may be used."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -80,7 +78,7 @@ def set_role_command(
 def set_quota_command(
     name: RoleName,
     size: Annotated[int | None, size_option("The quota of each user, such as 512MiB.")] = None,
-    default: Annotated[bool, typer.Option("--default", help="Use the default again.")] = False,
+    default: Annotated[bool, Option("--default", help="Use the default again.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> None:
@@ -123,7 +121,7 @@ def set_user_command(
     name: UserName,
     role: Annotated[
         list[str] | None,
-        typer.Option("--role", metavar="ROLE", help="A role to grant, such as admin. Repeatable."),
+        Option("--role", metavar="ROLE", help="A role to grant, such as admin. Repeatable."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
@@ -214,7 +212,7 @@ def create_token_command(
 
 
 def revoke_token_command(
-    id: Annotated[str, typer.Argument(metavar="ID", help="The ID from `quorate token list`.")],
+    id: Annotated[str, Argument(metavar="ID", help="The ID from `quorate token list`.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
 ) -> int:

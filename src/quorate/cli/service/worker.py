@@ -10,9 +10,8 @@ import sys
 import traceback
 from typing import Annotated, Literal
 
-import typer
-
 from quorate._util.escaping import stderr_handler
+from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
@@ -28,17 +27,17 @@ EXAMPLE = "for `client = quorate.Client()` in app.py, use app:client"
 
 def worker_command(
     target: Annotated[
-        str, typer.Argument(metavar="MODULE:CLIENT", help="The client that defines the jobs.")
+        str, Argument(metavar="MODULE:CLIENT", help="The client that defines the jobs.")
     ],
     namespace: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="Set $QUORATE_NAMESPACE before importing the module."),
+        Option(metavar="NAME", help="Set $QUORATE_NAMESPACE before importing the module."),
     ] = None,
     grace: Annotated[
         float, time_option("How long running jobs may take to finish after a signal.")
     ] = GRACE_S,
     log_level: Annotated[
-        Literal["debug", "info", "warning", "error"], typer.Option(help="The minimum log level.")
+        Literal["debug", "info", "warning", "error"], Option(help="The minimum log level.")
     ] = "info",
 ) -> int:
     """Run the singletons and scheduled jobs of a Client or AsyncClient, until SIGTERM or Ctrl-C.

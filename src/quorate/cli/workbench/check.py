@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
@@ -21,36 +20,34 @@ MEMORY_MAX_BYTES = 4_000_000_000
 
 Protocol = Annotated[
     str | None,
-    typer.Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP, show_default=False),
+    Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP),
 ]
 WorldName = Annotated[
     str | None,
-    typer.Option(
-        metavar="NAME", help="The world to check. Default: small if it exists, otherwise main."
-    ),
+    Option(metavar="NAME", help="The world to check. Default: small if it exists, otherwise main."),
 ]
 Mutants = Annotated[
     bool,
-    typer.Option(
+    Option(
         "--mutants",
         help="Check that each mutant of PROTOCOL, or of all protocols, violates its property.",
     ),
 ]
-StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
-DepthMax = Annotated[int, typer.Option(min=0, help="Stop at this depth; 0 means no limit.")]
+StatesMax = Annotated[int, Option(min=1, help="Stop after this many states.")]
+DepthMax = Annotated[int, Option(min=0, help="Stop at this depth; 0 means no limit.")]
 MemoryMax = Annotated[
     int, size_option("Stop at this much memory; 0: no limit.", show_default="4GB")
 ]
 Reduce = Annotated[
     bool,
-    typer.Option(
+    Option(
         "--reduce",
         help="Reduce the state space by merging states that no property can distinguish.",
     ),
 ]
 Engine = Annotated[
     str,
-    typer.Option(
+    Option(
         metavar="NAME",
         help="The search engine: numpy is faster, plain is simpler, and auto selects one.",
     ),
@@ -60,16 +57,16 @@ Engine = Annotated[
 def check_command(
     protocol: Protocol = None,
     world: WorldName = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     network: Annotated[
-        Network | None, typer.Option(help="The network model. Default: the world's.")
+        Network | None, Option(help="The network model. Default: the world's.")
     ] = None,
     crashes: Annotated[
-        int | None, typer.Option(min=0, help="The maximum number of crashes. Default: the world's.")
+        int | None, Option(min=0, help="The maximum number of crashes. Default: the world's.")
     ] = None,
     symmetry: Annotated[
         bool,
-        typer.Option(
+        Option(
             "--symmetry", help="Use symmetry reduction: treat interchangeable nodes as identical."
         ),
     ] = False,
@@ -77,7 +74,7 @@ def check_command(
     mutant: display.MutantName = None,
     mutants: Mutants = False,
     keep_going: Annotated[
-        bool, typer.Option("--keep-going", help="Continue after the first violation.")
+        bool, Option("--keep-going", help="Continue after the first violation.")
     ] = False,
     engine: Engine = "auto",
     states_max: StatesMax = STATES_MAX,

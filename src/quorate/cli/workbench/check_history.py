@@ -12,9 +12,9 @@ from types import NoneType
 from typing import Annotated, Any, cast
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.kernel import brief
@@ -44,22 +44,18 @@ SYNONYMS = {"get": "read", "put": "write", "set": "write"}
 
 File = Annotated[
     Path,
-    typer.Argument(
-        metavar="FILE", help="Jepsen's history.edn or log, or JSON lines; - reads stdin."
-    ),
+    Argument(metavar="FILE", help="Jepsen's history.edn or log, or JSON lines; - reads stdin."),
 ]
 ModelName = Annotated[
     str | None,
-    typer.Option(metavar="NAME", help=", ".join(MODELS) + ", or your own as FILE.py:Name."),
+    Option(metavar="NAME", help=", ".join(MODELS) + ", or your own as FILE.py:Name."),
 ]
 Initial = Annotated[
-    str | None, typer.Option(metavar="VALUE", help="The initial value of registers. Default: nil.")
+    str | None, Option(metavar="VALUE", help="The initial value of registers. Default: nil.")
 ]
 Independent = Annotated[
     bool | None,
-    typer.Option(
-        help="Treat each value as a pair [key value]. Default: detected from the history."
-    ),
+    Option(help="Treat each value as a pair [key value]. Default: detected from the history."),
 ]
 
 
@@ -69,17 +65,17 @@ def history_command(
     initial: Initial = None,
     independent: Independent = None,
     steps_max: Annotated[
-        int, typer.Option(min=1, help="The maximum number of search steps.")
+        int, Option(min=1, help="The maximum number of search steps.")
     ] = STEPS_MAX,
     timeout: Annotated[
         float | None, time_option("How long to search.", show_default="no limit")
     ] = None,
     everything: Annotated[
-        bool, typer.Option("--all", help="Print all findings, not only the first ones.")
+        bool, Option("--all", help="Print all findings, not only the first ones.")
     ] = False,
     sequential: Annotated[
         bool,
-        typer.Option(
+        Option(
             "--sequential",
             help="Check a register for sequential consistency instead of linearizability.",
         ),

@@ -9,9 +9,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.units import time_option
 from quorate.cli.workbench.lab_worker import LabWorker, SolutionError
 from quorate.errors import UsageError
@@ -53,9 +52,9 @@ def list_command(json: terminal.Json = False) -> None:
 
 
 def start_command(
-    name: Annotated[str, typer.Argument(metavar="LAB", help=LAB_HELP)],
+    name: Annotated[str, Argument(metavar="LAB", help=LAB_HELP)],
     directory: Annotated[
-        Path | None, typer.Option("--dir", help="The folder to write to. [default: the lab's name]")
+        Path | None, Option("--dir", help="The folder to write to. [default: the lab's name]")
     ] = None,
     json: terminal.Json = False,
 ) -> None:
@@ -87,28 +86,25 @@ def start_command(
 def grade_command(
     solution: Annotated[
         Path,
-        typer.Argument(
-            metavar="[SOLUTION]",
-            help=f"A solution file, or the folder that contains {SOLUTION}. [default: this folder]",
-            show_default=False,
+        Argument(
+            metavar="SOLUTION",
+            help=f"A solution file, or the folder that contains {SOLUTION}. Default: this folder.",
         ),
     ] = Path(),
-    stage: Annotated[
-        str | None, typer.Option(metavar="NAME", help="Grade only this stage.")
-    ] = None,
+    stage: Annotated[str | None, Option(metavar="NAME", help="Grade only this stage.")] = None,
     keep_going: Annotated[
         bool,
-        typer.Option("--keep-going", help="Continue with the remaining stages after one fails."),
+        Option("--keep-going", help="Continue with the remaining stages after one fails."),
     ] = False,
     lab: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help=f"Fail unless the solution is for this lab. {LAB_HELP}"),
+        Option(metavar="NAME", help=f"Fail unless the solution is for this lab. {LAB_HELP}"),
     ] = None,
     timeout: Annotated[
         float, time_option("Fail a stage that takes longer.", least_s=1)
     ] = STAGE_TIMEOUT_S,
     junit: Annotated[
-        Path | None, typer.Option(metavar="FILE", help="Also write the grades as JUnit XML.")
+        Path | None, Option(metavar="FILE", help="Also write the grades as JUnit XML.")
     ] = None,
     json: terminal.Json = False,
 ) -> int:

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Annotated, Any
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.errors import UsageError
 from quorate.kernel import Kind
 from quorate.kernel.cost import QUANTITIES, formulas, sentence
@@ -57,9 +56,7 @@ def _listed(protocol: Protocol) -> dict[str, Any]:
 
 def show(
     protocol: display.ProtocolName,
-    source: Annotated[
-        bool, typer.Option("--source", help="Print the source code instead.")
-    ] = False,
+    source: Annotated[bool, Option("--source", help="Print the source code instead.")] = False,
     json: terminal.Json = False,
 ) -> None:
     """Describe a protocol: roles, messages, guarantees, cost, and a failure-free run."""

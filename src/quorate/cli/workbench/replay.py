@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Annotated
 
-import typer
 from msgspec.structs import replace
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.errors import UsageError
 from quorate.kernel import Header
@@ -31,30 +31,30 @@ LINES_DRAWN = 40
 
 Model = Annotated[
     str | None,
-    typer.Option(metavar="FILE.py", help="Check a log against this specification."),
+    Option(metavar="FILE.py", help="Check a log against this specification."),
 ]
 Unlogged = Annotated[
     list[str],
-    typer.Option(metavar="ACTION", help="An action that may be missing from the log; repeatable."),
+    Option(metavar="ACTION", help="An action that may be missing from the log; repeatable."),
 ]
 
 
 def replay_command(
     traces: Annotated[
         list[Path],
-        typer.Argument(metavar="TRACE…", help="A trace, recordings of live nodes, or a log."),
+        Argument(metavar="TRACE…", help="A trace, recordings of live nodes, or a log."),
     ],
     everything: Annotated[
-        bool, typer.Option("--all", help=f"Print every step, not only the last {STEPS_SHOWN}.")
+        bool, Option("--all", help=f"Print every step, not only the last {STEPS_SHOWN}.")
     ] = False,
     step: Annotated[
         int | None,
-        typer.Option(min=1, metavar="N", help="Print only step N, with the source of its handler."),
+        Option(min=1, metavar="N", help="Print only step N, with the source of its handler."),
     ] = None,
     written: display.TraceFile = None,
-    imports: display.Imports = [],  # noqa: B006 - Typer copies it
+    imports: display.Imports = [],  # noqa: B006 - the parser copies it
     model: Model = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     unlogged: Unlogged = [],  # noqa: B006
     json: terminal.Json = False,
 ) -> int:

@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
 from quorate.cli.workbench.check_spec import spec_in
@@ -34,27 +34,25 @@ LINES_DRAWN = 40
 MUTANT_SEEDS = 1_000
 
 
-Protocol = Annotated[str | None, typer.Argument(metavar="[PROTOCOL]", help=display.PROTOCOL_HELP)]
-Everything = Annotated[bool, typer.Option("--all", help="Divide the seeds over all protocols.")]
-WorldName = Annotated[str, typer.Option(metavar="NAME", help="The world to run.")]
-Seed = Annotated[int | None, typer.Option(help="Run only this seed.")]
-Seeds = Annotated[int | None, typer.Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
-Calm = Annotated[bool, typer.Option("--calm", help="Inject only the faults given with --set.")]
-Jobs = Annotated[int, typer.Option(min=1, help="The number of worker processes.")]
-Dask = Annotated[
-    str | None, typer.Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")
-]
+Protocol = Annotated[str | None, Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP)]
+Everything = Annotated[bool, Option("--all", help="Divide the seeds over all protocols.")]
+WorldName = Annotated[str, Option(metavar="NAME", help="The world to run.")]
+Seed = Annotated[int | None, Option(help="Run only this seed.")]
+Seeds = Annotated[int | None, Option(min=1, help=f"Run seeds 0 to N-1. [default: {SEEDS}]")]
+Calm = Annotated[bool, Option("--calm", help="Inject only the faults given with --set.")]
+Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
+Dask = Annotated[str | None, Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")]
 SchedulerName = Annotated[
     Scheduler | None,
-    typer.Option(help="How the order of messages is chosen. [default: random]"),
+    Option(help="How the order of messages is chosen. [default: random]"),
 ]
 Mutants = Annotated[
     bool,
-    typer.Option("--mutants", help=f"Count how many of {MUTANT_SEEDS:,} seeds detect each mutant."),
+    Option("--mutants", help=f"Count how many of {MUTANT_SEEDS:,} seeds detect each mutant."),
 ]
 Adversaries = Annotated[
     list[str],
-    typer.Option(
+    Option(
         "--adversary",
         metavar="NAME=NODE",
         help=f"Give a node a Byzantine strategy: {', '.join(STRATEGIES)}. Repeatable.",
@@ -62,13 +60,13 @@ Adversaries = Annotated[
 ]
 ScenarioName = Annotated[
     str | None,
-    typer.Option(
+    Option(
         metavar="NAME", help="Run a scenario, given by name or as a file; 'list' prints the names."
     ),
 ]
 Shrinking = Annotated[
     bool | None,
-    typer.Option(
+    Option(
         "--shrink/--no-shrink",
         help="Shrink a failing trace to a small one with the same violation. [default: with "
         "--seeds]",
@@ -76,9 +74,7 @@ Shrinking = Annotated[
 ]
 StepsMax = Annotated[
     int | None,
-    typer.Option(
-        min=1, help="The maximum length of a walk through a specification. [default: 100]"
-    ),
+    Option(min=1, help="The maximum length of a walk through a specification. [default: 100]"),
 ]
 
 
@@ -88,7 +84,7 @@ def simulate_command(
     world: WorldName = "main",
     seed: Seed = None,
     seeds: Seeds = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     calm: Calm = False,
     scheduler: SchedulerName = None,
     jobs: Jobs = 1,

@@ -3,5 +3,5 @@
 The page knows no protocol. It sends a run, which is a world and a list of moves, to
 `api.Playground.call`, and draws the answer. `quorate play` serves that call over HTTP; the
 documentation site runs it in the browser, under Pyodide. So only `server` and `command` may use
-threads, sockets or typer.
+threads, sockets or click.
 """

@@ -7,9 +7,8 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate._util import local_page, terminal
+from quorate._util.parameters import Argument, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench import display
@@ -26,28 +25,28 @@ PORT = 7300
 def play_command(
     protocol: Annotated[
         str | None,
-        typer.Argument(
+        Argument(
             metavar="PROTOCOL",
             help="A name from `quorate protocols`, your own FILE.py, or a TRACE.json. "
             "Default: paxos.",
         ),
     ] = None,
     world: Annotated[
-        str | None, typer.Option(metavar="NAME", help="The world to open. Default: main.")
+        str | None, Option(metavar="NAME", help="The world to open. Default: main.")
     ] = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     mutant: display.MutantName = None,
     imports: display.Imports = [],  # noqa: B006
     claim: Annotated[
         str | None,
-        typer.Option(
+        Option(
             metavar="NAME[:N]",
             help="Open the first (or Nth) run of a claim from `quorate lecture`.",
         ),
     ] = None,
     port: Annotated[
         int | None,
-        typer.Option(
+        Option(
             min=0,
             max=65535,
             metavar="N",
@@ -55,7 +54,7 @@ def play_command(
         ),
     ] = None,
     no_browser: Annotated[
-        bool, typer.Option("--no-browser", help="Print the URL without opening a browser.")
+        bool, Option("--no-browser", help="Print the URL without opening a browser.")
     ] = False,
     json: terminal.Json = False,
 ) -> int:

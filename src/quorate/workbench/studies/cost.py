@@ -16,9 +16,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Annotated, Any
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.errors import UsageError
 from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.protocols import Protocol, all_protocols, find, settings_of
@@ -137,18 +137,14 @@ WRONG_MAX = 10
 def cost_command(
     protocol: Annotated[
         str | None,
-        typer.Argument(metavar="[PROTOCOL]", help="The protocols to measure. Default: all."),
+        Argument(metavar="PROTOCOL", help="The protocols to measure. Default: all."),
     ] = None,
     participants: Annotated[
         int,
-        typer.Option(min=2, help="The number of participants in the transactions that are shown."),
+        Option(min=2, help="The number of participants in the transactions that are shown."),
     ] = 5,
-    faults: Annotated[
-        int, typer.Option(min=0, help="The number of acceptor failures to tolerate.")
-    ] = 1,
-    every: Annotated[
-        bool, typer.Option("--all", help="Show the costs for all measured sizes.")
-    ] = False,
+    faults: Annotated[int, Option(min=0, help="The number of acceptor failures to tolerate.")] = 1,
+    every: Annotated[bool, Option("--all", help="Show the costs for all measured sizes.")] = False,
     json: terminal.Json = False,
 ) -> int:
     """Measure the cost of failure-free runs at several sizes, and compare it with the formulas."""

@@ -16,9 +16,9 @@ from pathlib import Path
 from typing import Annotated
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.kernel import Header, Trace, View, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
@@ -112,12 +112,10 @@ def _run(world: World, seed: int) -> Run:
 
 
 def timeouts_command(
-    seeds: Annotated[
-        int, typer.Option(min=10, help="The number of runs for each timeout.")
-    ] = SEEDS,
+    seeds: Annotated[int, Option(min=10, help="The number of runs for each timeout.")] = SEEDS,
     plot: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             metavar="FILE",
             help="Plot the time to a decision against the timeout, as .svg, .png or .pdf.",
             callback=check_can_plot,

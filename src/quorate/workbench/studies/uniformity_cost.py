@@ -16,9 +16,9 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.kernel import NodeId, Output
 from quorate.properties.consensus import Decided, Proposed
 from quorate.properties.delivery import Delivered, Multicast
@@ -174,12 +174,10 @@ def _busiest(flavour: Flavour) -> int:
 
 
 def uniformity_command(
-    seeds: Annotated[
-        int, typer.Option(min=1, help="The number of runs for each protocol.")
-    ] = SEEDS,
+    seeds: Annotated[int, Option(min=1, help="The number of runs for each protocol.")] = SEEDS,
     plot: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             metavar="FILE",
             help="Plot the latency of a sender, as .svg, .png or .pdf.",
             callback=check_can_plot,

@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Annotated
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.runtime import run
 from quorate.workbench.studies.cap.experiment import (
     SIDES,
@@ -21,14 +21,14 @@ from quorate.workbench.studies.cap.live import run_all
 from quorate.workbench.studies.cap.stores import STORES
 from quorate.workbench.studies.plots import check_can_plot, picture
 
-Live = Annotated[bool, typer.Option("--live", help="For cap: use real processes and disks.")]
+Live = Annotated[bool, Option("--live", help="For cap: use real processes and disks.")]
 Runs = Annotated[
     int | None,
-    typer.Option(min=1, help="For cap: the number of runs. Default: 10, or 1 with --live."),
+    Option(min=1, help="For cap: the number of runs. Default: 10, or 1 with --live."),
 ]
 Plot = Annotated[
     Path | None,
-    typer.Option(
+    Option(
         metavar="FILE",
         help="For cap: plot the fraction of calls that got a response, as .svg, .png or .pdf.",
         callback=check_can_plot,

@@ -6,9 +6,9 @@ from itertools import product
 from typing import Annotated
 
 import msgspec
-import typer
 
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.workbench.studies.detectors.classes import (
     CLASSIFIED,
     MODELS,
@@ -42,7 +42,7 @@ class DetectorFigures(msgspec.Struct, frozen=True):
 def detectors_command(
     seeds: Annotated[
         int,
-        typer.Option(min=1, help="The number of seeds for each detector under each fault model."),
+        Option(min=1, help="The number of seeds for each detector under each fault model."),
     ] = SEEDS,
     json: terminal.Json = False,
 ) -> int:

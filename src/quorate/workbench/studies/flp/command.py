@@ -7,9 +7,8 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated, Any, Protocol, TypeVar
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Option
 from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Trace, World
 from quorate.protocols import build_world, worlds_of
@@ -23,40 +22,36 @@ STAGES = 30
 
 WorldName = Annotated[
     str | None,
-    typer.Option(
+    Option(
         metavar="NAME",
         help="The world to analyze. Default: the first of duel, small and main that exists.",
     ),
 ]
 Inputs = Annotated[
     str | None,
-    typer.Option(
+    Option(
         metavar="NAME=A,B,…",
         help="Analyze one initial configuration for each value of this setting.",
     ),
 ]
-StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
+StatesMax = Annotated[int, Option(min=1, help="Stop after this many states.")]
 Stages = Annotated[
     int,
-    typer.Option(
-        min=0, help="Run the FLP adversary, which prevents a decision for this many stages."
-    ),
+    Option(min=0, help="Run the FLP adversary, which prevents a decision for this many stages."),
 ]
 Point = Annotated[
     bool,
-    typer.Option(
-        "--point-of-no-return", help="Show the step after which only one decision is possible."
-    ),
+    Option("--point-of-no-return", help="Show the step after which only one decision is possible."),
 ]
 
 
 def flp_command(
     protocol: display.ProtocolName,
     world: WorldName = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     inputs: Inputs = None,
     network: Annotated[
-        Network | None, typer.Option(help="The network model. Default: the world's.")
+        Network | None, Option(help="The network model. Default: the world's.")
     ] = None,
     states_max: StatesMax = STATES_MAX,
     stages: Stages = 0,

@@ -7,9 +7,8 @@ from collections.abc import Iterator
 from itertools import count
 from typing import Annotated, Any
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.errors import UsageError
 from quorate.workbench import display
 from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
@@ -23,15 +22,13 @@ LINES_MAX = 48
 def lecture_command(
     claim: Annotated[
         str | None,
-        typer.Argument(
+        Argument(
             metavar="CLAIM",
             help="A claim, to show its runs; a protocol, to check the claims about it; or cap, to "
             "run the CAP experiment.",
         ),
     ] = None,
-    listed: Annotated[
-        bool, typer.Option("--list", help="List the claims without running them.")
-    ] = False,
+    listed: Annotated[bool, Option("--list", help="List the claims without running them.")] = False,
     live: Live = False,
     runs: Runs = None,
     plot: Plot = None,

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Annotated, Any
 
-import typer
-
 from quorate._util import terminal
+from quorate._util.parameters import Argument, Option
 from quorate.errors import UsageError
 from quorate.kernel import Header, brief
 from quorate.protocols import build_world, settings_of, worlds_of
@@ -23,18 +22,18 @@ THREE = "three"
 def impossible_command(
     protocol: Annotated[
         str | None,
-        typer.Argument(metavar="PROTOCOL", help="A protocol for three nodes, or FILE.py."),
+        Argument(metavar="PROTOCOL", help="A protocol for three nodes, or FILE.py."),
     ] = None,
     world: Annotated[
         str | None,
-        typer.Option(
+        Option(
             metavar="NAME", help=f"The world to use. Default: {THREE} if it exists, otherwise main."
         ),
     ] = None,
-    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    settings: display.Settings = [],  # noqa: B006 - the parser copies it
     inputs: Annotated[
         str | None,
-        typer.Option(
+        Option(
             metavar="NAME=A,B", help=f"The input setting and its two values. Default: {INPUTS}."
         ),
     ] = None,

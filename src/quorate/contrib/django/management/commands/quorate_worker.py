@@ -6,7 +6,7 @@ import logging
 from argparse import ArgumentParser, ArgumentTypeError
 from typing import Any
 
-import typer
+import click
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
@@ -51,5 +51,5 @@ class Command(BaseCommand):
 def _parse_grace(text: str) -> float:
     try:
         return parse_time(text)
-    except typer.BadParameter as error:
+    except click.BadParameter as error:
         raise ArgumentTypeError(error.message) from None

@@ -1,0 +1,176 @@
+"""The parameters of a command, declared in the annotations of its function and parsed by click.
+
+    def get_command(
+        key: Annotated[str, Argument(help="The key.")],
+        raw: Annotated[bool, Option("--raw", help="Print only the value.")] = False,
+    ) -> int: ...
+
+The type may be str, int, float, bool, Path, an enum, a Literal, or a list of one of these, and may
+allow None. A parameter without a default is required.
+
+Typer does the same, but since 0.29 it loads pydantic to parse a single string, which nearly doubles
+the time that a client command takes. Its older releases fail with newer releases of click. This
+module uses only what click documents, so that it works with the version that an application has.
+"""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable
+from enum import Enum
+from pathlib import Path
+from types import NoneType, UnionType
+from typing import Any, Literal, Union, get_args, get_origin, get_type_hints
+
+import click
+
+METAVARS = {int: "N", Path: "PATH"}
+
+
+class Argument:
+    """Declares a positional parameter.
+
+    Args:
+        help: A sentence for --help.
+        metavar: The placeholder in --help. The default is the parameter's name in capitals.
+        min: The smallest number that is accepted.
+    """
+
+    def __init__(self, *, help: str, metavar: str | None = None, min: float | None = None) -> None:
+        self.help = help
+        self.metavar = metavar
+        self.min = min
+
+
+class Option:
+    """Declares an option. One whose type is a list may be repeated.
+
+    Args:
+        flags: The default is the parameter's name, as in --max-age, and for a bool also
+            --no-max-age.
+        min: The smallest number that is accepted.
+        max: The largest number that is accepted.
+        parser: Converts the text, and also the default. It may raise click.BadParameter.
+        callback: Checks the converted value before the command starts, and returns that value.
+        settings: Arguments of click.Option, such as help, metavar, envvar and show_default.
+    """
+
+    def __init__(
+        self,
+        *flags: str,
+        min: float | None = None,
+        max: float | None = None,
+        parser: Callable[[Any], object] | None = None,
+        callback: Callable[[Any], object] | None = None,
+        **settings: Any,
+    ) -> None:
+        self.flags = flags
+        self.min = min
+        self.max = max
+        self.parser = parser
+        self.callback = callback
+        self.settings = settings
+
+
+class FunctionCommand(click.Command):
+    """The command that calls a function. The function's docstring is its description."""
+
+    def __init__(self, name: str, function: Callable[..., object], **settings: Any) -> None:
+        hints = get_type_hints(function, include_extras=True)
+        self._argument_help: list[tuple[str, str]] = []
+        parameters: list[click.Parameter] = []
+        for parameter in inspect.signature(function).parameters.values():
+            annotation, declaration = get_args(hints[parameter.name])
+            values = _ParameterValues(annotation, parameter.default)
+            if isinstance(declaration, Argument):
+                metavar = declaration.metavar or parameter.name.upper()
+                self._argument_help.append((metavar, declaration.help))
+                parameters.append(_argument(parameter.name, metavar, declaration, values))
+            else:
+                parameters.append(_option(parameter.name, declaration, values))
+        description = inspect.getdoc(function)
+        super().__init__(name, callback=function, params=parameters, help=description, **settings)
+
+    def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """List the arguments before the options."""
+        if self._argument_help:
+            with formatter.section("Arguments"):
+                formatter.write_dl(self._argument_help)
+        super().format_options(ctx, formatter)
+
+    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write the epilog without wrapping its lines, so that examples can be copied."""
+        if self.epilog:
+            formatter.write(f"\n{self.epilog}\n")
+
+
+class _ParameterValues:
+    """What the annotation and the default of a parameter say about its values."""
+
+    def __init__(self, annotation: Any, default: Any) -> None:
+        if get_origin(annotation) in (Union, UnionType):
+            [annotation] = set(get_args(annotation)) - {NoneType}
+        self.is_list = get_origin(annotation) is list
+        self.item = get_args(annotation)[0] if self.is_list else annotation
+        self.default = default
+        self.is_required = default is inspect.Parameter.empty
+        self.choices: dict[str, object] = {}
+        if get_origin(self.item) is Literal:
+            self.choices = {choice: choice for choice in get_args(self.item)}
+        elif issubclass(self.item, Enum):
+            self.choices = {member.value: member for member in self.item}
+
+    def click_type(self, least: float | None, most: float | None) -> Any:
+        if self.choices:
+            return click.Choice(list(self.choices))
+        if least is not None or most is not None:
+            bounded: Any = click.IntRange if self.item is int else click.FloatRange
+            return bounded(least, most)
+        return click.Path(path_type=Path) if self.item is Path else self.item
+
+    def click_default(self) -> dict[str, Any]:
+        if self.is_required:  # some versions of click take even `default=None` for a value
+            return {"required": True}
+        if self.is_list:
+            return {"required": False}
+        default = self.default.value if isinstance(self.default, Enum) else self.default
+        return {"required": False, "default": default}
+
+    def convert(self, parsed: Any) -> Any:
+        """Turn click's tuples into lists, and its strings into members of the enum."""
+        if not self.is_list:
+            return self.choices.get(parsed, parsed)
+        if not parsed:
+            return list(self.default) if isinstance(self.default, list) else None
+        return [self.choices.get(each, each) for each in parsed]
+
+
+def _argument(
+    name: str, metavar: str, argument: Argument, values: _ParameterValues
+) -> click.Argument:
+    return click.Argument(
+        [name],
+        type=values.click_type(argument.min, None),
+        nargs=-1 if values.is_list else 1,
+        metavar=metavar if values.is_required else f"[{metavar}]",
+        callback=lambda _context, _parameter, parsed: values.convert(parsed),
+        **values.click_default(),
+    )
+
+
+def _option(name: str, option: Option, values: _ParameterValues) -> click.Option:
+    def convert(_context: click.Context, _parameter: click.Parameter, parsed: Any) -> Any:
+        value = values.convert(parsed)
+        return option.callback(value) if option.callback else value
+
+    flag = name.replace("_", "-")
+    settings = {"show_default": values.default != "", "show_envvar": True, **values.click_default()}
+    if values.item is bool:
+        flags = option.flags or [f"--{flag}/--no-{flag}"]
+        settings["is_flag"] = True
+    else:
+        flags = option.flags or [f"--{flag}"]
+        settings["type"] = option.parser or values.click_type(option.min, option.max)
+        settings["metavar"] = METAVARS.get(values.item)
+    settings |= option.settings
+    return click.Option([name, *flags], multiple=values.is_list, callback=convert, **settings)
