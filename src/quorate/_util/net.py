@@ -19,6 +19,8 @@ LOOKUP_AGE_MAX_S = 60.0
 LATE_S = 0.01
 """A timer that fires this much too late shows that the event loop was blocked."""
 EXTENSIONS_MAX = 10
+TCP_KEEPIDLE = getattr(socket, "TCP_KEEPIDLE", getattr(socket, "TCP_KEEPALIVE", None))
+"""The socket option for the time before the first probe. macOS calls it TCP_KEEPALIVE."""
 # Firewalls drop connections after some idle minutes, without telling either side.
 KEEPALIVE_IDLE_S = 15
 KEEPALIVE_INTERVAL_S = 5
@@ -107,8 +109,8 @@ def set_keepalive(transport: asyncio.BaseTransport) -> None:
     """
     connection = transport.get_extra_info("socket")
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    if hasattr(socket, "TCP_KEEPIDLE"):  # not on macOS
-        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, KEEPALIVE_IDLE_S)
+    if TCP_KEEPIDLE is not None:
+        connection.setsockopt(socket.IPPROTO_TCP, TCP_KEEPIDLE, KEEPALIVE_IDLE_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, KEEPALIVE_PROBES)
 

@@ -96,7 +96,8 @@ def run_seed(
         raise UsageError("simulations cannot be nested")
     with _LOCK, _outside_event_loop():
         where = _MEMORY if os.access(_MEMORY, os.W_OK) else None
-        directory = Path(tempfile.mkdtemp(prefix="quorate-", dir=where))
+        # A host's files are recognized by their paths, and on macOS this path has a link in it.
+        directory = Path(tempfile.mkdtemp(prefix="quorate-", dir=where)).resolve()
         simulation = Simulation(seed, directory, only)
         world = World(simulation)
         native = NativeResources()

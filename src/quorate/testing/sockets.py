@@ -9,6 +9,7 @@ import socket
 from collections import deque
 from typing import Any, Self
 
+from quorate._util.net import TCP_KEEPIDLE
 from quorate.testing.host_os import Machine, error_of
 from quorate.testing.network import Network
 from quorate.testing.tcp import GIVE_UP_S, End, Segment, Stream, Wire
@@ -40,7 +41,7 @@ class Socket(End):
         self._connecting = False
         self._backlog: deque[Socket] | None = None
         self._backlog_max = 0
-        self._options: dict[tuple[int, int], int] = {}
+        self._options: dict[tuple[int, int | None], int] = {}
         self._blocks = True
 
     @property
@@ -51,9 +52,8 @@ class Socket(End):
     @property
     def timeout_s(self) -> float:
         """How long unacknowledged data is sent again before the connection counts as dead."""
-        return (
-            self._options.get((socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT), 0) / 1000 or GIVE_UP_S
-        )
+        name = getattr(socket, "TCP_USER_TIMEOUT", None)  # only Linux has this option
+        return self._options.get((socket.IPPROTO_TCP, name), 0) / 1000 or GIVE_UP_S
 
     @property
     def keepalive_s(self) -> float:
@@ -61,7 +61,7 @@ class Socket(End):
         if not self._options.get((socket.SOL_SOCKET, socket.SO_KEEPALIVE)):
             return float("inf")
         option = self._options.get
-        idle = option((socket.IPPROTO_TCP, socket.TCP_KEEPIDLE), 7200)
+        idle = option((socket.IPPROTO_TCP, TCP_KEEPIDLE), 7200)
         interval = option((socket.IPPROTO_TCP, socket.TCP_KEEPINTVL), 75)
         return float(idle + interval * option((socket.IPPROTO_TCP, socket.TCP_KEEPCNT), 9))
 

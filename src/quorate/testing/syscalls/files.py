@@ -104,13 +104,26 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
     for name in _PATHS:
         yield os, name, by_path(getattr(os, name), _ON_DISK.get(name, name))
     for name in _DESCRIPTORS:
-        yield os, name, by_descriptor(getattr(os, name), _ON_DISK.get(name, name))
+        if hasattr(os, name):  # macOS has neither fdatasync nor posix_fallocate
+            yield os, name, by_descriptor(getattr(os, name), _ON_DISK.get(name, name))
 
     yield (
         fcntl,
         "flock",
         dispatch(simulation, fcntl.flock, lambda process, *args: process.files.flock(*args)),
     )
+    if full_sync := getattr(fcntl, "F_FULLFSYNC", None):
+        # On macOS, replicas sync their logs with this call. If the simulated disk did not see it,
+        # a power loss would discard acknowledged writes.
+        real_fcntl = fcntl.fcntl
+
+        def control(process: Process, fd: int, command: int, *args: Any) -> Any:
+            if command != full_sync:
+                return real_fcntl(fd, command, *args)
+            process.files.fsync(fd)
+            return 0
+
+        yield fcntl, "fcntl", dispatch(simulation, real_fcntl, control)
     usage = dispatch(simulation, shutil.disk_usage, lambda process, path: process.files.usage())
     yield shutil, "disk_usage", lambda path: _Usage(*usage(path))
 
