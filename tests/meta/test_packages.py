@@ -23,6 +23,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 from quorate import __version__
 from quorate.cli.commands import EXTRAS
@@ -44,6 +45,13 @@ HANG_S = 900
 def test_the_metadata_agrees_with_the_readme_and_itself() -> None:
     assert f"**{PROJECT['description']}**" in (ROOT / "README.md").read_text()
     assert PROJECT["requires-python"] == f">={OLDEST}"
+
+
+def test_each_dependency_has_a_lower_bound_and_no_other() -> None:
+    extras = PROJECT["optional-dependencies"].values()
+    needed = [*PROJECT["dependencies"], *(text for extra in extras for text in extra)]
+    operators = {text: [bound.operator for bound in Requirement(text).specifier] for text in needed}
+    assert [text for text in needed if operators[text] != [">="]] == []
 
 
 def test_each_extra_brings_the_packages_that_commands_name() -> None:

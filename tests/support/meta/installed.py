@@ -79,6 +79,19 @@ def basics() -> None:
     assert "pip install 'quorate[lab]'" in run("check", "paxos", code=254)
 
 
+def draw_a_progress_bar() -> None:
+    from quorate._util.progress import progress_on_stderr
+
+    class Terminal(io.StringIO):
+        def isatty(self) -> bool:
+            return True
+
+    os.environ["TERM"] = "xterm"
+    with contextlib.redirect_stderr(Terminal()) as terminal, progress_on_stderr() as show:
+        show("copying", 1, 2)
+    assert "copying" in terminal.getvalue()
+
+
 def plain() -> None:
     from quorate import cli
     from quorate.cli.commands import all_commands
@@ -111,6 +124,8 @@ def plain() -> None:
             cli.run([*name.split(), "--help"])
         assert re.match("Usage: |quorate: .* pip install", output.getvalue()), output.getvalue()
     assert "pbft" in run("__complete", "--", "quorate up --protocol ")
+    assert "--protocol" in run("__complete", "--", "quorate up --pro")
+    draw_a_progress_bar()
     assert "Did you mean" in run("simulat", code=254)
     assert "No such option" in run("get", "colour", "--rwa", code=254)
     assert "--seeds" in run("simulate", "paxos", "--seeds", "many", code=254)
