@@ -13,9 +13,9 @@ import time
 from collections import Counter
 from pathlib import Path
 
+from quorate._platform.file_locks import holder
 from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
 from quorate.service.client.sync_client import Client
-from quorate.service.server.folder_daemon import lock_holder
 from support.servers.process import Process, ProcessFault
 from support.waiting import HANG_S, seconds_until, wait_until
 
@@ -34,7 +34,7 @@ def server_of(folder: Path) -> int:
     if not (folder / "lock").exists():
         return 0
     with (folder / "lock").open("r+") as lock:
-        return lock_holder(lock.fileno())
+        return holder(lock.fileno())
 
 
 def stop_server(folder: Path, timeout_s: float) -> None:

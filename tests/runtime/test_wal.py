@@ -580,7 +580,7 @@ def test_a_directory_overwritten_together_with_its_parent_counts_as_a_copy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
-        "quorate.runtime.disk.GET_VERSION", 0
+        "quorate._platform.files.GET_VERSION", 0
     )  # some file systems have only inode numbers
     host, backup = tmp_path / "host", tmp_path / "backup"
     host.mkdir()

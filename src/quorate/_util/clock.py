@@ -25,6 +25,8 @@ def boot_id() -> str | None:
 
     Returns None on systems other than Linux, which do not provide such an id.
     """
+    if _CLOCK is None:  # on Windows, any user could create the file below
+        return None
     try:
         boot = Path("/proc/sys/kernel/random/boot_id").read_text()
         offsets = Path("/proc/self/timens_offsets")  # a container may have a shifted clock

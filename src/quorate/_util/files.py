@@ -15,6 +15,8 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
+from quorate._platform import files
+from quorate._platform.processes import user_id
 from quorate.errors import UsageError
 
 LINKS_MAX = 40
@@ -35,27 +37,7 @@ def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
 
     The file gets the owner of the file it replaces, or else of the directory. Raises OSError.
     """
-    temporary = temporary_beside(path).name
-    with _opened(path.parent) as directory:
-        try:
-            owner = os.stat(path.name, dir_fd=directory, follow_symlinks=False)
-        except FileNotFoundError:
-            owner = os.fstat(directory)
-        descriptor = os.open(
-            temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode, dir_fd=directory
-        )
-        try:
-            with open(descriptor, "wb") as file:
-                with contextlib.suppress(PermissionError):
-                    os.fchown(descriptor, owner.st_uid, owner.st_gid)
-                file.write(data)
-                file.flush()
-                os.fsync(descriptor)  # otherwise, a power failure may leave an empty file
-            os.replace(temporary, path.name, src_dir_fd=directory, dst_dir_fd=directory)
-        finally:
-            with contextlib.suppress(FileNotFoundError):
-                os.unlink(temporary, dir_fd=directory)
-        os.fsync(directory)
+    files.write_atomically(path, temporary_beside(path).name, data, mode, open_file)
 
 
 def temporary_beside(path: Path) -> Path:
@@ -75,7 +57,7 @@ def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
     Raises OSError.
     """
     if not is_root():
-        return os.open(path, flags, mode)
+        return files.open_descriptor(path, flags, mode)
     try:
         return _open_stepwise(Path(path), flags, mode)
     except OSError as error:
@@ -86,28 +68,23 @@ def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
 def check_links(path: Path) -> None:
     """As root, raise PermissionError if `path` goes through another user's symlink."""
     if is_root():
-        with contextlib.suppress(FileNotFoundError), _opened(path):
-            pass
+        with contextlib.suppress(FileNotFoundError):
+            os.close(open_file(path, os.O_RDONLY))
 
 
 def make_directory(path: Path) -> None:
     """Create a directory that only its owner can use, unless it exists. Raises OSError."""
     check_links(path)
-    path.mkdir(mode=0o700, parents=True, exist_ok=True)
+    try:
+        files.make_private_directory(path, parents=True)
+    except OSError:
+        if not path.is_dir():
+            raise
 
 
 def is_root() -> bool:
     """Whether this process runs as root."""
-    return os.name == "posix" and os.geteuid() == 0
-
-
-@contextlib.contextmanager
-def _opened(path: Path) -> Iterator[int]:
-    descriptor = open_file(path, os.O_RDONLY)
-    try:
-        yield descriptor
-    finally:
-        os.close(descriptor)
+    return user_id(effective=True) == 0
 
 
 def _open_stepwise(path: Path, flags: int, mode: int) -> int:

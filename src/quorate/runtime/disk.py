@@ -1,8 +1,4 @@
-"""The file operations of a node, in one place so that tests can make them fail.
-
-On Linux, `fdatasync` syncs a file's size and extents with its data. Elsewhere `fsync` is used, and
-on macOS `F_FULLFSYNC`, without which data may stay in the drive's cache.
-"""
+"""The file operations of a node, in one place so that tests can make them fail."""
 
 from __future__ import annotations
 
@@ -10,19 +6,15 @@ import contextlib
 import errno
 import os
 import shutil
-import sys
 from pathlib import Path
 
+from quorate._platform import file_locks, files
 from quorate._util.files import check_links, open_file
 from quorate.errors import StorageError
-
-with contextlib.suppress(ImportError):  # Windows cannot run nodes, but simulations
-    import fcntl
 
 LOCK_FILE = "lock"
 """The file in a data directory that its node keeps locked."""
 PART_BYTES = 1 << 20
-GET_VERSION = 0x80087601  # FS_IOC_GETVERSION on most architectures
 
 
 class Disk:
@@ -57,7 +49,7 @@ class Disk:
         # node's lock no longer covers it. Its next rewrite would replace the other node's log.
         if self._directory and not os.path.samestat(self._directory, os.stat(path.parent)):
             raise OSError(errno.ENOENT, f"{path.parent} was replaced by another directory")
-        return open_file(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
+        return open_file(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o600)
 
     def open(self, path: Path) -> int:
         """Open an existing file.
@@ -68,7 +60,7 @@ class Disk:
         Returns:
             A file descriptor for reading and writing.
         """
-        return open_file(path, os.O_RDWR | os.O_CLOEXEC)
+        return open_file(path, os.O_RDWR)
 
     def allocate(self, fd: int, offset: int, length: int) -> None:
         """Add zeros at the end of a file, so that later writes there cannot run out of space.
@@ -101,7 +93,7 @@ class Disk:
         Returns:
             How many bytes were written, which may not be all.
         """
-        return os.pwrite(fd, data, offset)
+        return files.write_at(fd, data, offset)
 
     def truncate(self, fd: int, length: int) -> None:
         """Truncate a file.
@@ -118,12 +110,7 @@ class Disk:
         Args:
             fd: The file descriptor.
         """
-        if hasattr(os, "fdatasync"):
-            os.fdatasync(fd)
-        elif hasattr(fcntl, "F_FULLFSYNC"):
-            fcntl.fcntl(fd, fcntl.F_FULLFSYNC)
-        else:
-            os.fsync(fd)
+        files.sync_data(fd)
 
     def sync_directory(self, path: Path) -> None:
         """Return once the names in a directory are durable.
@@ -131,11 +118,7 @@ class Disk:
         Args:
             path: The directory.
         """
-        fd = open_file(path, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-        try:
-            os.fsync(fd)
-        finally:
-            os.close(fd)
+        files.sync_directory(path, open_file)
 
 
 def write_all(disk: Disk, fd: int, data: bytes | bytearray, offset: int) -> None:
@@ -150,18 +133,8 @@ def read_all(fd: int) -> None:
     """Read a file once, to find bad sectors. If the file were only mapped into memory, a bad sector
     would kill the process by SIGBUS without a message."""
     offset = 0
-    while part := os.pread(fd, PART_BYTES, offset):
+    while part := files.read_at(fd, PART_BYTES, offset):
         offset += len(part)
-
-
-def identity(fd: int) -> str:
-    """Distinguishes a file from a copy that replaced it, for example after a restore: its inode
-    number and, if the file system has one, the inode's generation."""
-    generation = bytearray(8)
-    if sys.platform == "linux":
-        with contextlib.suppress(OSError):
-            fcntl.ioctl(fd, GET_VERSION, generation)
-    return f"{os.fstat(fd).st_ino:x}.{generation.hex()}"
 
 
 def free_bytes(directory: Path) -> int:
@@ -184,12 +157,14 @@ def open_directory(path: Path, disk: Disk) -> int:
     try:
         check_links(path)
         if not path.is_dir():
-            path.mkdir(mode=0o700, parents=True)
+            files.make_private_directory(path, parents=True)
             disk.sync_directory(path.parent)
-        _make_private(path)
-        lock = open_file(path / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+        with contextlib.suppress(PermissionError):  # a volume may belong to another user
+            files.make_private(path, open_file)
+        lock = open_file(path / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
         try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            if not file_locks.try_lock(lock):
+                raise BlockingIOError
         except OSError:
             os.close(lock)
             raise
@@ -201,12 +176,3 @@ def open_directory(path: Path, disk: Disk) -> int:
     except OSError as error:
         raise StorageError(f"cannot use {path} as a data directory: {error.strerror}") from error
     return lock
-
-
-def _make_private(directory: Path) -> None:
-    with contextlib.suppress(PermissionError):  # a volume may belong to another user
-        fd = open_file(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-        try:
-            os.fchmod(fd, 0o700)
-        finally:
-            os.close(fd)

@@ -8,6 +8,7 @@ import os
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar
 
+from quorate._platform.servers import new_event_loop
 from quorate.errors import UsageError
 
 T = TypeVar("T")
@@ -33,7 +34,7 @@ def run(main: Coroutine[Any, Any, T]) -> T:
     except UsageError:
         main.close()
         raise
-    with asyncio.Runner(loop_factory=_new_loop) as runner:
+    with asyncio.Runner(loop_factory=new_event_loop) as runner:
         return runner.run(main)
 
 
@@ -52,11 +53,3 @@ async def listen(
     if not server.sockets:
         raise OSError(errno.EMFILE, os.strerror(errno.EMFILE))
     return server
-
-
-def _new_loop() -> asyncio.AbstractEventLoop:
-    try:
-        import uvloop
-    except ImportError:  # asyncio's loop is slower, but otherwise the same
-        return asyncio.new_event_loop()
-    return uvloop.new_event_loop()

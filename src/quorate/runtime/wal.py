@@ -22,10 +22,11 @@ from pathlib import Path
 
 import msgspec
 
+from quorate._platform import files
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Effect, forces, roles_of
 from quorate.runtime import wal_segment
-from quorate.runtime.disk import Disk, identity, open_directory, read_all, write_all
+from quorate.runtime.disk import Disk, open_directory, read_all, write_all
 from quorate.runtime.state_codec import Image, encode_image, encode_step
 from quorate.runtime.wal_marks import SyncMarks
 
@@ -138,7 +139,7 @@ class Wal:
         self._lock = open_directory(directory, self._disk)
         try:
             self._guarded(lambda: self._open(image))
-            self.storage = f"{identity(self._lock)}.{self._marks.identity}"
+            self.storage = f"{files.identity(self._lock)}.{self._marks.identity}"
             self.actor = image.restore()
         except BaseException:
             self.close()
@@ -342,7 +343,7 @@ class Wal:
 
     def _discard(self, new: _Segment) -> None:
         os.close(new.fd)
-        (self._directory / "new").unlink(missing_ok=True)
+        files.remove(self._directory / "new")
 
     def _switch_to(self, new: _Segment) -> None:
         """Append the records that were synced during the rewrite, and switch to the new segment."""
@@ -364,7 +365,7 @@ class Wal:
         path = self._directory / f"{new.number:012}{_SUFFIX}"
         # The order is: sync the content, rename, sync the directory, delete the old segment. After
         # a crash at any point, the segment with the highest number is then complete.
-        os.rename(self._directory / "new", path)
+        files.replace(self._directory / "new", path)
         try:
             self._disk.sync_directory(self._directory)
         except OSError as error:
@@ -379,7 +380,7 @@ class Wal:
             os.close(old.fd)
         for other in self._segment_paths():
             if other != path:
-                other.unlink()
+                files.discard(other)
 
     # Recovery.
 
@@ -395,7 +396,7 @@ class Wal:
             self._marks.open_outer()
             self._recover(paths[-1], image)
             for leftover in (*paths[:-1], self._directory / "new"):  # of an interrupted rewrite
-                leftover.unlink(missing_ok=True)
+                files.discard(leftover)
         elif self._marks.was_used:
             # An empty directory must not pass for a new node. Replicas A and B accept a write that
             # C misses. If A restarts on an unmounted volume and votes, A and C are a majority that

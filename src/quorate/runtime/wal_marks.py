@@ -19,8 +19,9 @@ import secrets
 import struct
 from pathlib import Path
 
+from quorate._platform import files
 from quorate._util.files import open_file, read_file
-from quorate.runtime.disk import Disk, identity, used_mark
+from quorate.runtime.disk import Disk, used_mark
 
 Position = tuple[int, int]
 """The number of a segment, and an offset in it."""
@@ -45,7 +46,7 @@ class SyncMarks:
         """Open or create the inner mark."""
         found = list(self._directory.glob("end-" + 8 * "[0-9a-f]"))
         if len(found) == 1:
-            os.rename(found[0], self._inner_path)
+            files.replace(found[0], self._inner_path)
             self._inner = self._disk.open(self._inner_path)
             return
         # The directory is new, or older files were copied over it. So `identity` must change.
@@ -53,18 +54,18 @@ class SyncMarks:
         self._inner = self._disk.create(self._inner_path)  # first, to get a new inode number
         self._disk.write(self._inner, lowest, 0)
         for each in found:
-            each.unlink()
+            files.remove(each)
 
     def open_outer(self) -> None:
         """Open or create the outer mark, unless the parent directory is not writable."""
         with contextlib.suppress(OSError):
-            flags = os.O_RDWR | os.O_CREAT | os.O_CLOEXEC
+            flags = os.O_RDWR | os.O_CREAT
             self._outer = open_file(used_mark(self._directory), flags, 0o600)
 
     @property
     def identity(self) -> str:
         """Distinguishes the directory from its copies."""
-        return identity(self._inner)
+        return files.identity(self._inner)
 
     @property
     def was_used(self) -> bool:
@@ -86,21 +87,23 @@ class SyncMarks:
         mark = _POSITION.pack(number, end)
         self._disk.write(self._inner, mark, 0)
         if self._outer >= 0:
-            with contextlib.suppress(OSError):
-                os.pwrite(self._outer, mark, 0)
+            try:  # noqa: SIM105 (`suppress` would add three calls to each write)
+                files.write_at(self._outer, mark, 0)
+            except OSError:
+                pass
 
     def change_identity(self) -> None:
         """Replace the inner mark by a new file, because the directory turned out to be a copy."""
         former = self._inner
         self._inner = self._disk.create(self._directory / "new")
         os.close(former)
-        os.rename(self._directory / "new", self._inner_path)
+        files.replace(self._directory / "new", self._inner_path)
         self._disk.sync_directory(self._directory)  # otherwise a crash could undo it
 
     def close(self) -> None:
         """Close both marks."""
         with contextlib.suppress(OSError):  # copies made so far have the old name
-            os.rename(self._inner_path, self._new_name())
+            files.replace(self._inner_path, self._new_name())
         for fd in (self._inner, self._outer):
             if fd >= 0:
                 os.close(fd)
@@ -109,5 +112,5 @@ class SyncMarks:
 
 
 def _read(fd: int) -> Position:
-    mark = os.pread(fd, _POSITION.size, 0)
+    mark = files.read_at(fd, _POSITION.size, 0)
     return _POSITION.unpack(mark) if len(mark) == _POSITION.size else (0, 0)

@@ -23,7 +23,6 @@ of zeros.
 from __future__ import annotations
 
 import hashlib
-import os
 import re
 import struct
 import zlib
@@ -32,6 +31,7 @@ from mmap import mmap
 
 import msgspec
 
+from quorate._platform.files import UnmappedFile, read_at
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import NodeId
@@ -41,7 +41,7 @@ MAGIC = b"QRTEWAL\n"
 SECTOR_BYTES = 512
 BODY_BYTES_MAX = (1 << 32) - 1
 
-Data = mmap | bytes
+Data = mmap | UnmappedFile | bytes
 """The content of a segment: a file, or bytes in the simulator."""
 
 _PREFIX = struct.Struct(">8sI16s")  # magic, length of the header, digest of the header
@@ -80,7 +80,7 @@ def read_header(data: Data) -> tuple[SegmentHeader, int]:
     """
     if len(data) < _PREFIX.size or data[: len(MAGIC)] != MAGIC:
         raise StorageError("offset 0: not a Quorate log file")
-    _, length, digest = _PREFIX.unpack_from(data)
+    _, length, digest = _PREFIX.unpack(data[: _PREFIX.size])
     start = _PREFIX.size + length
     text = data[_PREFIX.size : start]
     if len(text) < length or _digest(b"", 0, text) != digest:
@@ -125,22 +125,22 @@ def scan(fd: int) -> Iterator[int]:
     Unlike a mapping, this reads little at a time, and a bad sector raises OSError. Raises
     StorageError if the header is damaged.
     """
-    header, offset = read_header(os.pread(fd, _HEADER_BYTES_MAX, 0))
+    header, offset = read_header(read_at(fd, _HEADER_BYTES_MAX, 0))
     while True:
         yield offset
-        head = os.pread(fd, BODY_AT, offset)
+        head = read_at(fd, BODY_AT, offset)
         if len(head) < BODY_AT:
             return
         length, check = _FIELDS.unpack_from(head)
         if check != _check(header.salt, offset, length):
             return
-        body = os.pread(fd, length, offset + BODY_AT)
+        body = read_at(fd, length, offset + BODY_AT)
         if head[_FIELDS.size :] != _digest(header.salt, offset, body):
             return
         offset = _end(offset, length)
 
 
-def is_torn(data: Data, salt: bytes, offset: int) -> bool:
+def is_torn(data: mmap | bytes, salt: bytes, offset: int) -> bool:
     """Whether there is a torn record at `offset`, where no complete one is; False at a clean end.
 
     Raises StorageError if data that was durable is damaged.
@@ -183,7 +183,7 @@ def _length(data: Data, salt: bytes, offset: int) -> int | None:
     """The length of the body of the record at `offset`, if its first fields are valid."""
     if offset + _FIELDS.size > len(data):
         return None
-    length, check = _FIELDS.unpack_from(data, offset)
+    length, check = _FIELDS.unpack(data[offset : offset + _FIELDS.size])
     return int(length) if check == _check(salt, offset, length) else None
 
 
@@ -197,7 +197,7 @@ def _body_at(data: Data, salt: bytes, offset: int) -> bytes | None:
     return body if len(body) == length and digest == _digest(salt, offset, body) else None
 
 
-def _has_record_after(data: Data, salt: bytes, after: int) -> bool:
+def _has_record_after(data: mmap | bytes, salt: bytes, after: int) -> bool:
     """Whether a complete record starts anywhere after `after`."""
     offset = after + 1
     while (found := _NOT_ZERO.search(data, offset)) is not None:
@@ -208,14 +208,14 @@ def _has_record_after(data: Data, salt: bytes, after: int) -> bool:
     return False
 
 
-def _is_zero(data: Data, start: int, end: int) -> bool:
+def _is_zero(data: mmap | bytes, start: int, end: int) -> bool:
     size = len(_ZEROS)  # comparing is 100 times faster than searching
     return all(
         data[at : min(at + size, end)] == _ZEROS[: end - at] for at in range(start, end, size)
     )
 
 
-def _lost_sector(data: Data, salt: bytes, offset: int) -> bool:
+def _lost_sector(data: mmap | bytes, salt: bytes, offset: int) -> bool:
     """Whether a sector with part of the first fields or of the digest may never have been written.
 
     If a sector ends within the length field, its part is zero anyway for a short record. Then it
@@ -233,7 +233,7 @@ def _lost_sector(data: Data, salt: bytes, offset: int) -> bool:
     return _zero_sector(data, offset + lead, offset + BODY_AT)
 
 
-def _zero_sector(data: Data, start: int, end: int) -> bool:
+def _zero_sector(data: mmap | bytes, start: int, end: int) -> bool:
     """Whether one of the sectors between `start` and `end` contains only zeros, from `start` or the
     sector's beginning to the sector's end."""
     first = start - start % SECTOR_BYTES

@@ -54,7 +54,7 @@ def is_path(text: str) -> bool:
         )
     if ADDRESS_AND_SLASH.match(text):
         address(text)  # raises UsageError, because no address has a slash
-    return "/" in text or text.startswith(".") or text.endswith(".toml")
+    return "/" in text or os.sep in text or text.startswith(".") or text.endswith(".toml")
 
 
 def is_loopback(host: str) -> bool:

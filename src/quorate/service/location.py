@@ -43,7 +43,7 @@ CONTAINER_VARIABLES = (
 """Variables that are set by Kubernetes, Amazon ECS, Cloud Run and Heroku."""
 STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
-CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
+CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/\\]*\?|.*\?ca=")
 """Text that is meant as a connection string, and must never be mistaken for a new folder."""
 MISTYPED_POSTGRES = re.compile(
     r"postgres(ql)?//|[\w.-]+:[^/]*@[^/]+/|(\w+=\S*\s+)*(host|hostaddr|dbname|password)="

@@ -19,10 +19,12 @@ import pytest
 
 from campaigns.counting import Workers, server_of, stop_server
 from quorate import AsyncClient, Client, Unavailable
+from quorate._platform import local_sockets
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown
+from quorate.service.api.folder_layout import LOCK_FILE, SOCKET
 from quorate.service.client.rpc import folder_launcher
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
@@ -184,7 +186,7 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
     os.mkfifo(pipe)
     python.write_text(f'#!/bin/sh\ncat "{pipe}" &\nexec "{sys.executable}" "$@"\n')
     python.chmod(0o700)
-    monkeypatch.setattr(folder_launcher, "_python", lambda: str(python))
+    monkeypatch.setattr(sys, "executable", str(python))
     monkeypatch.setattr(folder_launcher, "POLL_S", 0.1)
     try:
         with Client(folder, timeout=HANG_S) as client:
@@ -201,11 +203,11 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
     os.mkfifo(pipe)
     python.write_text(f'#!/bin/sh\ncat "{pipe}"\n')
     python.chmod(0o700)
-    monkeypatch.setattr(folder_launcher, "_python", lambda: str(python))
+    monkeypatch.setattr(sys, "executable", str(python))
     monkeypatch.setattr(folder_launcher, "POLL_S", 0.1)
     monkeypatch.chdir(tmp_path)
     with socket.socket(socket.AF_UNIX) as hangs, ThreadPoolExecutor() as threads:
-        hangs.bind(folder_launcher.SOCKET)
+        hangs.bind(SOCKET)
         hangs.listen()
         told = threads.submit(folder_launcher.start_server, ".")
         silent, _ = hangs.accept()  # the client checks whether the folder is served
@@ -226,16 +228,16 @@ def test_a_server_that_sorts_millions_of_keys_is_not_taken_for_a_hung_one(
     sort_s = 0.9
     assert 2 * sort_s <= serving.HANG_TIMEOUT_S
     monkeypatch.setattr(serving, "HANG_TIMEOUT_S", HANG_S)  # a busy machine prolongs the sort
-    lock = serving.enter_folder(folder)
+    lock = os.open(LOCK_FILE, os.O_RDWR | os.O_CREAT)
     ended, held = os.pipe()
     server = os.fork()
     if not server:
-        serving.acquire_folder(lock)
-        serving.start_health_thread()
+        serving.acquire_folder(Path(), lock)
+        serving.start_health_thread(Path())
         ctypes.PyDLL(None).usleep(int(sort_s * 1e6))  # holds the interpreter's lock, as a sort does
         os._exit(0)
     os.close(held)
-    assert serving.supervise(server, lock, ended) == 0
+    assert serving.supervise(server, Path(), lock, ended) == 0
     os.close(ended)
     os.close(lock)
 
@@ -270,18 +272,18 @@ def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder
     expect_unavailable(folder, f"`quorate backup FILE --survivor {data}`")
 
 
-@pytest.mark.parametrize("names", [folder_launcher.FD_DIRECTORY, "/none, as on macOS"])
+@pytest.mark.parametrize("names", [local_sockets.FD_DIRECTORY, "/none, as on macOS"])
 def test_a_folder_may_have_a_long_path(
     names: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = tmp_path / ("long" * 30)
     folder.mkdir()
     monkeypatch.chdir(folder)
-    monkeypatch.setattr(folder_launcher, "FD_DIRECTORY", names)
+    monkeypatch.setattr(local_sockets, "FD_DIRECTORY", names)
     with socket.socket(socket.AF_UNIX) as server:
-        server.bind(folder_launcher.SOCKET)
+        server.bind(SOCKET)
         server.listen()
-        folder_launcher.open_socket(str(folder)).close()
+        local_sockets.check_listening(folder / SOCKET)
 
 
 def test_the_name_of_a_folder_need_not_be_valid_text(tmp_path: Path) -> None:

@@ -17,6 +17,7 @@ from typing import BinaryIO
 
 import msgspec
 
+from quorate._platform import files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import explain_os_errors, open_file, temporary_beside
 from quorate._util.progress import OnProgress, no_progress
@@ -89,7 +90,7 @@ def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
     disk = Disk()
     temporary = temporary_beside(path)
     with explain_os_errors(f"cannot write the backup to {path.parent}"):
-        fd = open_file(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC)
+        fd = open_file(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL)
         try:
             writer = BackupWriter(disk, fd)
             writer.add(msgspec.msgpack.encode(info))
@@ -97,11 +98,11 @@ def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
             # Sync before the rename. Otherwise a power failure could leave a truncated file under
             # the final name, which the operator would take for a backup until a restore failed.
             writer.finish()
-            os.rename(temporary, path)
+            files.replace(temporary, path)
             disk.sync_directory(path.parent)
         finally:
             os.close(fd)
-            temporary.unlink(missing_ok=True)
+            files.discard(temporary)
 
 
 def read_backup(

@@ -10,10 +10,12 @@ import os
 import socket
 from pathlib import Path
 
+from quorate._platform.processes import user_id
 from quorate._util.files import explain_os_errors
 from quorate.service.replication.audit_log import AuditEvent, audit_line
 
 AUDIT_FILE = "audit.jsonl"
+LOGIN_VARIABLES = "SUDO_USER", "LOGNAME", "USER", "USERNAME"
 
 
 def record(directory: Path, event: AuditEvent, **details: object) -> None:
@@ -22,8 +24,8 @@ def record(directory: Path, event: AuditEvent, **details: object) -> None:
     Raises:
         UsageError: If the file cannot be written.
     """
-    login = next(filter(None, map(os.environ.get, ("SUDO_USER", "LOGNAME", "USER"))), None)
-    line = audit_line(event, login=login, uid=os.getuid(), host=socket.gethostname(), **details)
+    login = next(filter(None, map(os.environ.get, LOGIN_VARIABLES)), None)
+    line = audit_line(event, login=login, uid=user_id(), host=socket.gethostname(), **details)
     file = directory / AUDIT_FILE
     with explain_os_errors(f"cannot write {file}"), file.open("a", encoding="ascii") as stream:
         print(line, file=stream)

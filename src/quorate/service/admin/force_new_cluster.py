@@ -7,7 +7,6 @@ replica would recover it. The result can lack acknowledged writes that only the 
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import re
 import shutil
 from collections.abc import Iterator, Sequence
@@ -16,6 +15,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from quorate._platform import file_locks, files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import check_links, open_file, read_file
 from quorate.errors import DataLost, StorageError, UsageError
@@ -147,14 +147,11 @@ def _locked(directory: Path) -> Iterator[None]:
     """Hold the directory's lock, so that no replica runs there. Raises UsageError if one does."""
     path = directory / LOCK_FILE
     with open(path, "rb", opener=open_file) if path.exists() else contextlib.nullcontext() as lock:
-        try:
-            if lock is not None:
-                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
-        except BlockingIOError as error:
+        if lock is not None and not file_locks.try_lock(lock.fileno(), shared=True):
             raise UsageError(
                 f"the replica in {directory} is still running. If the cluster has a leader, back "
                 "up without --survivor; otherwise stop the replica first"
-            ) from error
+            )
         yield
 
 
@@ -163,7 +160,7 @@ def _copied(directory: Path, copy: Path) -> Iterator[None]:
     """Make a temporary copy of the log, with links to the snapshots."""
     check_links(directory)
     check_links(copy)
-    copy.mkdir(mode=0o700, parents=True)
+    files.make_private_directory(copy, parents=True)
     try:
         for file in (*directory.glob("*.wal"), *directory.glob("end*")):
             with (
@@ -172,7 +169,7 @@ def _copied(directory: Path, copy: Path) -> Iterator[None]:
             ):
                 shutil.copyfileobj(source, target)
         for file in snapshot_files(directory):
-            (copy / file.name).symlink_to(file.absolute())
+            files.link_or_copy(file, copy / file.name)
         yield
     finally:
         shutil.rmtree(copy.parent)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import contextlib
 import os
-import signal
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Self
 
+from quorate._platform.processes import pause, resume
 from quorate._util.contexts import needs_with
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
@@ -190,11 +190,11 @@ class LocalCluster:
             UsageError: If there is no such replica, or it is not running.
         """
         process = self._supervisor.process_of(self._resolve(node))
-        process.send_signal(signal.SIGSTOP)
+        pause(process)
         try:
             yield
         finally:
-            process.send_signal(signal.SIGCONT)
+            resume(process)
 
     def _leader_candidates(self) -> list[str]:
         """Return the addresses of the replicas that may lead."""

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from quorate._platform.files import make_private_directory
 from quorate._util.files import check_links, explain_os_errors, temporary_beside, write_file
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
@@ -228,7 +229,7 @@ def _staged(folder: Path) -> Iterator[Path]:
     staging = temporary_beside(folder)
     try:
         check_links(folder)
-        staging.mkdir(mode=0o700)
+        make_private_directory(staging)
         yield staging
         Disk().sync_directory(staging)
         staging.rename(folder)

@@ -8,9 +8,7 @@ import logging
 import os
 import re
 import signal
-import socket
 import subprocess
-import sys
 import threading
 import time
 import weakref
@@ -19,6 +17,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, BinaryIO, ClassVar, TypeVar
 
+from quorate._platform.processes import CAN_FORK, OWN_GROUP, ask_to_stop, python
+from quorate._platform.servers import check_can_listen
 from quorate._util.backoff import Backoff
 from quorate._util.clock import now, use_boot_clock
 from quorate._util.files import explain_os_errors, open_file, read_file
@@ -95,8 +95,9 @@ class Supervisor:
         self._restarts: dict[NodeId, _Restarts] = {}
         for node in self.options:
             self.check_node(node)
-        detach = weakref.WeakMethod(self._detach)
-        os.register_at_fork(after_in_child=lambda: (method := detach()) and method())
+        if CAN_FORK:
+            detach = weakref.WeakMethod(self._detach)
+            os.register_at_fork(after_in_child=lambda: (method := detach()) and method())
 
     def __del__(self) -> None:
         # The cluster may still have clients, so it keeps running. The next supervisor of the same
@@ -205,15 +206,14 @@ class Supervisor:
         return restarted
 
     def kill(self, node: NodeId) -> None:
-        """Kill a replica with SIGKILL. Raises UsageError if it is not running."""
+        """Kill a replica, as SIGKILL does. Raises UsageError if it is not running."""
         self.process_of(node).kill()
         _reap(self.processes.pop(node))
 
     def stop(self) -> None:
         """Stop every replica, kill those that do not stop in time, and unlock the directory."""
         for process in self.processes.values():
-            process.terminate()
-            process.send_signal(signal.SIGCONT)  # wakes it if it is paused
+            ask_to_stop(process)
         for process in self.processes.values():
             try:
                 process.wait(timeout=STOP_TIMEOUT_S)
@@ -243,17 +243,19 @@ class Supervisor:
         )
 
     def _spawn(self, node: NodeId) -> None:
+        executable, environment = python()
         with self._open_log(node) as output:
             self._log_offsets[node] = output.tell()
             # Each replica has its own process group: Ctrl-C reaches only `up`, which then stops
             # them in order. If this process dies, their stdin closes, and they exit. The system
             # wakes a paused replica for that, because it is in the same session.
             self.processes[node] = subprocess.Popen(
-                [sys.executable, *self._arguments(node)],
+                [executable, *self._arguments(node)],
+                env=environment,
                 stdin=subprocess.PIPE,
                 stdout=output,
                 stderr=output,
-                process_group=0,
+                **OWN_GROUP,
             )
 
     def _arguments(self, node: NodeId) -> list[str]:
@@ -315,9 +317,7 @@ def _is_running(config: Config, credentials: Credentials) -> bool:
     for endpoint in (replica.peer, replica.client):
         host, port = address(endpoint)
         try:
-            with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as probe:
-                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                probe.bind((host, port))
+            check_can_listen(host, port)
         except OSError as error:
             if error.errno != errno.EADDRINUSE:
                 raise UsageError(

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import time
 from pathlib import Path
 from typing import Self
 
+from quorate._platform import file_locks
+
 SOCKET = "socket"
-"""The Unix socket on which the server of a folder accepts clients."""
+"""The local socket on which the server of a folder accepts clients."""
 HEALTH_SOCKET = "alive"
-"""The Unix socket on which the server responds to health checks, even when it is busy."""
+"""The local socket on which the server responds to health checks, even when it is busy."""
 LOCK_FILE = "lock"
 """The file that the server keeps locked, so that there is only one."""
 LOG_FILE = "log"
@@ -57,10 +58,8 @@ class DirectoryLock:
 
     def release(self) -> None:
         """Unlock the directory."""
-        import fcntl
-
         # Closing is not enough if a forked child has the descriptor, too.
-        fcntl.flock(self._descriptor, fcntl.LOCK_UN)
+        file_locks.unlock(self._descriptor)
         os.close(self._descriptor)
 
     def detach(self) -> None:
@@ -74,12 +73,9 @@ def lock_directory(directory: str | os.PathLike[str]) -> DirectoryLock:
     Raises:
         OSError: If the directory cannot be opened.
     """
-    import fcntl  # not at the top: clients of a cluster also run on Windows
-
-    descriptor = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    descriptor = file_locks.open_directory_lock(directory)
     for attempt in range(LOCK_ATTEMPTS):
-        with contextlib.suppress(BlockingIOError):
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        if file_locks.try_lock(descriptor):
             return DirectoryLock(descriptor, acquired=True, contended=attempt > 0)
         time.sleep(LOCK_RETRY_S)
     return DirectoryLock(descriptor, acquired=False, contended=True)

@@ -11,7 +11,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-import mmap
 import os
 import secrets
 import time
@@ -20,6 +19,7 @@ from itertools import islice
 from pathlib import Path
 from typing import TypeVar
 
+from quorate._platform import files
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import open_file
 from quorate._util.progress import OnProgress, no_progress
@@ -141,7 +141,7 @@ class SnapshotWriter:
         self.finish_as(f"{slot:012}{SUFFIX}")
         for other in snapshot_files(self._path.parent):
             if int(other.stem) < slot:
-                other.unlink(missing_ok=True)
+                files.discard(other)
 
     def finish_as(self, name: str) -> None:
         """Sync the file to disk, and give it its final name."""
@@ -151,7 +151,7 @@ class SnapshotWriter:
         # leave a truncated file as the latest snapshot. And if the directory were not synced before
         # the caller deletes older snapshots and truncates the log, it could leave no copy at all.
         self._disk.sync(self._fd)
-        os.rename(self._path, self._path.with_name(name))
+        files.replace(self._path, self._path.with_name(name))
         self._disk.sync_directory(self._path.parent)
         self.close()
 
@@ -161,7 +161,7 @@ class SnapshotWriter:
         self._fd = -1
         if fd >= 0:
             os.close(fd)
-            self._path.unlink(missing_ok=True)
+            files.remove(self._path)
 
 
 class SnapshotReader:
@@ -173,7 +173,7 @@ class SnapshotReader:
         with open(path, "rb", opener=open_file) as file:
             if not os.fstat(file.fileno()).st_size:
                 raise StorageError(f"{path} is empty: {_DATA_LOST}")
-            self._data = mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ)
+            self._data = files.view(file.fileno())
         try:
             header, self._first = wal_segment.read_header(self._data)
         except StorageError as error:
@@ -193,7 +193,7 @@ class SnapshotReader:
         StorageError on reaching a damaged part of the file."""
         for body, end in wal_segment.records(self._data, self._salt, start or self._first):
             # Pages that were read would count as this process's memory, and nearly double it.
-            self._data.madvise(mmap.MADV_DONTNEED)
+            files.release_pages(self._data)
             yield body, end
             if not body:
                 return

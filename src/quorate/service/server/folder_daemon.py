@@ -1,8 +1,8 @@
 """The process that serves a folder: `python -m quorate.service.server.folder_daemon FOLDER`.
 
-The process is the only replica of a cluster, and listens on the Unix socket FOLDER/socket. A client
-that finds no server starts one, and several clients may do so at once. The process that acquires
-the file lock on FOLDER/lock serves the folder. The others exit as soon as it accepts clients.
+The process is the only replica of a cluster, and listens on the local socket FOLDER/socket. A
+client that finds no server starts one, and several clients may do so at once. The process that
+acquires the lock on FOLDER/lock serves the folder. The others exit as soon as it accepts clients.
 
 A server that hangs keeps its lock, so another process kills it. The lock is never broken or
 bypassed: a server that was merely suspended could resume and append to the log while its successor
@@ -11,24 +11,21 @@ has exited. So that a busy server is not mistaken for a hung one, a separate thr
 health checks on the socket `alive`.
 
 The server is the child of a supervisor, which has imported all modules in advance so that it can
-replace the child quickly.
+replace the child quickly. A system without `fork` has no supervisor, and only clients replace it.
 """
 
 from __future__ import annotations
 
-import errno
-import fcntl
+import contextlib
 import os
 import select
-import signal
-import socket
-import struct
 import sys
 import threading
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from quorate._platform import file_locks, local_sockets, processes
 from quorate._util.files import open_file
 from quorate.service.api.folder_layout import (
     DATA_PREFIX,
@@ -61,8 +58,8 @@ POLLS_MAX = 250
 because the polling process may itself have been suspended."""
 
 
-def acquire_folder(lock: int) -> bool:
-    """Lock the folder, which is the working directory, and kill a holder that hangs.
+def acquire_folder(folder: Path, lock: int) -> bool:
+    """Lock the folder, and kill a holder that hangs.
 
     Returns:
         False if another process serves the folder, or soon will.
@@ -73,14 +70,14 @@ def acquire_folder(lock: int) -> bool:
     silent_s = 0.0
     holder = 0
     for _ in range(POLLS_MAX):
-        if _try_lock(lock):
+        if file_locks.try_lock_for_process(lock):
             return True
         former = holder
-        holder = lock_holder(lock)
+        holder = file_locks.holder(lock)
         if holder != former:
             silent_s = 0.0
         try:
-            _ping(HEALTH_SOCKET)
+            local_sockets.ping(folder / HEALTH_SOCKET, HANG_TIMEOUT_S)
             silent_s = 0.0
         except TimeoutError:
             silent_s += HANG_TIMEOUT_S
@@ -89,66 +86,31 @@ def acquire_folder(lock: int) -> bool:
         if silent_s >= KILL_TIMEOUT_S:
             who = f"process {holder}" if holder > 0 else "in another container or on another host"
             raise TimeoutError(f"the folder server ({who}) is not responding and cannot be killed")
-        if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == lock_holder(lock):
-            os.kill(holder, signal.SIGKILL)
-        if not silent_s and _accepts_clients():
+        if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == file_locks.holder(lock):
+            processes.kill(holder)
+        if not silent_s and _accepts_clients(folder):
             return False
         time.sleep(POLL_INTERVAL_S)
     return False
 
 
-def _try_lock(lock: int) -> bool:
-    """Try to get the lock, and return whether that succeeded."""
-    try:
-        fcntl.lockf(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except OSError as error:
-        if error.errno not in (errno.EACCES, errno.EAGAIN):
-            raise
-        return False
-    return True
-
-
-def lock_holder(lock: int) -> int:
-    """The id of the process that has the lock; 0 or less if there is none, or it is not visible."""
-    # The fields of `struct flock` are in another order on macOS and the BSDs.
-    if sys.platform == "linux":
-        layout = struct.Struct("hhqqi")
-        query = layout.pack(fcntl.F_WRLCK, 0, 0, 0, 0)
-        pid_index = 4
-    else:
-        layout = struct.Struct("qqihh")
-        query = layout.pack(0, 0, 0, fcntl.F_WRLCK, 0)
-        pid_index = 2
-    return int(layout.unpack(fcntl.fcntl(lock, fcntl.F_GETLK, query))[pid_index])
-
-
-def _ping(name: str) -> None:
-    """Connect to a socket, and wait until the peer sends data or closes it. Raises OSError."""
-    with socket.socket(socket.AF_UNIX) as probe:
-        probe.settimeout(HANG_TIMEOUT_S)
-        probe.connect(name)
-        probe.recv(1)
-
-
-def _accepts_clients() -> bool:
+def _accepts_clients(folder: Path) -> bool:
     """Whether the server responds to clients."""
     try:
-        _ping(SOCKET)
+        local_sockets.ping(folder / SOCKET, HANG_TIMEOUT_S)
     except OSError:
         return False
     return True
 
 
-def start_health_thread() -> None:
+def start_health_thread(folder: Path) -> None:
     """Start a thread that responds to health checks from other processes."""
-    Path(HEALTH_SOCKET).unlink(missing_ok=True)
-    listener = socket.socket(socket.AF_UNIX)
-    listener.bind(HEALTH_SOCKET)
-    listener.listen()
+    listener = local_sockets.listen_for_pings(folder / HEALTH_SOCKET)
 
     def respond() -> None:
         while True:
-            listener.accept()[0].close()
+            with contextlib.suppress(ConnectionError):  # the peer has not waited
+                listener.accept()[0].close()
 
     threading.Thread(target=respond, daemon=True).start()
 
@@ -192,17 +154,20 @@ async def serve(folder: Path, lock: int) -> None:
     """Serve until there have been no clients for a while, or the folder or its socket is gone."""
     import asyncio
 
+    from msgspec.structs import replace
+
     from quorate._util import clock
     from quorate.service.server.replica import Server
 
     ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
     # The folder may have been renamed since this process or its parent started.
-    server = Server(folder_config(Path.cwd()), ended.set_result)
+    config = folder_config(folder.absolute())
+    server = Server(replace(config, directory=str(folder / config.directory)), ended.set_result)
     await server.start()
-    _redirect_output()
+    _redirect_output(folder)
     used_at = time.monotonic()
     while time.monotonic() < used_at + IDLE_TIMEOUT_S:
-        if not os.fstat(lock).st_nlink or not os.path.exists(SOCKET):
+        if not os.fstat(lock).st_nlink or not os.path.exists(folder / SOCKET):
             break
         await asyncio.wait((ended,), timeout=1)
         if ended.done():
@@ -213,23 +178,12 @@ async def serve(folder: Path, lock: int) -> None:
     await server.stop()
 
 
-def _redirect_output() -> None:
+def _redirect_output(folder: Path) -> None:
     """Redirect output to the log file. The client that started this process waits for EOF."""
-    log = open_file(LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+    log = open_file(folder / LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     os.dup2(log, 1)
     os.dup2(log, 2)
     os.close(log)
-
-
-def enter_folder(folder: Path) -> int:
-    """Change into the folder, switch to its owner if running as root, and open the lock file."""
-    os.chdir(folder)  # the paths of sockets must be short
-    owner = os.stat(".")
-    if os.geteuid() == 0 and owner.st_uid != 0:  # the owner must be able to use the files later
-        os.setgroups([])
-        os.setgid(owner.st_gid)
-        os.setuid(owner.st_uid)
-    return open_file(LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
 
 
 def _run_server(folder: Path, lock: int) -> None:
@@ -242,16 +196,17 @@ def _run_server(folder: Path, lock: int) -> None:
     from quorate.runtime.event_loop import run
     from quorate.service.config import CLUSTER_FILE
 
-    if not acquire_folder(lock) or Path(CLUSTER_FILE).exists():
+    if not acquire_folder(folder, lock) or (folder / CLUSTER_FILE).exists():
         return
     logging.basicConfig(
         handlers=[stderr_handler("%(asctime)s %(levelname)s %(name)s: %(message)s")]
     )
     try:
-        start_health_thread()
+        start_health_thread(folder)
         run(serve(folder, lock))
     except DataLost as error:
-        data = shlex.quote(str(folder / folder_config(Path.cwd()).directory))
+        folder = folder.absolute()
+        data = shlex.quote(str(folder / folder_config(folder).directory))
         sys.exit(
             f"{error.problem}. There is no other copy: restore a backup with `quorate restore`, "
             f"salvage the readable data with `quorate backup FILE --survivor {data}`, or move "
@@ -261,17 +216,20 @@ def _run_server(folder: Path, lock: int) -> None:
         sys.exit(str(error))
 
 
-def main(folder: Path) -> None:
-    """Serve the folder in a child process, and replace the child if it is killed."""
+def main(path: Path) -> None:
+    """Serve a folder in a child process, and replace the child if it is killed."""
     try:
-        lock = enter_folder(folder)
-        if not acquire_folder(lock):
+        folder = processes.enter_directory(path)
+        lock = open_file(folder / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
+        if not acquire_folder(folder, lock):
             return
-        fcntl.lockf(lock, fcntl.LOCK_UN)
+        file_locks.unlock_for_process(lock)
     except OSError as error:
-        sys.exit(f"cannot use the folder {folder}: {error.strerror or error}")
+        sys.exit(f"cannot use the folder {path}: {error.strerror or error}")
     import quorate.service.server.replica  # noqa: F401  (loaded once, so that children start at once)
 
+    if not processes.CAN_FORK:
+        return _run_server(folder, lock)
     while True:
         started_at = time.monotonic()
         ended, held_by_child = os.pipe()  # readable once the child has ended
@@ -281,28 +239,26 @@ def main(folder: Path) -> None:
             _run_server(folder, lock)
             return
         os.close(held_by_child)
-        _redirect_output()
-        status = supervise(server, lock, ended)
+        _redirect_output(folder)
+        status = supervise(server, folder, lock, ended)
         os.close(ended)
         if not os.WIFSIGNALED(status) or time.monotonic() < started_at + UPTIME_MIN_S:
             return
 
 
-def supervise(server: int, lock: int, ended: int) -> int:
+def supervise(server: int, folder: Path, lock: int, ended: int) -> int:
     """Wait until the child ends, kill it if it hangs, and return its status."""
     while not select.select([ended], [], [], HEALTH_INTERVAL_S)[0]:
         try:
-            _ping(HEALTH_SOCKET)
+            local_sockets.ping(folder / HEALTH_SOCKET, HANG_TIMEOUT_S)
         except TimeoutError:
-            if lock_holder(lock) == server:  # otherwise the child kills the process that hangs
-                os.kill(server, signal.SIGKILL)
+            if file_locks.holder(lock) == server:  # else the child kills the process that hangs
+                processes.kill(server)
         except OSError:  # it has only just started
             pass
     return os.waitpid(server, 0)[1]
 
 
 if __name__ == "__main__":
-    if os.fork():
-        os._exit(0)  # so that the caller has no child that keeps running
-    os.setsid()
+    processes.detach()  # so that the caller has no child that keeps running
     main(Path(sys.argv[1]))

@@ -8,13 +8,13 @@ import gc
 import logging
 import shlex
 import signal
-import sys
 from collections.abc import Callable
 from importlib.util import find_spec
 from pathlib import Path
 
 from msgspec.structs import replace
 
+from quorate._platform.servers import call_at_end_of_stdin
 from quorate.errors import DataLost
 from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
@@ -97,10 +97,11 @@ async def serve(
     )
     http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(number, on_stop, None)
+    with contextlib.suppress(NotImplementedError):  # on Windows
+        for number in (signal.SIGTERM, signal.SIGINT):
+            loop.add_signal_handler(number, on_stop, None)
     if with_parent:
-        loop.add_reader(sys.stdin.fileno(), on_stop, None)  # readable only at its end
+        call_at_end_of_stdin(lambda: on_stop(None))
     if check_generation:
         checking = loop.create_task(_stop_if_superseded(server, on_stop))
         ended.add_done_callback(lambda _: checking.cancel())

@@ -14,6 +14,8 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from quorate._platform import local_sockets
+from quorate._platform.processes import raise_file_limit
 from quorate._util.histogram import Histogram
 from quorate._version import __version__
 from quorate.errors import StorageError, UsageError
@@ -47,7 +49,6 @@ log = logging.getLogger(__name__)
 RESERVED_FILES = 128
 """The file descriptors reserved for the replica's data and peers, but at most half of the limit.
 Clients may use the rest."""
-FILES_MAX = 65_536
 
 
 def replicator_class(config: Config) -> type[Replicator]:
@@ -228,8 +229,7 @@ class Server:
 
         if self._port:
             return await listen(accept, self._host, self._port)
-        # The folder is the working directory, because the path of a socket must be short.
-        return await asyncio.get_running_loop().create_unix_server(accept, SOCKET)
+        return await local_sockets.listen(accept, Path(self.config.directory).with_name(SOCKET))
 
     async def stop(self) -> None:
         """Leave the cluster. All acknowledged writes are on disk."""
@@ -339,20 +339,3 @@ def loopback_warning(config: Config, bound_to: str) -> str | None:
         f"{name} resolves to {bound_to} on this host, so other hosts cannot reach {config.node}: "
         "check /etc/hosts"
     )
-
-
-def raise_file_limit() -> int:
-    """Raise the limit of open files as far as possible, and return it."""
-    try:
-        import resource
-    except ImportError:  # Windows
-        return 512
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    wanted = FILES_MAX if hard == resource.RLIM_INFINITY else min(hard, FILES_MAX)
-    while soft < wanted:
-        try:
-            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
-            return wanted
-        except ValueError:  # macOS has a lower limit that it does not report
-            wanted //= 2
-    return soft

@@ -7,6 +7,7 @@ import re
 import shlex
 from pathlib import Path
 
+from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
 from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, DEFAULT_FOLDER
@@ -15,6 +16,7 @@ from quorate.service.targets.native import NativeTarget
 FILES_OF_A_NEW_FOLDER = {
     ".gitignore",
     "lost+found",
+    DIRECTORY_LOCK_FILE,
     folder_layout.LOCK_FILE,
     folder_layout.LOG_FILE,
     folder_layout.SOCKET,

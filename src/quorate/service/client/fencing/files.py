@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import fcntl
 import os
 import threading
 import time
 from collections.abc import Iterator
 from typing import Self
 
+from quorate._platform import file_locks, files
 from quorate._util.fork import this_process
 from quorate.errors import UsageError
 from quorate.service.client.fencing.tokens import (
@@ -72,7 +72,7 @@ class TokenFile:
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
         self._path = path
-        self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
+        self._descriptor = files.open_descriptor(path, os.O_RDWR | os.O_CREAT, 0o666)
         self._process = this_process()
         status = os.fstat(self._descriptor)
         self.inode = status.st_dev, status.st_ino
@@ -82,20 +82,16 @@ class TokenFile:
 
     def __exit__(self, *_: object) -> None:
         if self._process.is_current:  # closing is not enough if a forked child has it open, too
-            fcntl.flock(self._descriptor, fcntl.LOCK_UN)
+            file_locks.unlock(self._descriptor)
         os.close(self._descriptor)
 
     def lock(self) -> None:
         """Lock the file, and wait for as long as necessary."""
-        fcntl.flock(self._descriptor, fcntl.LOCK_EX)
+        file_locks.lock(self._descriptor)
 
     def try_lock(self) -> bool:
         """Lock the file without waiting. Return whether that succeeded."""
-        try:
-            fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            return False
-        return True
+        return file_locks.try_lock(self._descriptor)
 
     def announce(self, lock: Fenceable) -> None:
         """Store the lock's token and lineage in the locked file.
@@ -104,7 +100,7 @@ class TokenFile:
             Fenced: If the file has a newer token.
             ForeignToken: If the file has another lineage.
         """
-        stored = os.pread(self._descriptor, 2 * TOKEN_DIGITS, 0)
+        stored = files.read_at(self._descriptor, 2 * TOKEN_DIGITS, 0)
         latest = int(stored[:TOKEN_DIGITS] or 0)
         owner = int(stored[TOKEN_DIGITS:]) if stored[TOKEN_DIGITS:].strip() else None
         lineage = lineage_in(lock)
@@ -116,7 +112,7 @@ class TokenFile:
         if lineage is not None:
             record += f"{lineage:{TOKEN_DIGITS}}"
         if not stored.startswith(record.encode()):
-            os.pwrite(self._descriptor, record.encode(), 0)
+            files.write_at(self._descriptor, record.encode(), 0)
             # Sync before the caller writes. Otherwise a crash of the file server could keep the new
             # holder's data but lose its token, and a former holder would then pass the check.
             os.fsync(self._descriptor)

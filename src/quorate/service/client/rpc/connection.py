@@ -7,10 +7,12 @@ import random
 import socket
 import ssl
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any, Protocol, cast
 
 import msgspec
 
+from quorate._platform import local_sockets
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import this_process
 from quorate._util.net import connect_tcp, lenient_timeout, limit_read_size
@@ -20,6 +22,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, TlsError
+from quorate.service.api.folder_layout import SOCKET
 from quorate.service.api.pbft import signed_config
 from quorate.service.client.rpc import folder_launcher, tls_verification
 from quorate.service.client.rpc.cluster_pin import ClusterPin
@@ -267,16 +270,12 @@ async def connect(
     if port and tls_verification.lacks_authority(credentials):
         await _fetch_authorities(credentials, (host, port), timeout_s)
     link = ReplicaConnection(receiver, credentials, (host, port))
-    loop = asyncio.get_running_loop()
     try:
         async with lenient_timeout(timeout_s):
             if port:
                 await connect_tcp(link.secured((host, port)), (host, port), timeout_s)
             else:
-                transport, _ = await loop.create_unix_connection(
-                    lambda: link, sock=folder_launcher.open_socket(host)
-                )
-                limit_read_size(transport)
+                limit_read_size(await local_sockets.connect(link, Path(host, SOCKET)))
             if not await link.greeted:
                 raise link.tls_error or ConnectionResetError(NOT_A_REPLICA)
             if link.hello.tls_cas:

@@ -11,23 +11,19 @@ import asyncio
 import contextlib
 import errno
 import os
-import socket
 import subprocess
 import sys
-from collections.abc import Iterator
 from pathlib import Path
 
+from quorate._platform import local_sockets
+from quorate._platform.files import make_private_directory
+from quorate._platform.processes import NO_CONSOLE, python
 from quorate._util.files import check_links
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, data_directories, lock_directory
 from quorate.service.location import log_new_store
 
-NAME_BYTES_MAX = 96
-"""The maximum length of a folder's path in a socket address. Together with SOCKET, it must fit in
-the 103 bytes that macOS allows."""
-FD_DIRECTORY = "/proc/self/fd"
-"""The directory in which Linux lists the open files of this process."""
 ATTEMPTS = 3
 """How many times to connect before starting a process: a killed one may be replaced at once."""
 RETRY_S = 0.02
@@ -52,9 +48,9 @@ async def ensure_server(folder: str, was_silent: bool = False) -> None:
     """
     for _ in range(0 if was_silent else ATTEMPTS):
         try:
-            return open_socket(folder).close()
+            return local_sockets.check_listening(Path(folder, SOCKET))
         except OSError as error:
-            if error.errno == errno.EAFNOSUPPORT:  # Windows, and simulated hosts
+            if error.errno == errno.EAFNOSUPPORT:  # on a simulated host
                 raise OSError(
                     "a folder requires Unix sockets, which this system does not support"
                 ) from error
@@ -62,47 +58,12 @@ async def ensure_server(folder: str, was_silent: bool = False) -> None:
     await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
 
 
-def open_socket(folder: str) -> socket.socket:
-    """Connect to the process that serves the folder. Raises OSError if there is none."""
-    if not hasattr(socket, "AF_UNIX"):
-        raise OSError(errno.EAFNOSUPPORT, os.strerror(errno.EAFNOSUPPORT))
-    sock = socket.socket(socket.AF_UNIX)
-    sock.setblocking(False)
-    try:
-        if len(os.fsencode(folder)) < NAME_BYTES_MAX:
-            sock.connect(f"{folder}/{SOCKET}")
-        else:
-            with _short_path(folder) as name:
-                sock.connect(f"{name}/{SOCKET}")
-    except BaseException:
-        sock.close()
-        raise
-    return sock
-
-
-@contextlib.contextmanager
-def _short_path(folder: str) -> Iterator[str]:
-    """Yield a short alias for a folder's path, valid within the `with` block."""
-    if not os.path.isdir(FD_DIRECTORY):  # as on macOS
-        import tempfile
-
-        with tempfile.TemporaryDirectory() as temporary:
-            os.symlink(folder, f"{temporary}/to")
-            yield f"{temporary}/to"
-        return
-    directory = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-    try:
-        yield f"{FD_DIRECTORY}/{directory}"
-    finally:
-        os.close(directory)
-
-
 def _start_server_once(folder: str) -> None:
     """Start a process for the folder, unless another client has just done so. Raises OSError."""
     try:
         check_links(Path(folder))
         with contextlib.suppress(FileExistsError):
-            os.mkdir(folder, 0o700)
+            make_private_directory(Path(folder))
             Path(folder, ".gitignore").write_text("*\n")
         lock = lock_directory(folder)
     except OSError as error:
@@ -121,9 +82,10 @@ def module_command(module: str) -> tuple[list[str], dict[str, str]]:
     stdlib = os.path.dirname(os.__file__)  # first, so that the program cannot hide Python's modules
     paths = [path for path in sys.path if path and isinstance(path, str)]  # as imports do
     paths = [stdlib, os.path.join(stdlib, "lib-dynload"), *paths]
-    environment = {**os.environ, "PYTHONPATH": os.pathsep.join(paths)}
+    executable, environment = python()
+    environment["PYTHONPATH"] = os.pathsep.join(paths)
     environment.pop("PYTHONOPTIMIZE", None)  # replicas rely on assertions
-    return [_python(), "-P", "-m", module], environment
+    return [executable, "-P", "-m", module], environment
 
 
 def start_server(folder: str) -> None:
@@ -133,7 +95,7 @@ def start_server(folder: str) -> None:
     try:
         started = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT, encoding="utf-8", errors="replace",
+            stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", **NO_CONSOLE,
         )  # fmt: skip
     except OSError as error:
         raise OSError(f"cannot start a process that serves {folder}: {error}") from error
@@ -149,14 +111,6 @@ def _wait_for_output(started: subprocess.Popen[str], folder: str) -> str:
         try:
             return started.communicate(timeout=POLL_S)[0]
         except subprocess.TimeoutExpired:  # a fork of this process may keep the pipe open
-            with contextlib.suppress(OSError), open_socket(folder) as sock:
-                sock.settimeout(POLL_S)
-                if sock.recv(1):  # a process that hangs sends no Hello
+            with contextlib.suppress(OSError):
+                if local_sockets.ping(Path(folder, SOCKET), POLL_S):  # a hung one sends no Hello
                     return ""
-
-
-def _python() -> str:
-    """Return the path of the Python interpreter, even if an application server embeds it."""
-    if "python" in Path(sys.executable or "").name:
-        return sys.executable
-    return f"{sys.exec_prefix}/bin/python3"

@@ -1,0 +1,218 @@
+"""Opens, reads, writes, syncs, replaces and deletes files. Each function may raise OSError.
+
+On Windows, a file that was opened here can be renamed and deleted while it is open, as on Unix.
+It cannot be replaced by another.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import mmap
+import os
+import shutil
+import sys
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+if sys.platform == "win32":
+    from quorate._platform import win32
+
+with contextlib.suppress(ImportError):
+    import fcntl
+
+Opener = Callable[[Path, int], int]
+"""Opens a path with the flags of `os.open`."""
+
+GET_VERSION = 0x80087601  # FS_IOC_GETVERSION on most architectures
+IN_USE_ATTEMPTS = 100
+IN_USE_RETRY_S = 0.02
+"""On Windows, a virus scanner or an indexer may open any file for a moment."""
+
+
+def open_descriptor(path: str | os.PathLike[str], flags: int, mode: int) -> int:
+    """Like `os.open`. On Windows, `mode` decides only whether a new file is private."""
+    if sys.platform == "win32":
+        return win32.open_file(path, flags, private=not mode & 0o077)
+    return os.open(path, flags, mode)
+
+
+def read_at(fd: int, size: int, offset: int) -> bytes:
+    """Read up to `size` bytes at an offset."""
+    if sys.platform == "win32":
+        return win32.read(fd, size, offset)
+    return os.pread(fd, size, offset)
+
+
+def write_at(fd: int, data: bytes | memoryview, offset: int) -> int:
+    """Write at an offset, and return how many bytes were written."""
+    if sys.platform == "win32":
+        return win32.write(fd, data, offset)
+    return os.pwrite(fd, data, offset)
+
+
+def sync_data(fd: int) -> None:
+    """Return once the content and the size of a file are durable."""
+    if sys.platform == "win32":
+        os.fsync(fd)
+    elif hasattr(os, "fdatasync"):
+        os.fdatasync(fd)
+    elif hasattr(fcntl, "F_FULLFSYNC"):  # on macOS, fsync may leave the data in the drive's cache
+        fcntl.fcntl(fd, fcntl.F_FULLFSYNC)
+    else:
+        os.fsync(fd)
+
+
+def sync_directory(path: Path, opener: Opener) -> None:
+    """Return once the names in a directory are durable."""
+    if sys.platform == "win32":
+        return win32.flush_directory(path)
+    with _opened_directory(path, opener) as fd:
+        os.fsync(fd)
+
+
+def replace(source: Path, target: Path) -> None:
+    """Rename a file or a directory atomically. An existing file at `target` is replaced."""
+    if sys.platform == "win32":
+        return _retry_while_in_use(lambda: win32.move(source, target))
+    os.rename(source, target)
+
+
+def remove(path: Path) -> None:
+    """Delete a file if it exists."""
+    if sys.platform == "win32":
+        return _retry_while_in_use(lambda: path.unlink(missing_ok=True))
+    path.unlink(missing_ok=True)
+
+
+def discard(path: Path) -> None:
+    """Delete a file that does no harm if it stays. On Windows, it stays if it is in use."""
+    try:
+        path.unlink(missing_ok=True)
+    except PermissionError:
+        if sys.platform != "win32":
+            raise
+
+
+def _retry_while_in_use(change: Callable[[], None]) -> None:
+    for _ in range(IN_USE_ATTEMPTS - 1):
+        with contextlib.suppress(PermissionError):
+            return change()
+        time.sleep(IN_USE_RETRY_S)
+    change()
+
+
+def link_or_copy(source: Path, target: Path) -> None:
+    """Make the content of `source` readable at `target`."""
+    if sys.platform == "win32":  # a symbolic link needs a privilege
+        shutil.copyfile(source, target)
+    else:
+        target.symlink_to(source.absolute())
+
+
+def write_atomically(path: Path, temporary: str, data: bytes, mode: int, opener: Opener) -> None:
+    """Write and sync the file `temporary` beside `path`, and rename it to `path` durably.
+
+    On Unix, the file gets the owner of the file that it replaces, or else of the directory.
+    """
+    flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL
+    if sys.platform == "win32":
+        beside = path.with_name(temporary)
+        try:
+            _write_and_close(open_descriptor(beside, flags, mode), data)
+            replace(beside, path)
+        finally:
+            discard(beside)
+        return sync_directory(path.parent, opener)
+    with _opened_directory(path.parent, opener) as directory:
+        try:
+            owner = os.stat(path.name, dir_fd=directory, follow_symlinks=False)
+        except FileNotFoundError:
+            owner = os.fstat(directory)
+        fd = os.open(temporary, flags, mode, dir_fd=directory)
+        try:
+            _write_and_close(fd, data, owner)
+            os.replace(temporary, path.name, src_dir_fd=directory, dst_dir_fd=directory)
+        finally:
+            with contextlib.suppress(FileNotFoundError):
+                os.unlink(temporary, dir_fd=directory)
+        os.fsync(directory)
+
+
+def _write_and_close(fd: int, data: bytes, owner: os.stat_result | None = None) -> None:
+    with open(fd, "wb") as file:
+        if sys.platform != "win32" and owner is not None:
+            with contextlib.suppress(PermissionError):
+                os.fchown(fd, owner.st_uid, owner.st_gid)
+        file.write(data)
+        file.flush()
+        os.fsync(fd)  # otherwise, a power failure may leave an empty file
+
+
+def make_private_directory(path: Path, *, parents: bool = False) -> None:
+    """Create a directory that only its owner can use. Raises FileExistsError if it exists."""
+    if sys.platform == "win32":
+        if parents:
+            path.parent.mkdir(parents=True, exist_ok=True)
+        return win32.create_private_directory(path)
+    path.mkdir(mode=0o700, parents=parents)
+
+
+def make_private(directory: Path, opener: Opener) -> None:
+    """Let only its owner use an existing directory."""
+    if sys.platform == "win32":
+        return win32.make_private(directory)
+    with _opened_directory(directory, opener) as fd:
+        os.fchmod(fd, 0o700)
+
+
+@contextlib.contextmanager
+def _opened_directory(path: Path, opener: Opener) -> Iterator[int]:
+    assert sys.platform != "win32"
+    fd = opener(path, os.O_RDONLY | os.O_DIRECTORY)
+    try:
+        yield fd
+    finally:
+        os.close(fd)
+
+
+def identity(fd: int) -> str:
+    """Distinguishes a file from a copy that replaced it, for example after a restore: its inode
+    number and, if the file system has one, the inode's generation. A file id of NTFS has both."""
+    generation = bytearray(8)
+    if sys.platform == "linux":
+        with contextlib.suppress(OSError):
+            fcntl.ioctl(fd, GET_VERSION, generation)
+    return f"{os.fstat(fd).st_ino:x}.{generation.hex()}"
+
+
+class UnmappedFile:
+    """The content of a file that no longer changes. Like a mapping, it has a length and slices."""
+
+    def __init__(self, fd: int) -> None:
+        self._size = os.fstat(fd).st_size
+        self._fd = os.dup(fd)
+
+    def __del__(self, close: Callable[[int], None] = os.close) -> None:
+        if hasattr(self, "_fd"):
+            close(self._fd)
+
+    def __len__(self) -> int:
+        return self._size
+
+    def __getitem__(self, part: slice) -> bytes:
+        start, stop, _ = part.indices(self._size)
+        return read_at(self._fd, max(stop - start, 0), start)
+
+
+def view(fd: int) -> mmap.mmap | UnmappedFile:
+    """Return the content of a file, which stays readable after it is closed or deleted."""
+    if sys.platform == "win32":  # a file cannot be deleted while it is mapped
+        return UnmappedFile(fd)
+    return mmap.mmap(fd, 0, access=mmap.ACCESS_READ)
+
+
+def release_pages(content: mmap.mmap | UnmappedFile) -> None:
+    """Let the pages of a `view` that were read no longer count as the memory of this process."""
+    if sys.platform != "win32" and not isinstance(content, UnmappedFile):
+        content.madvise(mmap.MADV_DONTNEED)

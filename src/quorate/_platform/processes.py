@@ -1,0 +1,151 @@
+"""Starts, detaches, pauses and stops processes, and knows their user and their limits."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+FILES_MAX = 65_536
+CAN_FORK = sys.platform != "win32"
+DETACHED_VARIABLE = "_QUORATE_DETACHED"
+"""On Windows, tells the process that `detach` has started from the one that has called it."""
+
+if sys.platform == "win32":
+    OWN_GROUP: dict[str, Any] = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP}
+    NO_CONSOLE: dict[str, Any] = {"creationflags": subprocess.DETACHED_PROCESS}
+else:
+    OWN_GROUP: dict[str, Any] = {"process_group": 0}
+    """Arguments of `Popen` for a process that Ctrl-C in the terminal does not reach."""
+    NO_CONSOLE: dict[str, Any] = {}
+    """Arguments of `Popen` for a process that must not open a window."""
+
+
+def python() -> tuple[str, dict[str, str]]:
+    """Return this installation's interpreter, even if an application server embeds it, and the
+    environment in which to start it."""
+    is_embedded = "python" not in Path(sys.executable or "").name.lower()
+    if sys.platform != "win32":
+        return f"{sys.exec_prefix}/bin/python3" if is_embedded else sys.executable, {**os.environ}
+    environment = {**os.environ, "PYTHONIOENCODING": "utf-8"}  # the parent reads the output
+    if sys.prefix != sys.base_prefix:
+        # The python.exe of a virtual environment only starts the real one as its child, so pausing
+        # or killing it would hit the wrong process. `multiprocessing` bypasses it in the same way.
+        launcher = os.path.join(sys.prefix, "Scripts", "python.exe")
+        environment["__PYVENV_LAUNCHER__"] = launcher
+    elif not is_embedded:
+        return sys.executable, environment
+    return os.path.join(sys.base_exec_prefix, "python.exe"), environment
+
+
+def detach() -> None:
+    """Continue in a process that is not a child of this one's parent, and has no terminal.
+
+    On Windows, that process runs the program from its start, so call this first.
+    """
+    if sys.platform != "win32":
+        if os.fork():
+            os._exit(0)
+        os.setsid()
+    elif not os.environ.pop(DETACHED_VARIABLE, ""):
+        executable, environment = python()
+        environment[DETACHED_VARIABLE] = "1"
+        flags = subprocess.DETACHED_PROCESS | subprocess.CREATE_NEW_PROCESS_GROUP
+        command = [executable, *sys.orig_argv[1:]]
+        options = {"env": environment, "stdin": subprocess.DEVNULL, "stdout": 1, "stderr": 2}
+        try:  # a job object, such as that of an IDE, may end all its processes with the first
+            leave_job = subprocess.CREATE_BREAKAWAY_FROM_JOB
+            _started = subprocess.Popen(command, creationflags=flags | leave_job, **options)
+        except PermissionError:  # the job does not allow that
+            _started = subprocess.Popen(command, creationflags=flags, **options)
+        os._exit(0)
+
+
+def enter_directory(directory: Path) -> Path:
+    """Prepare this process to serve a directory, and return the path by which to use it.
+
+    On Unix, the directory becomes the working directory: the paths of its sockets are then short,
+    and it can be renamed. Root becomes its owner, who must be able to use the files later.
+    """
+    if sys.platform == "win32":  # a working directory cannot be deleted, not even the client's
+        directory = directory.absolute()
+        os.chdir(directory.anchor)
+        return directory
+    os.chdir(directory)
+    owner = os.stat(".")
+    if os.geteuid() == 0 and owner.st_uid != 0:
+        os.setgroups([])
+        os.setgid(owner.st_gid)
+        os.setuid(owner.st_uid)
+    return Path()
+
+
+def user_id(*, effective: bool = False) -> int | None:
+    """Return the number of this process's user. Windows has none."""
+    if sys.platform == "win32":
+        return None
+    return os.geteuid() if effective else os.getuid()
+
+
+def kill(pid: int) -> None:
+    """End a process, which cannot prevent that. The process may take a moment to exit."""
+    if sys.platform == "win32":
+        with contextlib.suppress(OSError):  # a process that is already exiting denies access
+            os.kill(pid, signal.SIGTERM)
+    else:
+        os.kill(pid, signal.SIGKILL)
+
+
+def pause(process: subprocess.Popen[bytes]) -> None:
+    """Freeze a process until `resume`."""
+    if sys.platform == "win32":
+        _control(process, "suspend")
+    else:
+        process.send_signal(signal.SIGSTOP)
+
+
+def resume(process: subprocess.Popen[bytes]) -> None:
+    """Let a process continue if it is paused."""
+    if sys.platform == "win32":
+        _control(process, "resume")
+    else:
+        process.send_signal(signal.SIGCONT)
+
+
+def _control(process: subprocess.Popen[bytes], action: str) -> None:
+    import psutil
+
+    if process.poll() is None:
+        with contextlib.suppress(psutil.NoSuchProcess, psutil.AccessDenied):  # it is exiting
+            getattr(psutil.Process(process.pid), action)()
+
+
+def ask_to_stop(process: subprocess.Popen[bytes]) -> None:
+    """Ask a process to exit, even a paused one. It must handle SIGTERM and the end of its stdin."""
+    if sys.platform == "win32":  # there, `terminate` kills
+        assert process.stdin is not None
+        process.stdin.close()
+    else:
+        process.terminate()
+    resume(process)
+
+
+def raise_file_limit() -> int:
+    """Raise the limit of open files and sockets as far as possible, and return it."""
+    if sys.platform == "win32":  # sockets have no such limit
+        return FILES_MAX
+    import resource
+
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    wanted = FILES_MAX if hard == resource.RLIM_INFINITY else min(hard, FILES_MAX)
+    while soft < wanted:
+        try:
+            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
+            return wanted
+        except ValueError:  # macOS has a lower limit that it does not report
+            wanted //= 2
+    return soft
