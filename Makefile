@@ -60,7 +60,7 @@ MUTATION := $(addprefix nightly-mutation-,store replication paxos pbft recipes j
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
-	nightly-ablation nightly-package first-hour
+	nightly-ablation nightly-package nightly-windows first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -96,6 +96,9 @@ nightly-rest: $(READY) mysql
 	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR))
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
+nightly-windows: $(READY) # ARGS=tests/platforms/test_commands.py runs only those tests
+	bash scripts/wine install
+	QUORATE_SEEDS=1 PYTHONPATH=tests $(PY) -m campaigns.windows $(or $(ARGS),tests/platforms)
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors
 nightly-ablation: $(READY)

@@ -39,6 +39,29 @@ jobs:
       - run: make check-code
       - run: make test
 
+  platforms:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+      - id: postgres
+        uses: ikalnytskyi/action-setup-postgres@v8
+      - run: python -m pip install --upgrade pip
+      - run: python -m pip install --group platforms ".[lab,server,postgres,etcd]"
+      - run: python -m pytest --confcutdir tests/platforms tests/platforms
+        env:
+          QUORATE_TEST_POSTGRES_URL: ${{ steps.postgres.outputs.connection-uri }}
+
   workflows:
     runs-on: ubuntu-latest
     timeout-minutes: 10

@@ -21,10 +21,10 @@ from typing import Annotated, Any
 from benchmarks.machine import describe_machine
 from benchmarks.speed.distant_cluster import DistantCluster
 from quorate import AsyncClient, LocalCluster
+from quorate._platform.processes import raise_file_limit
 from quorate._util import terminal
 from quorate._util.parameters import Option
 from quorate.runtime.event_loop import run
-from quorate.service.server.replica import raise_file_limit
 
 TIMEOUT_S = 120.0
 IDLE_S = 10.0

@@ -81,18 +81,15 @@ def test_a_command_names_the_missing_extra(
     assert said.endswith(f"pip install 'quorate[{extra}]'")
 
 
-@pytest.mark.parametrize("command", [["lock", "a", "true"], ["up", "--dir", "data"]])
-def test_clients_and_the_workbench_need_nothing_that_windows_lacks(
-    command: list[str], tmp_path: Path
-) -> None:
+def test_commands_and_the_simulator_load_without_the_modules_that_windows_lacks() -> None:
     code = (
-        "import signal, sys; sys.modules.update(fcntl=None, resource=None); "
-        "del signal.pthread_sigmask; from quorate.cli import run; from quorate.cli.commands import "
-        "load; [*map(load, ('protocols', 'check', 'simulate', 'replay', 'member list'))]; "
-        f"sys.exit(run({command}))"
+        "import subprocess, sys; "
+        "sys.modules.update(dict.fromkeys('_posixsubprocess fcntl resource pwd uvloop'.split())); "
+        "from quorate.cli.commands import all_commands, load; [*map(load, all_commands())]; "
+        "from quorate.testing import *"
     )
-    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
-    assert (ran.returncode, "Windows" in ran.stderr) == (254, True), ran.stderr
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
+    assert ran.returncode == 0, ran.stderr
 
 
 def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -15,12 +15,12 @@ import msgspec
 import pytest
 
 from quorate import Client, LocalCluster
+from quorate._platform.processes import raise_file_limit
 from quorate._util import tls
 from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.connection_limits import UNAUTHENTICATED_MAX
-from quorate.service.server.replica import raise_file_limit
 
 pytestmark = pytest.mark.slow
 MIB = 1 << 20

@@ -58,7 +58,9 @@ def private_redirect(url: str) -> Iterator[str]:
 
     A browser gets its URL as a command-line argument, which every user can see in the process list.
     """
-    with tempfile.NamedTemporaryFile("w", prefix="quorate-", suffix=".html") as file:
-        file.write(f'<meta http-equiv="refresh" content="0; url={html.escape(url)}">')
-        file.flush()
-        yield Path(file.name).as_uri()
+    # Not a NamedTemporaryFile, which no other program can open on Windows.
+    with tempfile.TemporaryDirectory(prefix="quorate-", ignore_cleanup_errors=True) as directory:
+        file = Path(directory, "redirect.html")
+        file.touch(0o600)
+        file.write_text(f'<meta http-equiv="refresh" content="0; url={html.escape(url)}">', "utf-8")
+        yield file.as_uri()

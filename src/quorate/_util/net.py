@@ -109,7 +109,9 @@ def set_keepalive(transport: asyncio.BaseTransport) -> None:
     """
     connection = transport.get_extra_info("socket")
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    if TCP_KEEPIDLE is not None:
+    if TCP_KEEPIDLE is None:
+        return
+    with contextlib.suppress(OSError):  # Wine and old versions of Windows reject these options
         connection.setsockopt(socket.IPPROTO_TCP, TCP_KEEPIDLE, KEEPALIVE_IDLE_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, KEEPALIVE_PROBES)

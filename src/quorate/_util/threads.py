@@ -8,15 +8,19 @@ from __future__ import annotations
 import _thread
 import asyncio
 import contextlib
+import functools
+import math
 import queue
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any, TypeVar
+from typing import Any, ParamSpec, TypeVar
 
+from quorate._platform.signals import WAIT_MAX_S
 from quorate._util import greenlets
 from quorate._util.clock import use_boot_clock
 
+P = ParamSpec("P")
 T = TypeVar("T")
 
 
@@ -41,16 +45,46 @@ def start_native_thread(function: Callable[[], object], name: str) -> None:
         threading.Thread(target=function, name=name, daemon=True).start()
 
 
-def new_thread_loop() -> asyncio.AbstractEventLoop:
-    """Create an event loop that a background thread of the operating system will run."""
+def new_thread_loop(*, selector: bool = False) -> asyncio.AbstractEventLoop:
+    """Create an event loop that a background thread of the operating system will run.
+
+    With `selector`, the loop has `add_reader`, which the default loop of Windows lacks.
+    """
     loop: asyncio.AbstractEventLoop
     if greenlets.is_patched():  # gevent's selector belongs to the thread that creates it
         loop = asyncio.SelectorEventLoop(greenlets.original("selectors", "DefaultSelector")())
     else:
-        loop = asyncio.new_event_loop()
+        loop = asyncio.SelectorEventLoop() if selector else asyncio.new_event_loop()
     use_boot_clock(loop)
     loop.set_default_executor(Threads())
     return loop
+
+
+def on_selector_loop(
+    function: Callable[P, Coroutine[Any, Any, T]],
+) -> Callable[P, Coroutine[Any, Any, T]]:
+    """Let a coroutine function that needs `add_reader` be awaited on any event loop.
+
+    Each call runs in a thread of its own, and is cancelled together with its caller.
+    """
+
+    @functools.wraps(function)
+    async def call(*args: P.args, **kwargs: P.kwargs) -> T:
+        loop = new_thread_loop(selector=True)
+        task = loop.create_task(function(*args, **kwargs))
+
+        def run() -> None:
+            with contextlib.closing(loop):
+                loop.run_until_complete(asyncio.gather(task, return_exceptions=True))
+
+        try:
+            await asyncio.shield(asyncio.wrap_future(THREADS.submit(run)))
+        finally:
+            with contextlib.suppress(RuntimeError):  # the loop is closed
+                loop.call_soon_threadsafe(task.cancel)
+        return task.result()
+
+    return call
 
 
 class Event:
@@ -94,8 +128,12 @@ class _Waiter:
         self._wakeups.put(None)
 
     def wait(self, timeout: float | None) -> None:
-        with contextlib.suppress(queue.Empty):
-            self._wakeups.get(timeout=timeout and min(timeout, threading.TIMEOUT_MAX))
+        left_s = math.inf if timeout is None else timeout
+        while left_s > 0:
+            try:
+                return self._wakeups.get(timeout=min(left_s, WAIT_MAX_S))
+            except queue.Empty:
+                left_s -= WAIT_MAX_S
 
 
 class Threads(ThreadPoolExecutor):

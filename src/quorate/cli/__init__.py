@@ -173,9 +173,6 @@ def _report_unexpected(error: BaseException, debug: bool) -> int:
         if package in EXTRAS:
             install = f"pip install 'quorate[{EXTRAS[package]}]'"
             return _fail(f"this command requires {package}: {install}", BAD_ARGUMENTS)
-        if package == "fcntl":
-            message = "replicas and folders are not supported on Windows"
-            return _fail(f"{message}; connect to a cluster with --endpoints", BAD_ARGUMENTS)
     if debug:
         import traceback
 

@@ -12,7 +12,6 @@ import importlib
 import importlib.util
 import inspect
 import pkgutil
-import shlex
 import sys
 import traceback
 import typing
@@ -24,6 +23,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._platform import shell
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
 from quorate.kernel.cost import Pricing
@@ -267,7 +267,7 @@ def allowed_file(recorded: str, imports: Sequence[str]) -> str:
 def _not_allowed(source: str) -> UsageError:
     return UsageError(
         f"the trace needs the code in {source!r}, and importing that would run it; if you trust "
-        f"that code, add --import {shlex.quote(source)}"
+        f"that code, add --import {shell.quote(source)}"
     )
 
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import fcntl
 import os
 import random
 import shutil
@@ -28,15 +27,16 @@ DISK_BYTES = 100 << 30
 close_file = os.close  # the real functions, before they are replaced for programs
 _open = os.open
 _fstat = os.fstat
-_pread = os.pread
-_pwrite = os.pwrite
 _lseek = os.lseek
 _truncate = os.ftruncate
 _rename = os.rename
 _mkdir = os.mkdir
 _unlink = os.unlink
 _rmdir = os.rmdir
-_flock = fcntl.flock
+with contextlib.suppress(ImportError):  # Windows can import the simulator, but not run it
+    import fcntl
+
+    _pread, _pwrite, _flock = os.pread, os.pwrite, fcntl.flock
 
 
 class File:

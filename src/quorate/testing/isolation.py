@@ -12,6 +12,7 @@ import unittest
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from quorate._platform.processes import OWN_GROUP
 from quorate._util.fork import PerProcess, this_process
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import (
@@ -38,7 +39,7 @@ class _StoreServer:
         self._owner = this_process()
         self._process = subprocess.Popen(
             command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0,
-            start_new_session=True,  # after Ctrl-C, the tests still need the store to tear down
+            **OWN_GROUP,  # after Ctrl-C, the tests still need the store to tear down
         )  # fmt: skip
         assert self._process.stdin is not None
         assert self._process.stdout is not None
@@ -59,7 +60,7 @@ class _StoreServer:
             self._send(folder)
 
     def _send(self, line: str) -> None:
-        with contextlib.suppress(BrokenPipeError):  # `create` reports that the process has exited
+        with contextlib.suppress(OSError):  # `create` reports that the process has exited
             self._requests.write(os.fsencode(line) + b"\n")
 
     def _close(self) -> None:

@@ -18,6 +18,7 @@ from typing import Generic, TypeVar
 
 import msgspec
 
+from quorate._platform.requirements import require_unix
 from quorate.errors import UsageError
 from quorate.testing import syscalls
 from quorate.testing.event_queue import BypassWarning, Event
@@ -92,6 +93,7 @@ def run_seed(
         >>> run.result, round(run.seconds)
         ('awake', 600)
     """
+    require_unix("a simulation of hosts", "skip such tests, or run them in WSL")
     if _LOCK._is_owned():  # type: ignore[attr-defined]
         raise UsageError("simulations cannot be nested")
     with _LOCK, _outside_event_loop():

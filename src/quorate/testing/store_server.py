@@ -23,6 +23,7 @@ from unittest import mock
 
 import msgspec
 
+from quorate._platform.processes import enter_directory
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import run
 from quorate.service.api import store_ids
@@ -41,7 +42,7 @@ def _new_origin() -> int:
 
 async def _start(folder: Path) -> Server:
     folder.mkdir(parents=True)
-    os.chdir(folder)  # a replica creates its socket in the working directory
+    enter_directory(folder)
     config = folder_config(folder)
     config = msgspec.structs.replace(config, directory=str(folder / config.directory))
     server = Server(config, lambda _: None)
@@ -60,13 +61,14 @@ async def serve(root: Path) -> None:
     """Create and delete stores below `root`, until stdin ends."""
     folders = (root / str(number) / "store" for number in itertools.count())
     servers: dict[Path, Server] = {}
-    while line := await asyncio.to_thread(sys.stdin.readline):
-        if name := line.rstrip("\n"):
+    while line := await asyncio.to_thread(sys.stdin.buffer.readline):
+        if name := os.fsdecode(line.rstrip(b"\n")):
             await _stop(Path(name), servers.pop(Path(name)))
         else:
             folder = next(folders)
             servers[folder] = await _start(folder)
-            print(folder, flush=True)
+            sys.stdout.buffer.write(os.fsencode(folder) + b"\n")
+            sys.stdout.buffer.flush()
     for folder, server in servers.items():
         await _stop(folder, server)
 

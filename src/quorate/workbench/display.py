@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import os
-import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
+from quorate._platform import shell
 from quorate._util.parameters import Argument, Option
 from quorate._util.terminal import warn, width, wrapped
 from quorate.errors import UsageError
@@ -156,10 +156,10 @@ def print_explanation(diagram: SpaceTime, with_source: bool = True) -> None:
 def trace_arguments(path: Path | str, header: Header) -> str:
     """The arguments with which `quorate replay` and `quorate play` open a trace."""
     if not header.protocol.endswith(".py"):
-        return shlex.quote(str(path))
+        return shell.quote(str(path))
     file = Path(header.protocol)
     file = file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file
-    return shlex.join([str(path), "--import", str(file)])
+    return shell.join([str(path), "--import", str(file)])
 
 
 def write_trace(trace: Trace, path: Path) -> None:

@@ -16,8 +16,8 @@ from unittest import mock
 
 import pytest
 
+from quorate._platform import watchdog
 from quorate.cli import run
-from quorate.cli.service import watchdog
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.service.client.sync_client import Client
 from support.cli.service.processes import Spawn, first_line

@@ -9,30 +9,15 @@ To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest 
 
 from __future__ import annotations
 
-import asyncio
-import inspect
-import os
-import re
 from pathlib import Path
-from types import ModuleType
 
 import pytest
 
 from campaigns.ledger import keep_pausing_holders
 from support.servers.process import ProcessFault
-from support.service.conformance.backends import DIFFERENCES, running
-from support.service.conformance.scenarios import (
-    blocking,
-    commands,
-    databases,
-    jobs,
-    keys,
-    locks,
-    namespaces,
-    watches,
-    whole_store,
-)
-from support.service.conformance.stage import Scenario, perform
+from support.service.conformance.backends import DIFFERENCES
+from support.service.conformance.services import running
+from support.service.conformance.suite import run_suite
 
 pytestmark = pytest.mark.slow
 
@@ -57,27 +42,12 @@ MATRIX = [
 ]
 
 
-def scenarios_of(*modules: ModuleType) -> list[Scenario]:
-    return [
-        function
-        for module in modules
-        for name, function in inspect.getmembers(module, inspect.iscoroutinefunction)
-        if function.__module__ == module.__name__
-        and not name.startswith("_")
-        and re.search(os.environ.get("QUORATE_SCENARIO", ""), name)
-    ]
-
-
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
 def test_the_recipes_keep_their_promises(
     name: str, fault: ProcessFault | None, tmp_path: Path
 ) -> None:
-    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands, namespaces)
-    afterwards = scenarios_of(whole_store)
-    assert together or afterwards
     with running(name, tmp_path / "service") as backend:
-        asyncio.run(perform(together, backend, fault, tmp_path))
-        asyncio.run(perform(afterwards, backend, None, tmp_path))
+        run_suite(backend, fault, tmp_path)
 
 
 @pytest.mark.nightly

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import shlex
 from pathlib import Path
 from typing import Annotated
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.service.admin.cluster_init import init_cluster, is_local
@@ -64,13 +64,13 @@ def print_replicas(directory: Path) -> None:
     """Print the files and the command of each replica."""
     members = load_members(directory / CLUSTER_FILE)
     if is_local(members.replicas):
-        print(f"Start all replicas with `quorate up --dir {shlex.quote(str(directory))}`, or each:")
+        print(f"Start all replicas with `quorate up --dir {shell.quote(str(directory))}`, or each:")
     else:
         print("Copy each replica's files to its host, and start it there:")
     replicas = members.clients()
     is_secure = resolve(directory).credentials.uses_tls
     for node, endpoint in replicas.items():
-        files = f"{shlex.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
+        files = f"{shell.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
         print(f"  {endpoint}  {files}  quorate serve --config {node}.toml")
     if len(replicas) == 2:
         print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
@@ -80,7 +80,7 @@ def print_next_steps(directory: Path, connection: ConnectionString) -> None:
     """Print the replicas as `print_replicas` does, and the connection string."""
     print_replicas(directory)
     print("To connect programs and commands to the cluster:")
-    print(f"  export QUORATE={shlex.quote(connection.reveal())}")
+    print(f"  {shell.set_variable('QUORATE', connection.reveal())}")
     if connection.credentials.uses_tls:
         print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
         print(f"Keep {directory} private: its ca.key issues and renews certificates.")

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import os
 import signal
-import subprocess
-import sys
 import time
+from functools import partial
 from typing import Annotated, Self
 
+from quorate._platform import signals, watchdog
 from quorate._util import terminal
 from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Option
-from quorate.cli.service import watchdog
 from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
@@ -34,11 +34,11 @@ LOST = 76
 NOT_EXECUTABLE = 126
 NOT_FOUND = 127
 
-FORWARDED_SIGNALS = [
-    signal.Signals[name]
-    for name in ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2")
-    if name in signal.Signals.__members__  # Windows has two of them
-]
+FORWARDED_SIGNALS = (
+    *signals.STOP_SIGNALS,
+    *signals.existing("SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"),
+)
+KEYBOARD_SIGNALS = signals.existing("SIGINT", "SIGBREAK")
 
 
 def lock_command(
@@ -63,13 +63,11 @@ def lock_command(
     The command receives the lock's fencing token in the environment variable QUORATE_FENCING_TOKEN.
     The token increases with each holder, so a database can reject late writes from former holders.
     Signals are forwarded to the command, and its exit code is returned. If the lock is lost or this
-    process is killed, the command is terminated.
+    process is killed, the command is terminated; on Windows, without a grace period.
 
     Other exit codes: 75 if --wait timed out; 76 if the lock was lost; 69 if the store is
     unavailable; 126 if the command is not executable; 127 if it was not found.
     """
-    if not hasattr(signal, "pthread_sigmask"):
-        raise UsageError("`quorate lock` is not supported on Windows; use Client.lock() in Python")
     require_store(endpoints, may_create=True)
     client = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
     return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
@@ -128,7 +126,7 @@ class _LockedCommand:
         self._grace_s = grace_s
         # Without a terminal, the command joins the watchdog's process group, so that signals reach
         # its children, too. With one, it must stay in this group to read from the terminal.
-        self._joins_watchdog = not (sys.stdin.isatty() or _in_foreground())
+        self._joins_watchdog = not watchdog.shares_terminal()
         self._process: asyncio.subprocess.Process | None = None
         self._signal_target = 0  # for os.kill: the command, or its negated group
         self._last_signal = 0
@@ -139,10 +137,10 @@ class _LockedCommand:
         assert task is not None
         for number in FORWARDED_SIGNALS:
             if signal.getsignal(number) != signal.SIG_IGN:  # under nohup, the command ignores it
-                asyncio.get_running_loop().add_signal_handler(number, self._forward, number, task)
+                signals.add_handler(number, partial(self._forward, number, task))
         try:
             async with client, client.lock(name, ttl=ttl, wait=wait) as lock:
-                with _Watchdog(lock, self._grace_s) as dog:
+                with _Watchdog(lock, self._grace_s, in_its_group=self._joins_watchdog) as dog:
                     return await self._run_command(lock, ttl, dog)
         except asyncio.CancelledError:
             return 128 + self._last_signal
@@ -158,7 +156,7 @@ class _LockedCommand:
     def _forward(self, number: int, task: asyncio.Task[int]) -> None:
         """Forward a signal to the command or, before it has started, stop waiting for the lock."""
         self._last_signal = number
-        got_it_from_terminal = number == signal.SIGINT and not self._joins_watchdog
+        got_it_from_terminal = number in KEYBOARD_SIGNALS and not self._joins_watchdog
         if self._process is None:
             task.cancel()
         elif self._process.returncode is None and not got_it_from_terminal:
@@ -167,7 +165,7 @@ class _LockedCommand:
     async def _run_command(self, lock: AsyncLock, ttl: float, dog: _Watchdog) -> int:
         try:
             process = await asyncio.create_subprocess_exec(
-                *self._command,
+                *watchdog.resolve(self._command),
                 env={**os.environ, "QUORATE_FENCING_TOKEN": str(lock.token)},
                 process_group=dog.pid if self._joins_watchdog else None,
             )
@@ -200,21 +198,15 @@ class _Watchdog:
     SIGTERM at the last deadline that it was given, unless this process keeps extending it.
     """
 
-    def __init__(self, lock: AsyncLock, grace_s: float) -> None:
+    def __init__(self, lock: AsyncLock, grace_s: float, *, in_its_group: bool) -> None:
         self._lock = lock
+        # A command outside the watchdog's group is unknown to the watchdog until `feed` names it.
+        # If a deadline passed before that, the watchdog would exit, and nothing would ever stop
+        # the command.
+        deadline = self._lease_end() if in_its_group else math.inf
         # The watchdog inherits this mask, so it survives signals sent to the command's group.
-        mask = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED_SIGNALS)
-        try:
-            self._process = subprocess.Popen(
-                [sys.executable, "-IS", watchdog.__file__, str(self._lease_end()), str(grace_s)],
-                bufsize=0,
-                stdin=subprocess.PIPE,
-                stdout=subprocess.DEVNULL,
-                stderr=subprocess.DEVNULL,
-                process_group=0,
-            )
-        finally:
-            signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+        with signals.blocked(FORWARDED_SIGNALS):
+            self._process = watchdog.start(deadline, grace_s)
         self.pid = self._process.pid
 
     def __enter__(self) -> Self:
@@ -233,23 +225,8 @@ class _Watchdog:
     def set_deadline(self, pid: int, deadline: float) -> None:
         """Tell the watchdog to terminate `pid` at `deadline`, a time on the monotonic clock."""
         assert self._process.stdin is not None
-        with contextlib.suppress(BrokenPipeError):  # the watchdog has already fired and exited
+        with contextlib.suppress(OSError):  # the watchdog has already fired and exited
             self._process.stdin.write(watchdog.MESSAGE.pack(pid, deadline))
 
     def _lease_end(self) -> float:
         return time.monotonic() + self._lock.expires_in
-
-
-def _in_foreground() -> bool:
-    """Return whether this process may read from a terminal, even if its stdin is something else.
-
-    A command may prompt for a password on that terminal.
-    """
-    try:
-        tty = os.open("/dev/tty", os.O_RDWR)
-    except OSError:
-        return False
-    try:
-        return os.tcgetpgrp(tty) == os.getpgrp()
-    finally:
-        os.close(tty)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import shlex
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument
 from quorate.cli.service.certs import Directory
@@ -93,4 +93,4 @@ def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json =
 
 def _files_of(directory: Path, node: str) -> str:
     files = (directory / f"{node}{suffix}" for suffix in (".toml", ".pem"))
-    return " and ".join(shlex.quote(str(file)) for file in files if file.exists())
+    return " and ".join(shell.quote(str(file)) for file in files if file.exists())

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import importlib.util
 import os
-import shlex
 import shutil
 import signal
 import sys
@@ -17,6 +16,8 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._platform import shell
+from quorate._platform.signals import STOP_SIGNALS, existing
 from quorate._util.parameters import Option
 from quorate.cli.service.init import Etcd
 from quorate.errors import UsageError
@@ -163,10 +164,8 @@ def _check_adversary(strategy: str, allowed: bool) -> None:
 def _stop_signal() -> threading.Event:
     """Return an event that SIGTERM, SIGINT and SIGHUP set. Under nohup, SIGHUP stays ignored."""
     event = threading.Event()
-    numbers = [signal.SIGTERM, signal.SIGINT]
-    if hasattr(signal, "SIGHUP") and signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:
-        numbers.append(signal.SIGHUP)
-    for number in numbers:
+    hangup = [each for each in existing("SIGHUP") if signal.getsignal(each) != signal.SIG_IGN]
+    for number in (*STOP_SIGNALS, *hangup):
         signal.signal(number, lambda *_: event.set())
     return event
 
@@ -199,11 +198,11 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
         endpoints = ",".join(supervisor.addresses.values())
     print(f"Dashboard: {dashboard}")
     print("Try, in another terminal:")
-    print(f"  export QUORATE={shlex.quote(endpoints)}")
+    print(f"  {shell.set_variable('QUORATE', endpoints)}")
     for arguments in ("put colour green", "get colour", "status"):
         print(f"  {_program_name()} {arguments}")
     if urls := supervisor.configs[0].etcd_urls():
-        print(f"  export ETCDCTL_ENDPOINTS={shlex.quote(','.join(urls))}")
+        print(f"  {shell.set_variable('ETCDCTL_ENDPOINTS', ','.join(urls))}")
         print("  etcdctl get colour")
     print("Press Ctrl-C to stop the cluster. Run the same command to resume it.", flush=True)
 
@@ -223,7 +222,7 @@ def _program_name() -> str:
     if shutil.which("quorate"):
         return "quorate"
     is_module = sys.argv[0].endswith(".py")
-    return shlex.join((sys.executable, "-m", "quorate") if is_module else sys.argv[:1])
+    return shell.join((sys.executable, "-m", "quorate") if is_module else sys.argv[:1])
 
 
 def _keep_running(supervisor: Supervisor, stopping: threading.Event) -> None:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import contextlib
 import sys
-import threading
 from typing import Annotated
 
 from quorate._util import local_page, terminal
 from quorate._util.parameters import Option
+from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -45,4 +45,4 @@ def ui_command(
         if not no_browser:
             redirect = cleanup.enter_context(local_page.private_redirect(server.url))
             local_page.open_in_browser(redirect)
-        threading.Event().wait()
+        Event().wait()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import shlex
 import time
 from collections.abc import Sequence
 from json import dumps
@@ -13,6 +12,7 @@ from typing import Annotated, Any, cast
 
 import msgspec
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.cli.units import time_option
@@ -227,7 +227,7 @@ def _as_typed(value: Any) -> str:
     for typed in (brief(value), "nil", "true", "false", text):
         with contextlib.suppress(UsageError):  # not a single EDN value
             if find_model(Register.name, typed).initial == with_type(value):
-                return shlex.quote(typed)
+                return shell.quote(typed)
     return brief(value)
 
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
+from quorate._platform.process_info import resident_bytes
 from quorate._util import terminal
 from quorate.workbench import display
-from quorate.workbench.modelcheck.search import Progress, resident_bytes
+from quorate.workbench.modelcheck.search import Progress
 
 if TYPE_CHECKING:
     from quorate.workbench.modelcheck import Result, specs

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import contextlib
-import shlex
 from collections.abc import Iterator
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.cli.units import time_option
@@ -80,7 +80,7 @@ def start_command(
     print(lab.title)
     print(f"1. Read  {folder / HANDOUT}")
     print(f"2. Edit  {folder / SOLUTION}")
-    print(f"3. Run   quorate lab grade {shlex.quote(str(folder))}")
+    print(f"3. Run   quorate lab grade {shell.quote(str(folder))}")
 
 
 def grade_command(
@@ -146,7 +146,7 @@ def _solution_file(path: Path) -> Path:
     nearby = sorted(str(each.parent) for each in Path().glob(f"*/{SOLUTION}"))
     if nearby:
         advice = (
-            f"pass the directory of your lab, as in: quorate lab grade {shlex.quote(nearby[0])}"
+            f"pass the directory of your lab, as in: quorate lab grade {shell.quote(nearby[0])}"
         )
     else:
         advice = "create one with: quorate lab start LAB"

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import shlex
 from pathlib import Path
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate.cli.workbench.check_spec import print_counterexample, print_verdicts
 from quorate.cli.workbench.spec_target import SpecTarget
@@ -68,4 +68,4 @@ def _report(target: SpecTarget, walks: Walks, steps_max: int | None) -> None:
         word for name, value in target.settings.items() for word in ("--set", f"{name}={value}")
     ]
     words += ["--steps-max", str(steps_max)] if steps_max else []
-    print(f"\nRun it again: {shlex.join(words)} --seed {walks.seed}")
+    print(f"\nRun it again: {shell.join(words)} --seed {walks.seed}")

@@ -189,8 +189,8 @@ def _redirect_output(folder: Path) -> None:
 def _run_server(folder: Path, lock: int) -> None:
     """Serve the folder, unless another process does or the folder belongs to a cluster."""
     import logging
-    import shlex
 
+    from quorate._platform import shell
     from quorate._util.escaping import stderr_handler
     from quorate.errors import DataLost, QuorateError
     from quorate.runtime.event_loop import run
@@ -206,7 +206,7 @@ def _run_server(folder: Path, lock: int) -> None:
         run(serve(folder, lock))
     except DataLost as error:
         folder = folder.absolute()
-        data = shlex.quote(str(folder / folder_config(folder).directory))
+        data = shell.quote(str(folder / folder_config(folder).directory))
         sys.exit(
             f"{error.problem}. There is no other copy: restore a backup with `quorate restore`, "
             f"salvage the readable data with `quorate backup FILE --survivor {data}`, or move "

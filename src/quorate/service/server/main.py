@@ -6,14 +6,13 @@ import asyncio
 import contextlib
 import gc
 import logging
-import shlex
-import signal
 from collections.abc import Callable
 from importlib.util import find_spec
 from pathlib import Path
 
 from msgspec.structs import replace
 
+from quorate._platform import shell, signals
 from quorate._platform.servers import call_at_end_of_stdin
 from quorate.errors import DataLost
 from quorate.kernel import Actor
@@ -53,7 +52,7 @@ def run_replica(
     try:
         run(serve(config, record, ready, wrap_actor, with_parent, file=file, check_generation=True))
     except DataLost as error:
-        arguments = shlex.join((config.node, "--dir", str(file.parent) if file else "."))
+        arguments = shell.join((config.node, "--dir", str(file.parent) if file else "."))
         raise DataLost(error.problem, arguments) from error
 
 
@@ -97,9 +96,8 @@ async def serve(
     )
     http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
-    with contextlib.suppress(NotImplementedError):  # on Windows
-        for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, on_stop, None)
+    for number in signals.STOP_SIGNALS:
+        signals.add_handler(number, lambda: on_stop(None))
     if with_parent:
         call_at_end_of_stdin(lambda: on_stop(None))
     if check_generation:

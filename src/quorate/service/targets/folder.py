@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import os
 import re
-import shlex
 from pathlib import Path
 
+from quorate._platform import shell
 from quorate._platform.file_locks import DIRECTORY_LOCK_FILE
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout, messages
@@ -56,12 +56,12 @@ class Folder(NativeTarget):
             raise UsageError(
                 f"{path} does not exist, and looks like the path of a file; copy the file with the "
                 "connection string there. To create a store for this machine at that path instead, "
-                f"run `mkdir {shlex.quote(self.path)}`"
+                f"run `mkdir {shell.quote(self.path)}`"
             )
         elif not os.path.lexists(path) and _is_misspelled_connection_file(path):
             raise UsageError(
                 f"{path} does not exist; did you mean {path.with_name(CONNECTION_FILE)}? To create "
-                f"a store at that path instead, run `mkdir {shlex.quote(self.path)}`"
+                f"a store at that path instead, run `mkdir {shell.quote(self.path)}`"
             )
 
     def exists(self, *, may_create: bool = False) -> bool:

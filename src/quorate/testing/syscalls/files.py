@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import builtins
 import errno
-import fcntl
 import io
 import mmap
 import os
@@ -106,6 +105,8 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
     for name in _DESCRIPTORS:
         if hasattr(os, name):  # macOS has neither fdatasync nor posix_fallocate
             yield os, name, by_descriptor(getattr(os, name), _ON_DISK.get(name, name))
+
+    import fcntl  # not at the top: Windows can import the simulator, although it cannot run it
 
     yield (
         fcntl,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import _posixsubprocess
 import os
 import signal
 import subprocess
@@ -17,13 +16,14 @@ from quorate.testing.syscalls.patches import Patch, dispatch, refusal
 _SPAWNERS = (
     (os, ("system", "fork", "forkpty", "posix_spawn", "posix_spawnp", "execv", "execve")),
     (subprocess.Popen, ("_execute_child",)),
-    (_posixsubprocess, ("fork_exec",)),  # for multiprocessing
 )
 
 
 def spawn_patches(simulation: Simulation) -> Iterator[Patch]:
     """Refuse to start real processes, which know nothing of virtual time or of faults."""
-    for holder, names in _SPAWNERS:
+    import _posixsubprocess  # multiprocessing calls it; Windows lacks it
+
+    for holder, names in (*_SPAWNERS, (_posixsubprocess, ("fork_exec",))):
         for name in names:
             yield holder, name, refusal(simulation, getattr(holder, name), CANNOT_SPAWN)
 

@@ -11,16 +11,14 @@ from __future__ import annotations
 
 import contextlib
 import gc
-import os
-import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
 from itertools import pairwise
-from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
 import msgspec
 
+from quorate._platform.process_info import resident_bytes
 from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded
@@ -51,8 +49,6 @@ KeptTransitions = tuple[Any, Any, Any]
 """The transitions from some states, as three arrays or lists: how many each state has; the states
 that they lead to, or UNEXPLORED; and their numbers in `Views.taken`."""
 UNEXPLORED = -1
-
-_STATM = FilePath("/proc/self/statm")
 
 
 class Limits(msgspec.Struct, frozen=True):
@@ -299,18 +295,6 @@ class Search(ABC):
                 process, transition = self.views.taken[number]
                 return process, transition.trace_events
         raise AssertionError("no transition leads from a state's parent to the state")
-
-
-def resident_bytes() -> int:
-    """The memory of this Python process; without /proc, its peak so far; on Windows, 0."""
-    if _STATM.exists():
-        return int(_STATM.read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
-    try:
-        import resource
-    except ImportError:
-        return 0
-    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-    return peak if sys.platform == "darwin" else peak * 1024
 
 
 STATES_MAX = 20_000_000

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import BrokenExecutor, Executor
@@ -13,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._platform import shell
 from quorate.kernel import Header, Network, NodeId, Noted, Trace, World, forget, noted
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
@@ -70,7 +70,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             words += ["--adversary", f"{strategy}={node}"]
         for name, value in (self.settings | self.fault_settings).items():
             words += ["--set", f"{name}={format_setting(value)}"]
-        return shlex.join(words if self.swarm else [*words, "--calm"])
+        return shell.join(words if self.swarm else [*words, "--calm"])
 
     def build(self) -> World:
         """Build the world.

@@ -9,7 +9,6 @@ from __future__ import annotations
 import os
 import pickle
 import random
-import signal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
@@ -17,6 +16,7 @@ from contextlib import ExitStack, contextmanager
 
 import msgspec
 
+from quorate._platform.signals import limit_processor_time
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Record, hints_of, roles_of
 from quorate.workbench.lint.shared_state import shared_state_warnings
@@ -100,7 +100,7 @@ def _sets(task: Task, node: str) -> tuple[str, ...]:
 
 def main() -> None:
     """In another process: do the runs that stdin names, and write their steps to stdout."""
-    signal.setitimer(signal.ITIMER_VIRTUAL, LIMIT_S)  # kills the process if a handler never ends
+    limit_processor_time(LIMIT_S)  # in case a handler never ends
     task, seed = pickle.load(sys.stdin.buffer)
     sys.stdout.write("\n" + msgspec.json.encode(_steps(task, seed)).decode())
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 import msgspec
 
 from quorate._util.sizes import format_size
+from quorate._util.threads import on_selector_loop
 from quorate.service.admin.doctor.cluster import CLOCK_SKEW_MAX_S
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.api import messages
@@ -69,6 +70,7 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
     ahead_s: float
 
 
+@on_selector_loop
 async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
     """Query the server, and load the store. This writes nothing. Raises RequestFailed."""
     server = await describe(url)

@@ -16,6 +16,7 @@ from pathlib import Path
 
 import msgspec
 
+from quorate._platform.process_info import start_time
 from quorate._util import clock
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
@@ -47,7 +48,7 @@ class Heartbeat(msgspec.Struct, frozen=True):
     @property
     def has_died(self) -> bool:
         """Whether the process no longer exists."""
-        return _start_time(self.pid) != self.started
+        return start_time(self.pid) != self.started
 
 
 class WorkerReport(msgspec.Struct, frozen=True):
@@ -71,7 +72,7 @@ class HeartbeatFile:
 
     def __init__(self, directory: Path) -> None:
         self._pid = os.getpid()
-        self._started = _start_time(self._pid) or ""
+        self._started = start_time(self._pid) or ""
         self._path = directory.absolute() / f"worker-{self._pid}-{next(_numbers)}.json"
         self._is_first_write = True
 
@@ -132,22 +133,3 @@ def _read(directory: Path) -> dict[Path, Heartbeat]:
         with contextlib.suppress(FileNotFoundError, BadMessage):
             heartbeats[path] = decode_json(path.read_bytes(), Heartbeat)
     return heartbeats
-
-
-def _start_time(pid: int) -> str | None:
-    """Return when a process started: None if it is dead, and "" if the system does not say."""
-    if os.path.isdir("/proc/self"):
-        try:
-            fields = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
-        except (FileNotFoundError, ProcessLookupError):
-            return None
-        state, start_time = fields[0], fields[19]  # fields 3 and 22 in proc_pid_stat(5)
-        return None if state == b"Z" else start_time.decode()
-    if os.name == "posix":  # on Windows, `kill` with any signal ends the process
-        try:
-            os.kill(pid, 0)
-        except ProcessLookupError:
-            return None
-        except PermissionError:
-            pass
-    return ""

@@ -11,9 +11,9 @@ import threading
 from collections.abc import Callable
 from typing import Any, Self
 
+from quorate._platform.signals import STOP_SIGNALS
 from quorate._util import clock
 
-STOP_SIGNALS = signal.SIGTERM, signal.SIGINT
 REPEAT_S = 0.25
 """The same signal counts only once within this time."""
 

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
 from datetime import datetime
 from enum import StrEnum
 
 import msgspec
 
+from quorate._platform import shell
 from quorate._util.decoding import TIMESTAMP_MAX
 from quorate.service.client.recipes.lock_queue import Holder
 
@@ -113,4 +113,4 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
 
 def job_argument(name: str, namespace: str) -> str:
     """The words that select a job on the command line, for the remedy in a message."""
-    return shlex.join([name, "--namespace", namespace] if namespace else [name])
+    return shell.join([name, "--namespace", namespace] if namespace else [name])

@@ -6,6 +6,7 @@ import contextlib
 
 import msgspec
 
+from quorate._util.threads import on_selector_loop
 from quorate.errors import UsageError
 from quorate.service.client.postgres import schema, snapshots
 from quorate.service.client.postgres.connection import connect
@@ -43,6 +44,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
     head: Head | None = None
 
 
+@on_selector_loop
 async def describe(url: PostgresUrl) -> DatabaseFacts:
     """Query the server and the head of the store. This creates nothing. Raises RequestFailed."""
     with contextlib.closing(await connect(url)) as connection:
@@ -72,6 +74,7 @@ async def describe(url: PostgresUrl) -> DatabaseFacts:
         )
 
 
+@on_selector_loop
 async def load_store(url: PostgresUrl) -> StateMachine:
     """Load a store at one revision, which includes every write acknowledged before the call.
 
@@ -82,6 +85,7 @@ async def load_store(url: PostgresUrl) -> StateMachine:
         return await read_store(table, str(url))
 
 
+@on_selector_loop
 async def install_store(url: PostgresUrl, machine: StateMachine) -> None:
     """Create a store, and the tables if needed, as a restored copy of `machine`.
 

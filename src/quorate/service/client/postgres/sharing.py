@@ -52,7 +52,7 @@ class FollowerThread(FollowerHost):
         self._users: set[object] = set()
         self._on_stopped: list[Callable[[], object]] = []
         self._has_stopped = False
-        self._loop = new_thread_loop()
+        self._loop = new_thread_loop(selector=True)
         # The caller's context variables could keep its client alive.
         self._task = self._loop.create_task(self.follower.run(), context=Context())
         start_native_thread(self._run, "quorate postgres")

@@ -18,6 +18,7 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any, NamedTuple, Self
 
+from quorate._platform.requirements import require_unix
 from quorate._util.net import Address
 from quorate.errors import StorageError
 from quorate.kernel import Actor, NodeId, Output, roles_of
@@ -52,6 +53,7 @@ class ProcessGroup:
     def __init__(
         self, actors: Sequence[Actor], directory: Path, on_output: Callable[[NodeId, Output], None]
     ) -> None:
+        require_unix("this study on real processes", "run it in WSL")
         self.switch = FaultProxy([actor.me for actor in actors])
         self.emitted: list[Emitted] = []
         self._actors = actors

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated, Any, Protocol, TypeVar
 
+from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Option
 from quorate.errors import UsageError
@@ -101,7 +101,7 @@ def _advise(result: trilemma.FlpResult, protocol: str, world: str) -> None:
     terminal.say(f"This is the world {world}." + (f" For --world: {others}." if others else ""))
     if result.given_up is None and result.limits:
         terminal.say("To look for a run that never decides, beyond the bounds of this search:")
-        print(f"  quorate flp {shlex.quote(protocol)} --world main --stages {STAGES}")
+        print(f"  quorate flp {shell.quote(protocol)} --world main --stages {STAGES}")
 
 
 def _point_of_no_return(

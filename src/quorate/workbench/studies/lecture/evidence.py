@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
 import msgspec
 
+from quorate._platform import shell
 from quorate.kernel import Header, Network, NodeId, Trace, World
 from quorate.properties.commit import ending
 from quorate.protocols import configured
@@ -76,7 +76,7 @@ def checked(
         expected=expected,
         found=found,
         detail=detail,
-        command=shlex.join(words),
+        command=shell.join(words),
         trace=verdict.trace,
         example=examples.one_schedule(header),
     )

@@ -6,11 +6,14 @@ import asyncio
 import contextlib
 import io
 import json
+import sys
 from typing import Any
 
 from quorate.cli import run
 from support.service.conformance.stage import Stage
 from support.waiting import HANG_S, eventually
+
+PRINT_TOKEN = "import os; print(os.environ['QUORATE_FENCING_TOKEN'])"
 
 
 def _options(stage: Stage) -> list[str]:
@@ -72,13 +75,13 @@ async def commands_wait_for_a_lock_and_follow_a_key(stage: Stage) -> None:
     ):
         async with stage.client.lock(name, ttl=HANG_S):
             waiting = await processes.enter_async_context(
-                stage.process("quorate", *locking, "--", "sh", "-c", "echo $QUORATE_FENCING_TOKEN")
+                stage.process("quorate", *locking, "--", sys.executable, "-c", PRINT_TOKEN)
             )
-            assert await watching.stdout.readline() == f"{first}\t{key}\tgreen\n".encode()
+            assert (await watching.stdout.readline()).rstrip() == f"{first}\t{key}\tgreen".encode()
             await stage.queue_reaches(2)
             await stage.outage()
             _, waiter = await stage.queue()
         assert int(await waiting.stdout.readline()) == waiter.token
         assert await waiting.wait() == 0
         second = await stage.client.put(key, "red")
-        assert await watching.stdout.readline() == f"{second}\t{key}\tred\n".encode()
+        assert (await watching.stdout.readline()).rstrip() == f"{second}\t{key}\tred".encode()

@@ -5,11 +5,11 @@ from __future__ import annotations
 import contextlib
 import itertools
 import json
-import signal
 import sqlite3
 
 from campaigns.ledger import new_ledger
 from quorate.sql import Outbox, OutboxMessage, create_outbox
+from support.programs import with_descendants
 from support.service.conformance import holders
 from support.service.conformance.stage import Stage
 from support.waiting import HANG_S, eventually
@@ -22,13 +22,15 @@ async def a_paused_holder_doubles_a_row_unless_it_is_fenced(stage: Stage) -> Non
     arguments = "ledgers", stage.where, stage.name, fenced, unfenced
     async with stage.process(holders.__name__, *arguments) as former:
         assert json.loads(await former.stdout.readline()) == [1, 1]
-        former.send_signal(signal.SIGSTOP)
+        for each in (processes := with_descendants(former.pid)):
+            each.suspend()
         await stage.outage()
         async with stage.client.lock(stage.name, ttl=HANG_S) as lock:
             for path, guard in ((fenced, lock), (unfenced, None)):
                 holders.post(path, guard, holders.next_number(path, guard), "successor")
             former.stdin.write(b"\n")
-            former.send_signal(signal.SIGCONT)
+            for each in processes:
+                each.resume()
             report = json.loads(await former.stdout.readline())
     assert _rows(fenced) == [(1, "successor")]
     assert _rows(unfenced) == [(1, "successor"), (1, "former")]

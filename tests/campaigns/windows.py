@@ -1,0 +1,26 @@
+"""Runs tests/platforms under Wine, with a PostgreSQL server on Linux: `make nightly-windows`.
+
+The arguments are passed to pytest, and name the tests.
+"""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+
+from support.paths import ROOT
+from support.servers.postgres import Postgres, role_url
+
+PYTEST = ("bash", "scripts/wine", "python", "-m", "pytest", "--confcutdir", "tests/platforms")
+
+
+def main() -> int:
+    with Postgres() as server:
+        url = role_url(server.create_role_database())
+        environment = os.environ | {"QUORATE_TEST_POSTGRES_URL": url}
+        return subprocess.call([*PYTEST, *sys.argv[1:]], cwd=ROOT, env=environment)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,154 @@
+"""The default folder: its server is started by clients, outlives them, and may be terminated."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import random
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import psutil
+import pytest
+
+from quorate import Client
+from quorate._platform import file_locks, files
+from quorate.service.api.folder_layout import LOCK_FILE, data_directories
+from quorate.service.replication.snapshots import SAVING_FILE
+from support.meta.source import BLOCK
+from support.paths import ROOT
+from support.programs import is_running, running, with_descendants
+from support.waiting import HANG_S, wait_until
+
+pytestmark = pytest.mark.nightly
+TERMINATIONS = {"write": 20, "snapshot": 15, "compaction": 15}
+UNFINISHED_FILES = {"snapshot": SAVING_FILE, "compaction": "new"}
+"""The files that exist only during these phases."""
+BALLAST = bytes(512 << 10)
+"""A value that makes the log grow, so that snapshots and compactions are frequent."""
+
+
+@pytest.fixture
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.delenv("QUORATE", raising=False)
+    (tmp_path / "Zoë's 文件").mkdir()
+    return tmp_path / "Zoë's 文件"
+
+
+def server_of(folder: Path) -> psutil.Process | None:
+    fd = files.open_descriptor(folder / LOCK_FILE, os.O_RDWR, 0)
+    try:
+        with contextlib.suppress(psutil.NoSuchProcess):
+            return psutil.Process(pid) if (pid := file_locks.holder(fd)) > 0 else None
+    finally:
+        os.close(fd)
+
+
+def test_the_first_program_of_the_readme_survives_its_first_process(directory: Path) -> None:
+    _, _, program = BLOCK.findall((ROOT / "README.md").read_text("utf-8"))[0]
+    (directory / "worker.py").write_text(program, "utf-8")
+    folder = directory / ".quorate"
+    with running(directory, "worker.py") as first:
+        sender = int(first.wait_for(r"\d+(?= sends the mail)"))
+        server = server_of(folder)
+        assert server not in with_descendants(first.process.pid)
+        with running(directory, "worker.py") as second:
+            with Client(folder, timeout=HANG_S) as client:
+                wait_until(lambda: client.jobs.list()[0].workers == 2)
+            assert "sends" not in second.output
+            psutil.Process(sender).kill()
+            second.wait_for("sends the mail")
+            assert server_of(folder) == server
+            assert second.press_ctrl_c() == 0, second.output
+    wait_until(lambda: not is_running(server))  # it is idle
+
+
+def test_a_server_that_hangs_is_replaced(directory: Path) -> None:
+    with Client(directory, timeout=HANG_S) as client:
+        client.put("colour", "green")
+        server = server_of(directory)
+        server.suspend()
+        assert client.get("colour").value == b"green"
+        wait_until(lambda: not is_running(server))
+
+
+class Writers:
+    """Clients that write without a pause, and remember what was acknowledged."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.revisions: dict[str, int] = {}
+        self.tokens: list[int] = []
+        self._stop = threading.Event()
+
+    @contextlib.contextmanager
+    def running(self) -> Iterator[None]:
+        with ThreadPoolExecutor() as threads:
+            steps = (self._put, self._put, self._lock, self._lock, self._grow_the_log)
+            self._futures = [threads.submit(self._repeat, step) for step in steps]
+            try:
+                yield
+            finally:
+                self._stop.set()
+        for future in self._futures:
+            future.result()
+
+    def wait_for_more(self) -> None:
+        writes, tokens = len(self.revisions), len(self.tokens)
+
+        def has_progressed() -> bool:
+            assert not [future.result() for future in self._futures if future.done()]
+            return len(self.revisions) > writes + 4 and len(self.tokens) > tokens + 2
+
+        wait_until(has_progressed)
+
+    def _repeat(self, step: Callable[[Client], None]) -> None:
+        with Client(self.folder, timeout=HANG_S) as client:
+            while not self._stop.is_set():
+                step(client)
+
+    def _put(self, client: Client) -> None:
+        key = f"written/{random.randbytes(8).hex()}"
+        self.revisions[key] = client.put(key, key)
+
+    def _grow_the_log(self, client: Client) -> None:
+        client.compact(client.put(f"ballast/{random.randrange(4)}", BALLAST))
+
+    def _lock(self, client: Client) -> None:
+        with client.lock("report", ttl=HANG_S) as lock:
+            self.tokens.append(lock.token)
+
+
+def terminate_during(phase: str, folder: Path) -> str:
+    """Terminate the server when a phase begins, and return the phase that was interrupted."""
+    (data,) = data_directories(folder)
+    server = wait_until(lambda: server_of(folder))
+    deadline = time.monotonic() + HANG_S
+    while phase in UNFINISHED_FILES and not (data / UNFINISHED_FILES[phase]).exists():
+        assert time.monotonic() < deadline, f"no {phase} has begun"
+        time.sleep(0.001)
+    server.kill()
+    while is_running(server):
+        time.sleep(0.001)
+    left = [name for name, file in UNFINISHED_FILES.items() if (data / file).exists()]
+    return phase if phase in left else next(iter(left), "write")
+
+
+def test_terminations_of_the_server_lose_no_write_and_repeat_no_token(directory: Path) -> None:
+    writers = Writers(directory)
+    interrupted = Counter[str]()
+    with writers.running():
+        while missing := Counter(TERMINATIONS) - interrupted:
+            assert interrupted.total() < 1000, interrupted
+            writers.wait_for_more()
+            interrupted[terminate_during(random.choice([*missing]), directory)] += 1
+        writers.wait_for_more()
+    with Client(directory, timeout=HANG_S) as client:
+        stored = {item.key.decode(): item.mod_revision for item in client.range(prefix="written/")}
+    assert stored == writers.revisions
+    assert writers.tokens == sorted(set(writers.tokens))
+    print(f"{dict(interrupted)}: {len(stored)} writes, {len(writers.tokens)} tokens")

@@ -1,0 +1,45 @@
+"""All scenarios, and their run on one service."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+import re
+from pathlib import Path
+from types import ModuleType
+
+from support.servers.process import ProcessFault
+from support.service.conformance.backends import Backend
+from support.service.conformance.scenarios import (
+    blocking,
+    commands,
+    databases,
+    jobs,
+    keys,
+    locks,
+    namespaces,
+    watches,
+    whole_store,
+)
+from support.service.conformance.stage import Scenario, perform
+
+
+def scenarios_of(*modules: ModuleType) -> list[Scenario]:
+    return [
+        function
+        for module in modules
+        for name, function in inspect.getmembers(module, inspect.iscoroutinefunction)
+        if function.__module__ == module.__name__
+        and not name.startswith("_")
+        and re.search(os.environ.get("QUORATE_SCENARIO", ""), name)
+    ]
+
+
+def run_suite(backend: Backend, fault: ProcessFault | None, directory: Path) -> None:
+    """Run the scenarios through one fault, and then those that need the whole store."""
+    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands, namespaces)
+    afterwards = scenarios_of(whole_store)
+    assert together or afterwards
+    asyncio.run(perform(together, backend, fault, directory))
+    asyncio.run(perform(afterwards, backend, None, directory))
