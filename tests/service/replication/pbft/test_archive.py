@@ -93,6 +93,16 @@ async def test_the_latest_checkpoints_are_found_after_each_restart(tmp_path: Pat
 
 
 @in_virtual_time
+async def test_a_checkpoint_that_is_taken_again_after_each_crash_displaces_no_other(
+    tmp_path: Path,
+) -> None:
+    data = Data(tmp_path)
+    await data.add(1, *[2] * KEPT_MAX)
+    data.restart()
+    assert data.slots() == [1, 2]
+
+
+@in_virtual_time
 async def test_only_the_changes_are_written_and_large_ones_in_several_records(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

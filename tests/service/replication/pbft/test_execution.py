@@ -29,6 +29,7 @@ from quorate.service.api.messages import (
 )
 from quorate.service.api.pbft import size_limits
 from quorate.service.replication.pbft import execution
+from quorate.service.replication.pbft.ticker import time_of_day_ms
 from quorate.service.store import sessions, work_limit
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, ENTRY_WORK, WorkLimit
 from support.service.lone_replica import ALICE, ROOT, LoneReplica, codes
@@ -52,10 +53,14 @@ def limit_responses(monkeypatch: pytest.MonkeyPatch, size_bytes: int) -> None:
 
 
 @in_virtual_time
-async def test_a_tick_expires_a_lease_only_after_the_margin_of_its_stamp() -> None:
+@pytest.mark.parametrize("extension_ms", [0, 500])
+async def test_a_tick_expires_a_lease_only_after_the_margin_and_the_extension_of_the_stamps(
+    extension_ms: int,
+) -> None:
     replica = LoneReplica()
-    replica.write(Put(b"k", b"", ttl_ms=1_000))
-    due_ms = replica.machine.now_ms + 1_000 + replica.clock.margin_ms
+    stamp = replica.clock.stamp(time_of_day_ms(), extension_ms)
+    replica.request(replica.in_new_session(Put(b"k", b"", ttl_ms=1_000)), stamp=stamp)
+    due_ms = stamp.time_ms + 1_000 + extension_ms + stamp.margin_ms
     for now_ms, keys in ((due_ms - 1, 1), (due_ms, 0)):
         replica.order(Operation("n1", 1, TICK), stamp=replica.clock.stamp(now_ms))
         assert replica.submitted(Executed)[-1].results == (b"",)

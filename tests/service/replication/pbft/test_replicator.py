@@ -9,6 +9,7 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
+from quorate.properties.replication import Prepared
 from quorate.protocols.pbft.messages import Checkpoint, Ordered, StateNeeded, Tick
 from quorate.protocols.pbft.state import own_digest
 from quorate.service.api.auth_tokens import hash_token, token_id
@@ -107,6 +108,18 @@ async def test_a_simulation_checks_the_store_after_each_batch_and_each_restore(
         replica.order()
         await restore(replica, StateMachine())
     assert check.call_count == 2
+
+
+def test_an_output_that_only_serves_the_properties_is_ignored() -> None:
+    replica = LoneReplica()
+    replica.replicator.on_output("n1", Prepared(0, 1, b"digest"))
+    assert not replica.replicator.checkpoints.is_restoring
+
+
+def test_a_message_of_the_protocol_that_a_faulty_peer_addresses_to_the_host_is_ignored() -> None:
+    replica = LoneReplica()
+    replica.replicator.on_message("n2", Checkpoint(256, b"digest"))
+    assert (replica.node.told, replica.node.submitted) == ([], [])
 
 
 # The audit log.

@@ -249,9 +249,11 @@ async def test_watches_count_towards_the_quota(monkeypatch: pytest.MonkeyPatch, 
 @in_virtual_time
 async def test_a_watch_without_permission_is_rejected() -> None:
     replica, alice = with_alice()
+    replica.write(Put(b"secret", b"before"))
     alice.send(Watch(1, b"secret", b"secrets", 0))
-    replica.write(Put(b"secret", b""))
     assert alice.news() == [(1, Code.PERMISSION_DENIED)]
+    replica.write(Put(b"secret", b"after"))
+    assert not alice.news()
 
 
 @in_virtual_time

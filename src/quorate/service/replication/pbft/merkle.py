@@ -124,7 +124,7 @@ def _updated(branch: InnerNode, edits: list[_Edit], shift: int) -> InnerNode:
             held[key] = new
     if len(held) <= BUCKET_RECORDS:
         return _bucket(held)
-    if branch.count or len(edits) > len(held):  # otherwise the edits are the records already
+    if branch.count:  # otherwise the edits contain all records already
         edits = _placed(held)
     return _fork(_NO_CHILDREN, edits, shift)
 
