@@ -12,10 +12,9 @@ from quorate.service.connection_string import ConnectionString
 from support.compatibility import formats, record
 from support.compatibility.formats import FORMATS
 from support.compatibility.samples import RECEIVER, SENDER
-from support.compatibility.versions import RELEASES, VERSIONS, changes, meaning, recorded
+from support.compatibility.versions import VERSIONS, changes, meaning, recorded
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
-each_release = pytest.mark.parametrize("version", RELEASES)
 
 RECORDS = {name for name, format in FORMATS.items() if format.parse is msgspec.json.decode}
 
@@ -61,21 +60,21 @@ def test_the_newest_version_has_a_frame_of_each_type() -> None:
     assert sorted(used - known) == [], "record this version, as CONTRIBUTING.md says"
 
 
-@each_release
+@each_version
 def test_names_hashes_and_proofs_are_the_same(version: str) -> None:
     today = formats.derived_values()
     values = recorded(version, "values.json")
     assert {name: today.get(name) for name in values} == values
 
 
-@each_release
+@each_version
 def test_connection_strings_have_kept_their_meaning(version: str) -> None:
     meanings = recorded(version, "strings.json")
     today = {text: meaning(ConnectionString.parse(text)) for text in meanings}
     assert list(changes(meanings, today)) == []
 
 
-@each_release
+@each_version
 @pytest.mark.parametrize("protocol", ["paxos", "pbft"])
 @pytest.mark.parametrize(("me", "other"), [(SENDER, RECEIVER), (RECEIVER, SENDER)])
 def test_a_node_completes_the_handshake_with_a_recorded_one(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import shutil
-from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -26,12 +25,11 @@ from quorate.service.targets.kinds import find_target
 from quorate.testing import World
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
-from support.compatibility.versions import RECORDINGS, RELEASES, VERSIONS, changes, recorded
+from support.compatibility.versions import RECORDINGS, VERSIONS, changes, recorded
 from support.servers.server import Database
 from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
-each_release = pytest.mark.parametrize("version", RELEASES)
 each_cluster = pytest.mark.parametrize("name", ["paxos", "pbft"])
 
 
@@ -77,17 +75,14 @@ def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
 def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path) -> None:
     async def work(_: World) -> dict[str, Any]:
         async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as root:
-            # Entries from before quotas are replayed as they were first applied, without owners.
-            has_owners = any(it.user and it.key_bytes for it in await root.users.usage())
-            assert has_owners == (version in RELEASES)
+            assert any(it.user and it.key_bytes for it in await root.users.usage())
             contents = await read_and_write(root)
             async with AsyncClient(connection_of(tmp_path, "the token of first")) as user:
                 assert (await user.get("first/colour")).value == b"blue"
                 with pytest.raises(PermissionDenied):
                     await user.get("second/colour")
-                if version in RELEASES:
-                    with pytest.raises(QuotaExceeded):
-                        await user.put("shared/new", "over the quota")
+                with pytest.raises(QuotaExceeded):
+                    await user.put("shared/new", "over the quota")
         return contents
 
     unpack(version, name, tmp_path)
@@ -105,7 +100,7 @@ def load_dump(version: str, database: Database) -> None:
     )
 
 
-@each_release
+@each_version
 def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None:
     expected = recorded(version, "postgres.json")
 
@@ -123,7 +118,7 @@ def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None
     asyncio.run(main())
 
 
-@each_release
+@each_version
 def test_a_retired_store_stays_retired_and_can_still_move(
     version: str, postgres: Database, tmp_path: Path
 ) -> None:
@@ -143,10 +138,8 @@ def test_a_retired_store_stays_retired_and_can_still_move(
     asyncio.run(main())
 
 
-@pytest.mark.parametrize(
-    ("version", "name"),
-    [*product(VERSIONS, ["folder", "paxos", "pbft"]), *product(RELEASES, ["postgres"])],
-)
+@each_version
+@pytest.mark.parametrize("name", ["folder", "paxos", "pbft", "postgres"])
 def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
     async def work(_: World) -> dict[str, Any]:
         async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as client:

@@ -17,7 +17,6 @@ from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.table import MessageTable
 from support.compatibility.versions import (
     RECORDINGS,
-    RELEASES,
     VERSIONS,
     changes,
     meaning,
@@ -28,14 +27,13 @@ from support.service.sql.two_phase.accounts import Accounts
 from support.waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
-each_release = pytest.mark.parametrize("version", RELEASES)
 
 ADD_COLUMN = "ALTER TABLE {} ADD COLUMN later INT"
 
 
 @contextlib.contextmanager
 def recorded_tables(version: str) -> Iterator[sqlite3.Connection]:
-    """The tables of a version, with a further column in each, after today's upgrade."""
+    """The tables of a version, with a further column in each."""
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
         database.executescript((RECORDINGS / version / "sqlite.sql").read_text())
         tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'quorate%'"
@@ -62,7 +60,7 @@ def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
         assert len(database.execute("SELECT * FROM quorate_outbox_key").fetchall()) == 1
 
 
-@each_release
+@each_version
 def test_scheduled_messages_go_on(version: str) -> None:
     outbox = quorate.sql.Outbox("reminders")
     with recorded_tables(version) as database:
@@ -91,7 +89,7 @@ def test_scheduled_messages_go_on(version: str) -> None:
         assert [it.name for it in outbox.scheduled(database)] == ["once"]
 
 
-@each_release
+@each_version
 def test_atomic_commit_goes_on(
     version: str, postgres: Database, mariadb: Database, tmp_path: Path
 ) -> None:

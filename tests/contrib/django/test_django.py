@@ -133,7 +133,7 @@ print(tx.outcome.value)
 """
 
 
-def test_the_migrations_create_all_tables_in_mysql(tmp_path: Path, mysql: Database) -> None:
+def test_the_migration_creates_all_tables_in_mysql(tmp_path: Path, mysql: Database) -> None:
     program = ON_MYSQL.format(port=mysql.server.port, name=mysql.name)
     assert run_with_django(program, tmp_path) == ["True", "False", "True", "committed"]
     assert mysql.sql("SELECT count(*) FROM quorate_outbox") == [(1,)]
@@ -180,7 +180,7 @@ from django.core.management import call_command
 from django.db import connection, transaction
 from quorate.contrib.django import client
 
-for target in ("0002", "0001", "0002"):
+for target in ("0001", "zero", "0001"):
     call_command("migrate", "quorate", target, verbosity=0)
 outbox = quorate.sql.Outbox("orders")
 received = queue.Queue()

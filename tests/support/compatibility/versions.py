@@ -16,13 +16,7 @@ from support.paths import TESTS
 
 RECORDINGS = TESTS / "compatibility"
 VERSIONS = sorted((path.name for path in RECORDINGS.glob("[0-9]*")), key=Version)
-"""The oldest first.
-
-0.1.0.dev0 is a development build from before quotas, scheduled messages and the store on
-PostgreSQL. Its logs, snapshots and tables are the only ones that lack what those features added.
-"""
-RELEASES = [name for name in VERSIONS if not Version(name).is_devrelease]
-"""The versions whose recordings are complete. 0.1.0.dev0 has only frames, stores and sqlite.sql."""
+"""The oldest first."""
 
 
 def recorded(version: str, file: str) -> Any:

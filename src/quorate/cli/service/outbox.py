@@ -20,7 +20,7 @@ from quorate.service.sql.connection import run_blocking
 from quorate.service.sql.outbox.message import OutboxMessage, as_datetime
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.scheduled import ScheduledTable
-from quorate.service.sql.outbox.schema import SCHEDULED, explaining_outdated_tables
+from quorate.service.sql.outbox.schema import SCHEDULED, explaining_missing_tables
 from quorate.service.sql.outbox.table import NEVER, MessageTable
 from quorate.service.sql.sources import connector, source_dialect
 
@@ -226,7 +226,7 @@ def _in_transaction(
         opening = RelayConnection.open(connect, is_async=False, idle_s=IDLE_S)
         async with opening as connection, connection.transaction():
             sql = connection.sql
-            with explaining_outdated_tables():
+            with explaining_missing_tables():
                 # For a change, this is a write: SQLite does not wait for its lock after a read.
                 await sql.execute(
                     f"{'DELETE' if is_write else 'SELECT 1'} FROM {SCHEDULED} WHERE 0 = 1"

@@ -320,24 +320,16 @@ def test_a_replacement_that_commits_while_the_relay_reads_is_not_early(
 
 
 @pytest.mark.parametrize("name", DATABASES)
-def test_tables_of_the_first_layout_are_upgraded(name: str, request: pytest.FixtureRequest) -> None:
+def test_missing_tables_are_reported_with_the_remedy(
+    name: str, request: pytest.FixtureRequest
+) -> None:
     with closing(connect(DRIVERS[name].new_database(request))) as connection:
-        sql = adapt(connection)
-        for table in schema.MESSAGES, schema.KEYS:
-            sql.run(schema.create_table(sql, table))
-        OUTBOX.send(connection, "kept", key="key")
-        connection.commit()
-        for options in {"headers": {"a": "b"}}, {"delay": 1}:
+        for options in {}, {"key": "key"}, {"delay": 1}:
             with pytest.raises(UsageError, match="create_outbox"):
                 OUTBOX.send(connection, {}, **options)
             connection.rollback()
         with pytest.raises(UsageError, match="create_outbox"):
             OUTBOX.dead(connection)
-        connection.rollback()
-        for _ in range(2):
-            create_outbox(connection)
-        OUTBOX.send(connection, "new", key="key", at=PAST, headers={"a": "b"})
-        assert enqueue(connection) == ["kept", "new"]
 
 
 MISTAKES = [

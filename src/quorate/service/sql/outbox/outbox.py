@@ -24,9 +24,8 @@ from quorate.service.sql.outbox.schema import (
     KEYS,
     MESSAGES,
     SCHEDULED,
-    add_columns,
     create_table,
-    explaining_outdated_tables,
+    explaining_missing_tables,
     now_ms,
 )
 from quorate.service.sql.outbox.table import MessageTable
@@ -164,7 +163,7 @@ class Outbox:
             The id of the message; with `repeat`, the id for its next time.
 
         Raises:
-            UsageError: If the connection is not in a transaction, or the tables need an upgrade by
+            UsageError: If the connection is not in a transaction, or the tables are missing; see
                 `create_outbox`. Nothing was sent.
             InvalidType: If an argument has the wrong type, or the driver is not supported.
             InvalidValue: If a time or a schedule is invalid, or the options contradict each other.
@@ -212,7 +211,7 @@ class Outbox:
             will never be delivered.
 
         Raises:
-            UsageError: If the tables need an upgrade by `create_outbox`.
+            UsageError: If the tables are missing; see `create_outbox`.
             InvalidType: If `name` is not a string, or the driver is not supported.
             InvalidValue: If `name` is empty.
         """
@@ -239,7 +238,7 @@ class Outbox:
             A list of `OutboxMessage`, earliest first. A repeating one appears with its next time.
 
         Raises:
-            UsageError: If the tables need an upgrade by `create_outbox`.
+            UsageError: If the tables are missing; see `create_outbox`.
             InvalidType: If the driver or the database is not supported.
         """
         sql = adapt(connection)
@@ -414,8 +413,6 @@ def create_outbox(connection: Any) -> Any: ...
 def create_outbox(connection: Any) -> Any:
     """Create the tables for outboxes and for `fence`, if missing. You must commit afterwards.
 
-    Tables of an earlier version are upgraded, and keep their messages.
-
     Args:
         connection: Any connection that `fence` accepts.
 
@@ -461,15 +458,14 @@ async def _create_tables(sql: SqlConnection, connection: Any) -> None:
     await resolve(create_fence(connection))
     await create_table(sql, MESSAGES)
     await create_table(sql, KEYS)
-    await add_columns(sql)
     await create_table(sql, SCHEDULED)  # last, so that a relay that finds it has all it needs
 
 
 def _run(sql: SqlConnection, work: Callable[[], Awaited[Any]]) -> Any:
-    """Like `sql.run`, for work that needs the current layout of the tables."""
+    """Like `sql.run`, but raises UsageError if the tables are missing."""
 
     async def outbox_call() -> Any:
-        with explaining_outdated_tables():
+        with explaining_missing_tables():
             return await work()
 
     return sql.run(outbox_call())

@@ -132,7 +132,7 @@ class Relay:
             async with connection.transaction():
                 await self._fence(connection)
                 await self._claim_outbox(connection)
-                await self._scheduled.has_due()  # so that outdated tables are reported as missing
+                await self._scheduled.has_due()  # so that a missing table is reported at once
                 await self._recover_claims()
             try:
                 while not self._is_done():

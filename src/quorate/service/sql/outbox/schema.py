@@ -39,9 +39,13 @@ _COLUMNS = {
         key_name VARCHAR(250),
         message_key {text},
         payload {text} NOT NULL,
+        headers {text},
         created BIGINT NOT NULL,
+        scheduled BIGINT,
+        repeat_name {text},
         due BIGINT NOT NULL DEFAULT 0,
         failures INTEGER NOT NULL DEFAULT 0,
+        crashes INTEGER NOT NULL DEFAULT 0,
         error {text},
         UNIQUE (outbox, due, number)
     """,
@@ -63,24 +67,8 @@ _COLUMNS = {
     KEYS: "name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL",
     INBOX: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
 }
-_ADDED_COLUMNS = {
-    "headers": "{text}",
-    "scheduled": "BIGINT",
-    "repeat_name": "{text}",
-    "crashes": "INTEGER NOT NULL DEFAULT 0",
-}
-"""The columns that the first layout of the message table lacks."""
-_COLUMN_NAMES = {
-    Dialect.POSTGRESQL: "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('{}')",
-    Dialect.MYSQL: "SELECT column_name FROM information_schema.columns "
-    "WHERE table_schema = DATABASE() AND table_name = '{}'",
-    Dialect.SQLITE: "SELECT name FROM pragma_table_info('{}')",
-}
-_OUTDATED = re.compile(
-    rf"(no such column:|no column named|Unknown column) '?({'|'.join(_ADDED_COLUMNS)})\b"
-    rf'|column "({"|".join(_ADDED_COLUMNS)})" .*does not exist'
-    rf"|no such table: {SCHEDULED}|{SCHEDULED}['\"] does(n't| not) exist"
-)
+_MISSING_TABLE = re.compile(rf"no such table: {MESSAGES}|{MESSAGES}\w*['\"] does(n't| not) exist")
+"""The errors of all dialects for MESSAGES, and for the tables whose names begin with it."""
 _CLOCK_MS = {
     Dialect.POSTGRESQL: "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)",
     # UNIX_TIMESTAMP(NOW()) would be ambiguous in the hour in which daylight saving time ends.
@@ -91,46 +79,22 @@ _CLOCK_MS = {
 async def create_table(sql: SqlConnection, table: str) -> None:
     """Create one of the tables, unless it exists."""
     dialect = sql.dialect
-    columns = _COLUMNS[table].format(serial=_SERIAL[dialect], slot=_SLOT[dialect], text=_text(sql))
+    text = "LONGTEXT" if dialect is Dialect.MYSQL else "TEXT"
+    columns = _COLUMNS[table].format(serial=_SERIAL[dialect], slot=_SLOT[dialect], text=text)
     await sql.create_table(table, f"CREATE TABLE IF NOT EXISTS {table} ({columns})")
 
 
-async def add_columns(sql: SqlConnection) -> None:
-    """Bring the message table up to the current layout. A table that has it is not locked."""
-
-    async def existing() -> set[str]:
-        return {name for (name,) in await sql.fetch(_COLUMN_NAMES[sql.dialect].format(MESSAGES))}
-
-    # Workers often start together, and all find a column missing. Only PostgreSQL has IF NOT EXISTS
-    # here, and only there would the error abort the transaction.
-    is_postgresql = sql.dialect is Dialect.POSTGRESQL
-    add = f"ALTER TABLE {MESSAGES} ADD COLUMN{' IF NOT EXISTS' if is_postgresql else ''}"
-    present = await existing()
-    for name, kind in _ADDED_COLUMNS.items():
-        if name in present:
-            continue
-        try:
-            await sql.execute(f"{add} {name} {kind.format(text=_text(sql))}")
-        except Exception:
-            if is_postgresql or name not in await existing():
-                raise
-
-
-def _text(sql: SqlConnection) -> str:
-    return "LONGTEXT" if sql.dialect is Dialect.MYSQL else "TEXT"
-
-
 @contextlib.contextmanager
-def explaining_outdated_tables() -> Iterator[None]:
-    """Turn a driver's error about something that `create_outbox` would add into a UsageError."""
+def explaining_missing_tables() -> Iterator[None]:
+    """Turn a driver's error about a table that `create_outbox` creates into a UsageError."""
     try:
         yield
     except Exception as error:
-        if not _OUTDATED.search(str(error)):
+        if not _MISSING_TABLE.search(str(error)):
             raise
         raise UsageError(
-            "the tables of the outbox are missing or outdated; call quorate.sql.create_outbox(), "
-            "or in Django run `manage.py migrate`. Both keep all messages"
+            "the tables of the outbox are missing; call quorate.sql.create_outbox(), "
+            "or in Django run `manage.py migrate`"
         ) from error
 
 

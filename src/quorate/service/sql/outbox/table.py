@@ -29,10 +29,7 @@ _COLUMNS = "id, message_key, payload, headers, created, scheduled, repeat_name, 
 
 
 class Claim(enum.IntEnum):
-    """The value of `due` while a relay has taken a message up.
-
-    These are times in the past, so that a relay of an earlier version still delivers the message.
-    """
+    """The value of `due` while a relay has taken a message up."""
 
     SHARED = -1
     ALONE = -2
@@ -96,10 +93,10 @@ class MessageTable:
             "scheduled": message.scheduled,
             "repeat_name": message.name,
         }
-        # Without the unused columns, a plain message can be sent before the table is upgraded.
-        used = {column: value for column, value in values.items() if value is not None}
-        insert = f"INSERT INTO {MESSAGES} ({', '.join(used)}) VALUES ({_placeholders(len(used))})"
-        await self._sql.execute(insert, *used.values())
+        insert = (
+            f"INSERT INTO {MESSAGES} ({', '.join(values)}) VALUES ({_placeholders(len(values))})"
+        )
+        await self._sql.execute(insert, *values.values())
 
     def _key_name(self, key: str | None) -> str | None:
         return None if key is None else storage_name(f"{self._outbox}/{key}")

@@ -1,0 +1,52 @@
+"""Creates the tables of the fence, the outbox, the inbox, atomic commit and the store."""
+
+import contextlib
+from typing import Any
+
+from django.db import migrations, models
+
+from quorate.service.client.postgres.schema import DROP_SQL, SCHEMA_SQL
+from quorate.service.sql import fence
+from quorate.service.sql.outbox.inbox import create_inbox
+from quorate.service.sql.outbox.outbox import create_outbox
+from quorate.service.sql.outbox.schema import INBOX, KEYS, MESSAGES, SCHEDULED
+from quorate.service.sql.two_phase.databases import TABLES, create_tables
+from quorate.service.sql.two_phase.dialects import dialect_of
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
+
+
+def _create(_: Any, editor: Any) -> None:
+    connection = editor.connection
+    create_outbox(connection)  # with the table of the fence
+    create_inbox(connection)
+    with contextlib.suppress(DatabaseUnsuitable):  # SQLite, for example, has no atomic commit
+        create_tables(dialect_of(connection))
+    # This ignores the setting `QUORATE`, which may name the database only later.
+    if connection.vendor == "postgresql":
+        editor.execute(SCHEMA_SQL, params=None)
+
+
+def _drop(_: Any, editor: Any) -> None:
+    for table in (fence.TABLE, MESSAGES, SCHEDULED, KEYS, INBOX, *TABLES):
+        editor.execute(f"DROP TABLE IF EXISTS {table}")
+    if editor.connection.vendor == "postgresql":
+        editor.execute(DROP_SQL, params=None)
+
+
+class Migration(migrations.Migration):
+    """The tables have no models, so that `flush` and `loaddata` cannot reset a fence's tokens or
+    change a store. The model `Job` has no table: it gives the admin's pages their permissions."""
+
+    initial = True
+    operations = (
+        migrations.RunPython(_create, _drop, atomic=False),
+        migrations.CreateModel(
+            name="Job",
+            fields=[("name", models.CharField(max_length=200, primary_key=True, serialize=False))],
+            options={
+                "managed": False,
+                "default_permissions": ("view", "change"),
+                "base_manager_name": "objects",
+            },
+        ),
+    )
