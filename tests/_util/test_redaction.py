@@ -27,7 +27,7 @@ MEMBERS = Members(cluster="orders", replicas={})
         ConnectionString.parse(f"quorate://{SECRET}@host1/orders"),
         EtcdUrl.parse(f"etcd://orders:{SECRET}@localhost"),
         NewCluster(MEMBERS, [MEMBERS.of("n1", SECRET)], SECRET),
-        Hello(token=SECRET, voucher=ForwardedIdentity("", "orders", SECRET.encode())),
+        Hello(token=SECRET, forwarded_identity=ForwardedIdentity("", "orders", SECRET.encode())),
         NewToken("orders", SECRET),
         Cluster("orders", SECRET.encode()),
     ],

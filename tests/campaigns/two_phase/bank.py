@@ -181,7 +181,7 @@ class Bank:
 
     def has_commit_markers(self) -> bool:
         """Whether a database still has the commit marker of a transaction."""
-        return any(each.sql("SELECT 1 FROM quorate_receipts") for each in self.databases)
+        return any(each.sql("SELECT 1 FROM quorate_markers") for each in self.databases)
 
     def roll_back_branches(self) -> bool:
         """Try to roll back what is prepared, and return whether nothing was."""

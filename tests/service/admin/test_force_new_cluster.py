@@ -26,6 +26,7 @@ from quorate.runtime.wal import Wal
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
+from quorate.service.api.store_ids import id_of_copy
 from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
 from quorate.service.store.log_entry import Entry, EntryKind
 from quorate.service.store.state_machine import StateMachine
@@ -146,10 +147,10 @@ def test_what_was_written_after_a_store_was_brought_back_from_a_copy_is_saved(
     tmp_path: Path,
 ) -> None:
     """An atomic function names the store that it has read."""
-    change = messages.Txn([], [messages.Put(b"k", b"v")], [], 7 << 40)
+    change = messages.Txn([], [messages.Put(b"k", b"v")], [], id_of_copy(1, 0, 7 << 40))
     entries = (
         Entry(1, 1, 0, []),
-        Entry(7 << 40, 0, 0, [], EntryKind.NEW_STORE_ID),
+        Entry(7 << 40, 0, 0, [], EntryKind.RESTORED),
         Entry(1, 2, 0, [messages.Write(1, 1, 1, 0, [messages.OpenSession(), change])]),
     )
     values = {slot: (1, msgspec.msgpack.encode(entry)) for slot, entry in enumerate(entries, 1)}

@@ -209,9 +209,12 @@ def test_a_byzantine_cluster_gets_new_keys_and_trusts_only_a_signed_generation(
     new = read_config(tmp_path / "n1.toml")
     assert set(old.keys().values()).isdisjoint(new.keys().values())
     assert new.epoch > new.generation > 0
-    assert generation_in(messages.Hello(roster=encode_config(new)), old) == new.generation
+    assert generation_in(messages.Hello(signed_config=encode_config(new)), old) == new.generation
     forged = encode_config(replace(old, generation=9))
-    assert generation_in(messages.Hello(cluster="orders", roster=forged, generation=9), old) == 0
+    assert (
+        generation_in(messages.Hello(cluster="orders", signed_config=forged, generation=9), old)
+        == 0
+    )
     with mock.patch("quorate.service.api.pbft.credentials.Authenticator") as authenticator:
         for config in (old, new):
             node_credentials("n1", bytes(32), config)

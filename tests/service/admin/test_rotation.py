@@ -125,7 +125,7 @@ class Site:
         """Claim to forward root's requests. Returns the response to a status request, too."""
         wire = await self.open(NATIVE, self.hosts / "n3.pem")
         identity = Principal(common_name="root").to_forwarded(secret)
-        await wire.ask(messages.encode(messages.Hello(voucher=identity)))
+        await wire.ask(messages.encode(messages.Hello(forwarded_identity=identity)))
         (body,) = messages.FrameReader().feed(await wire.ask(messages.encode(messages.Status())))
         return wire, msgspec.msgpack.decode(body, type=messages.FromServer)
 

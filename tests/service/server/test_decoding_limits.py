@@ -176,7 +176,7 @@ def test_a_frame_with_a_million_elements_is_rejected_without_being_decoded(tmp_p
 
 def test_the_valid_write_with_the_most_elements_is_accepted_and_charged(tmp_path: Path) -> None:
     async def test(replica: SecuredReplica, _: BusyClock) -> None:
-        put = messages.Put(b"k", b"", guest=True)
+        put = messages.Put(b"k", b"", etcd_client=True)
         write = messages.Write(1, 1, 1, 0, [put] * messages.OPERATIONS_MAX)
         client = RawClient(replica, ROOT_TOKEN)
         with mock.patch.object(replica.handler, "handle") as handle:

@@ -240,7 +240,7 @@ def test_only_a_replica_with_the_secret_can_act_for_a_client(
         connection.secured(mock.Mock(is_replica=lambda _: is_replica))
         transport = port.accept(connection)
         identity = Principal(common_name="root").to_forwarded(secret)
-        hello = messages.Hello(voucher=identity, voucher_address="10.0.0.9")
+        hello = messages.Hello(forwarded_identity=identity, forwarded_address="10.0.0.9")
         connection.data_received(messages.encode(hello))
         port.handler.connected.assert_called_once_with(expected, connection)
         other = port.connect("valid")
@@ -256,7 +256,9 @@ def test_under_pbft_only_a_signature_logs_in(is_proved: bool) -> None:
     keys = mock.Mock(greeting=lambda hello, _: hello)
     port.accept(connection := NativeConnection(port.handler, port.connections, keys))
     identity = Principal(common_name="root").to_forwarded("secret")
-    hello = messages.Hello(token="valid", token_hash="hash", proof=b"proof", voucher=identity)
+    hello = messages.Hello(
+        token="valid", token_hash="hash", proof=b"proof", forwarded_identity=identity
+    )
     with mock.patch.object(native, "is_valid_login", return_value=is_proved):
         connection.data_received(messages.encode(hello))
     expected = Principal("hash" if is_proved else "", address="10.0.0.1")

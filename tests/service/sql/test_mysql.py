@@ -39,7 +39,7 @@ TIMEOUTS_NOW = "SELECT @@innodb_lock_wait_timeout, @@wait_timeout"
 TABLES = (
     "CREATE TABLE quorate_database (id VARCHAR(32))",
     "INSERT INTO quorate_database VALUES ('ledger')",
-    "CREATE TABLE quorate_receipts (lane VARCHAR(48) PRIMARY KEY, number BIGINT)",
+    "CREATE TABLE quorate_markers (counter VARCHAR(48) PRIMARY KEY, number BIGINT)",
 )
 
 Respond = Callable[[str], dict[str, Any]]
@@ -110,7 +110,7 @@ def recovery_commits_while_the_coordinator_is_connected(connect: Connect) -> Non
     branch.prepare(BRANCH, ID)
     assert recovery.detach(recovery.prepared()) == [BRANCH]
     recovery.finish(BRANCH, commit=True)
-    assert recovery.sql.execute_raw("SELECT * FROM quorate_receipts") == [("1.a", 1)]
+    assert recovery.sql.execute_raw("SELECT * FROM quorate_markers") == [("1.a", 1)]
     assert recovery.sql.execute_raw(TIMEOUTS_NOW)[0][0] == 1
     with pytest.raises(pymysql.OperationalError) as caught:
         branch.end_prepared(BRANCH, commit=True)
@@ -123,12 +123,12 @@ def each_end_restores_the_timeouts(connect: Connect) -> None:
     for is_prepared in False, True:
         for commit in False, True:
             branch.begin(BRANCH, TIMEOUTS)
-            run(connection, f"INSERT INTO quorate_receipts VALUES ('{is_prepared} {commit}', 0)")
+            run(connection, f"INSERT INTO quorate_markers VALUES ('{is_prepared} {commit}', 0)")
             if is_prepared:
                 branch.prepare(BRANCH, ID)
             (branch.end_prepared if is_prepared else branch.end_unprepared)(BRANCH, commit=commit)
             assert run(connection, TIMEOUTS_NOW) == [(7, 700)]
-    rows = recovery.sql.execute_raw("SELECT lane FROM quorate_receipts ORDER BY 1")
+    rows = recovery.sql.execute_raw("SELECT counter FROM quorate_markers ORDER BY 1")
     assert rows == [("1.a",), ("False True",), ("True True",)]
 
 

@@ -10,7 +10,7 @@ from quorate.service.api import messages as m
 from quorate.service.api.auth_tokens import hash_token, token_id
 from quorate.service.api.errors import Code
 from quorate.service.api.users import User
-from quorate.service.store.log_entry import Entry, EntryKind
+from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import first_write
 
@@ -25,11 +25,11 @@ ROUTES = [
 ADMIN = m.SetUser(User("ada", ("admin",)))
 
 
-def last_result(*commands: m.Command, kind: EntryKind = EntryKind.METERED_WRITES) -> Any:
+def last_result(*commands: m.Command) -> Any:
     machine = StateMachine()
     machine.users.apply(m.AdoptRootToken(ROOT))
     callers = [machine.users.caller("root")]
-    [results] = machine.apply(Entry(1, 1, 0, [first_write(*commands)], kind, callers=callers))
+    [results] = machine.apply(Entry(1, 1, 0, [first_write(*commands)], callers=callers))
     assert isinstance(results, list)
     if results[-1] is Code.LAST_ADMINISTRATOR:
         assert any(machine.users.is_admin(token.user) for token in machine.users.tokens.values())
@@ -55,8 +55,3 @@ def test_one_of_two_may_go_but_not_both(route: m.Command) -> None:
     second = [ADMIN, m.AddToken(OTHER, "ada")]
     assert last_result(*second, route).succeeded
     assert last_result(*second, route, m.RemoveUser("ada")) is Code.LAST_ADMINISTRATOR
-
-
-@pytest.mark.parametrize("route", ROUTES)
-def test_an_old_log_is_replayed_as_it_was(route: m.Command) -> None:
-    assert not isinstance(last_result(route, kind=EntryKind.WRITES), Code)

@@ -34,13 +34,17 @@ def test_keys_end_with_their_lease_and_a_lease_with_its_timeout() -> None:
     assert store.revision == 4  # each lease that ended has a revision
 
 
-def test_a_guest_cannot_use_a_lease_while_it_has_a_reserved_key() -> None:
+def test_an_etcd_client_cannot_use_a_lease_while_it_has_a_reserved_key() -> None:
     store = opened()
     write(store, 2, Grant(100), Put(b"quorate/locks/a", b"", 1))
     store = reloaded(store)
-    asked = KeepAlive(1, guest=True), Revoke(1, guest=True), Put(b"a", b"", 1, guest=True)
+    asked = (
+        KeepAlive(1, etcd_client=True),
+        Revoke(1, etcd_client=True),
+        Put(b"a", b"", 1, etcd_client=True),
+    )
     assert write(store, 4, *asked) == [Code.RESERVED_LEASE] * 3
-    assert write(store, 7, Delete(b"quorate/locks/a"), Revoke(1, guest=True))[1] == changed(2)
+    assert write(store, 7, Delete(b"quorate/locks/a"), Revoke(1, etcd_client=True))[1] == changed(2)
 
 
 def test_the_keys_of_a_lease_end_in_one_revision() -> None:

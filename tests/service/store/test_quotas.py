@@ -13,7 +13,7 @@ from quorate.service.api import messages as m
 from quorate.service.api.users import Role, User
 from quorate.service.replication.pbft import state_tree
 from quorate.service.store import sessions, state_machine
-from quorate.service.store.log_entry import Entry, EntryKind, Stamp
+from quorate.service.store.log_entry import Entry, EntryKind
 from quorate.service.store.quotas import LOCK_RESERVE_BYTES
 from quorate.service.store.sessions import IDLE_MS, SESSION_RESERVE_BYTES
 from quorate.service.store.state_machine import StateMachine
@@ -27,9 +27,8 @@ LARGE = bytes(QUOTA)
 class Store:
     """A store with the administrator root, and the users alice and bob, who share a role."""
 
-    def __init__(self, kind: EntryKind = EntryKind.METERED_WRITES) -> None:
+    def __init__(self) -> None:
         self.machine = StateMachine()
-        self.kind = kind
         self._ids = itertools.count(1_000)
         self.machine.users.apply(m.AdoptRootToken("0" * 64))
         self.run("root", m.SetRole(Role("app")), m.SetQuota("app", QUOTA))
@@ -40,7 +39,7 @@ class Store:
         machine = self.machine
         callers = [machine.users.caller(user)] if user else []
         batch = m.Write(session, first, floor, 0, list(commands))
-        (outcome,) = machine.apply(Entry(1, 0, 0, [batch], self.kind, Stamp(), callers))
+        (outcome,) = machine.apply(Entry(1, 0, 0, [batch], callers=callers))
         return outcome.code if isinstance(outcome, RequestFailed) else outcome
 
     def run(self, user: str, *commands: Any) -> Any:
@@ -178,15 +177,6 @@ def test_a_user_who_is_created_again_cannot_repeat_a_write() -> None:
     assert store.send("alice", 1, 1, *batch) is Code.SESSION_EXPIRED
 
 
-def test_entries_from_before_quotas_are_replayed_as_they_were_applied() -> None:
-    store = Store(EntryKind.WRITES)
-    store.run("root", m.SetLimits(quota_bytes=3 * QUOTA))
-    store.run("alice", m.Put(b"a", LARGE), m.Grant(DAY_MS), *[m.KeepAlive(1)] * 19_000)
-    assert store.run("alice", m.Put(b"b", LARGE)).succeeded
-    store.run("root", m.RemoveUser("alice"))
-    assert (store.machine.keyspace.owners.by_key, len(store.machine.leases)) == ({}, 1)
-
-
 def test_no_part_of_a_snapshot_outgrows_a_frame() -> None:
     store = Store()
     prefixes = tuple(b"%d" % number * 1_000 for number in range(100, 200))
@@ -204,7 +194,7 @@ def test_no_part_of_a_snapshot_outgrows_a_frame() -> None:
     assert max(map(len, encoded(machine) + of_tree)) < m.FRAME_BYTES_MAX // 4
     records = state_tree.difference(state_tree.EMPTY, tree.tree)
     assert max(len(it.piece()) for _, _, it in records if it) < m.FRAME_BYTES_MAX // 4
-    assert reloaded(machine).header() == machine.header()
+    assert encoded(reloaded(machine)) == encoded(machine)
     assert tree.refresh().digest == state_tree.tree_of(*state_tree.snapshot_of(tree.tree)).digest
 
 

@@ -52,8 +52,8 @@ def test_commands_below_the_floor_have_no_effect() -> None:
         changed(2),
         changed(4),
     ]
-    with store.snapshot() as (header, _):
-        assert header.sessions[0][1].results == {3: changed(2), 4: changed(4), 5: changed(3)}
+    [(_, session)] = store.sessions.snapshot()
+    assert session.results == {3: changed(2), 4: changed(4), 5: changed(3)}
 
 
 def test_only_its_first_command_opens_a_session() -> None:

@@ -17,13 +17,13 @@ from quorate.service.store.sessions import (
     IDLE_MS,
     RESULT_BYTES,
     SESSION_BYTES,
-    Session,
     Sessions,
 )
 
 PLAIN = WriteResult(True)
 DETAILED = WriteResult(True, previous=(Item(b"key", b"value", 1, 1, 1),))
 TRUNCATED = WriteResult(True, truncated=True)
+ANONYMOUS = mock.Mock(user="", has_room_for_sessions=lambda: True)
 
 
 def send(
@@ -36,7 +36,7 @@ def send(
     now_ms: int = 0,
     command: Command | None = None,
     owner: str = "",
-    quota: Any = None,
+    quota: Any = ANONYMOUS,
 ) -> Any:
     """The response to one command, which would have `result` if it were executed now."""
     commands = [command or (OpenSession() if first == 1 else NoOp())]
@@ -152,40 +152,30 @@ def test_the_quota_applies_only_once_the_reserve_is_exceeded() -> None:
 
 def test_only_a_named_user_within_its_reserve_may_overflow_a_full_table() -> None:
     sessions = Sessions()
-    alice, anonymous = mock.Mock(user="alice"), mock.Mock(user="")
+    alice = mock.Mock(user="alice")
     reserve = SESSION_BYTES + RESULT_BYTES
     with mock.patch.multiple(
         sessions_module, SESSIONS_MAX=1, OVERFLOW_FACTOR=1, SESSION_RESERVE_BYTES=reserve
     ):
         send(sessions, 1)
-        for quota in None, anonymous:
-            with pytest.raises(Overloaded):
-                send(sessions, 1, session=2, quota=quota)
+        with pytest.raises(Overloaded):
+            send(sessions, 1, session=2)
         for session in 2, 3:
             send(sessions, 1, session=session, owner="alice", quota=alice)
         with pytest.raises(Overloaded):
             send(sessions, 1, session=4, owner="alice", quota=alice)
 
 
-@pytest.mark.parametrize("results", [None, {}, {1: PLAIN}, {1: Code.ABANDONED}])
-def test_nobody_is_charged_for_the_details_that_an_evicted_session_has_left(results: Any) -> None:
-    """Unless `results` is None, another session has been opened under the same id."""
-    table = [] if results is None else [(1, Session(0, results=results))]
-    sessions = Sessions(table, [(1, 1, DETAILED)])
-    assert dict(sessions.memory_by_owner) == dict(Sessions(table).memory_by_owner)
-    sessions.check_invariants(0)
+def test_details_whose_session_was_lost_with_a_damaged_snapshot_are_dropped() -> None:
+    assert Sessions([], [(1, 1, DETAILED)]).snapshot_details() == []
 
 
-def test_the_details_of_a_session_that_made_room_stay_until_they_are_replaced() -> None:
+def test_a_session_that_makes_room_is_evicted_with_its_details() -> None:
     sessions = Sessions()
     with mock.patch.object(sessions_module, "SESSIONS_MAX", 1):
         send(sessions, 1, DETAILED)
         send(sessions, 1, session=2, now_ms=IDLE_MS)
-        assert sessions.snapshot_details() == [(1, 1, DETAILED)]
-        send(sessions, 1, DETAILED, now_ms=2 * IDLE_MS)  # replaces them
-        send(sessions, 1, session=2, now_ms=3 * IDLE_MS)
-        send(sessions, 1, now_ms=4 * IDLE_MS)  # does not replace them
-        send(sessions, 1, session=2, now_ms=5 * IDLE_MS)
+    assert sessions.snapshot_details() == []
     assert sessions.memory_bytes == SESSION_BYTES + RESULT_BYTES
 
 

@@ -65,9 +65,8 @@ def large() -> Writer:
         Txn([], [Put(b"a", b""), Delete(b"", b"006000"), Delete(b"", b"006000")]),
         Txn([], [Range(b"", b"", revision=1, count_only=True)] * 100),
         Txn([Comparison(b"", Target.VALUE, Relation.LESS, BIG, end=b"001000")], []),
-        Txn([], [Put(b"000001", b"", keep_value=True)] * 400),
     ],
-    ids=["delete", "compare", "two deletes", "reads of the past", "long values", "kept values"],
+    ids=["delete", "compare", "two deletes", "reads of the past", "long values"],
 )
 def test_a_command_that_would_take_long_is_refused_without_effect(
     large: Writer, command: messages.Command
@@ -143,13 +142,12 @@ def test_many_compactions_of_a_long_history_are_spread_over_entries() -> None:
     assert results[-1] is Code.OVERLOADED
 
 
-def test_keeping_a_value_is_charged_by_its_size_but_for_at_least_half_a_mebibyte() -> None:
+def test_keeping_a_value_is_charged_by_its_size() -> None:
     writer = Writer()
     writer(Put(b"small", b""), Put(b"big", BIG))
     keep_small = [Put(b"small", b"", keep_value=True)]
-    assert writer(Txn([], keep_small * 303))[0].succeeded
+    assert writer(Txn([], keep_small * 1_000))[0].succeeded
     for steps in (
-        keep_small * 304,
         [Put(b"big", b"", keep_value=True)] * 104,
         [Put(b"small", BIG), *keep_small * 104],
     ):
@@ -177,8 +175,8 @@ def test_sessions_keep_few_large_results_but_every_outcome() -> None:
     store = opened()
     swap = Put(b"a", BIG, previous=True)
     results = [write(store, number, swap)[0] for number in range(2, 40)]
-    with store.snapshot() as (header, _):
-        assert len(messages.encode_body(header)) < sessions.DETAILS_BYTES_MAX + 10_000
+    kept = messages.encode_body(store.sessions.snapshot_details())
+    assert len(kept) < sessions.DETAILS_BYTES_MAX + 10_000
     store = reloaded(store)
     assert write(store, 39, swap) == results[-1:]
     (old,) = write(store, 3, swap)

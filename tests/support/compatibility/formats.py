@@ -35,7 +35,6 @@ from quorate.service.client.postgres.entries import DatabaseEntry
 from quorate.service.client.recipes.lock_queue import Holder
 from quorate.service.config import Clocks, Members, Replica
 from quorate.service.connection_string import ConnectionString
-from quorate.service.replication.pbft.execution import METERED
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.replica import initial_state, replicator_class
@@ -211,10 +210,10 @@ def derived_values() -> dict[str, Any]:
     values = {
         "hash of a token": hash_token(ROOT_TOKEN),
         "fencing token": fencing_token(1 << 59, 7),
-        "roster": greeting.roster,
+        "signed config": greeting.signed_config,
         "proof of a replica": greeting.proof,
         "proof of a client": signed_config.login(ROOT_TOKEN, greeting, b"binding").proof,
-        "voucher": Principal("hash", "name").to_forwarded("secret"),
+        "forwarded identity": Principal("hash", "name").to_forwarded("secret"),
         "name of a client": credentials.client_name(bytes(32), "pbft", ROOT_TOKEN),
         "digest of a batch": pbft_state.batch_digest(batch, pbft_state.Stamp(1, 2, "settings")),
         "digest of a checkpoint": pbft_state.digest(
@@ -225,12 +224,11 @@ def derived_values() -> dict[str, Any]:
         "keys of a job": [job.state, job.workers, job.record(123)],
         "id of a run": Run(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
-        "key of a lane": decision_log.PREFIX + transaction.counter_name,
+        "key of a decision counter": decision_log.PREFIX + transaction.counter_name,
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),
         "keys of an etcd client": [etcd_client.key, etcd_client.plain_key],
-        "mark of metered batches": METERED,
         "key of a retired store": messages.RETIRED_KEY,
         "channels of a key in PostgreSQL": sorted(notifications.channels_of_keys([b"a/b/c"])),
         "interval of purges in PostgreSQL": store_copy.PURGE_SLOTS,
@@ -264,7 +262,7 @@ def new_link(protocol: str, me: str) -> AuthenticatedLink:
     cluster = Cluster(protocol, KEYS[SENDER].encode())
     if protocol == "pbft":
         cluster, _ = credentials.node_credentials(me, bytes.fromhex(KEYS[me]), PBFT)
-        cluster.keys.announcement = b"the roster of " + me.encode()
+        cluster.keys.announcement = b"the config of " + me.encode()
     link = AuthenticatedLink(
         me, cluster, None, dial=RECEIVER if me == SENDER else None, frame_bytes_max=1000
     )

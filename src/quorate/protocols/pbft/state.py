@@ -76,11 +76,7 @@ def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
     if not batch:
         return NULL
     operations = tuple(sealed.content for sealed in batch)
-    if stamp is None:
-        return digest(operations)
-    # An extension of 0 is left out, so that logs from before that field keep their digests.
-    fields = msgspec.structs.astuple(stamp)
-    return digest((fields if stamp.extension_ms else fields[:-1], operations))
+    return digest(operations if stamp is None else (stamp, operations))
 
 
 def batch_of(waiting: list[Sealed]) -> Batch:

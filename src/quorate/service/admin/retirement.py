@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import StoreRetired, Unsupported
+from quorate.service.api.errors import StoreRetired
 from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.transport import ClientTransport
 
@@ -32,10 +32,7 @@ async def retire(transport: ClientTransport, timeout_s: float) -> None:
                 "cannot retire the store while locks are held; stop the programs that use it, "
                 "and retry. `quorate locks --namespace ''` lists the holders in all namespaces"
             )
-        await transport.read(messages.Get(messages.RETIRED_KEY), timeout_s)
-        await transport.write(messages.Delete(messages.RETIRED_KEY), timeout_s)
-    except StoreRetired:
+    except StoreRetired:  # by an earlier call
         return
     finally:
         await transport.close()
-    raise Unsupported("the store's server is too old to be retired; upgrade it, and retry")

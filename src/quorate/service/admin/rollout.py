@@ -162,7 +162,7 @@ class Rollout:
             if node not in reports:
                 problems.append(f"{node} does not respond (start it, or add --skip {node})")
             elif (theirs := reports[node].credentials) is None:
-                problems.append(f"{node} needs an upgrade, or this user is not an administrator")
+                problems.append(f"{node} shows its credentials only to an administrator")
             elif not is_done(expected[node], theirs):
                 problems.append(
                     f"{node} has not loaded its new files (copy {self.directory / node}.* to its "

@@ -74,8 +74,8 @@ RETIRED_KEY = b"quorate/retired"
 """A store that has this key rejects all reads and writes of keys and leases; see `StoreRetired`."""
 STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
-DECISION_LOG_PREFIX = b"quorate/lanes/"
-"""The prefix of the decision log of two-phase commit. The spelling is part of the stored format."""
+DECISION_LOG_PREFIX = b"quorate/decisions/"
+"""The prefix of the decision log of two-phase commit."""
 NAMED_PREFIXES = *LEASED_PREFIXES, JOBS_PREFIX, STATUS_PREFIX, DECISION_LOG_PREFIX
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
@@ -117,7 +117,7 @@ class Put(StrictStruct, frozen=True, tag=1):
         store_id: As in Txn.
         keep_value: Keep the key's value. Fails with Code.KEY_NOT_FOUND if there is no such key.
         keep_lease: Keep the key's lease. Fails in the same way.
-        guest: As in Revoke, for `lease`.
+        etcd_client: As in Revoke, for `lease`.
     """
 
     key: bytes
@@ -129,7 +129,7 @@ class Put(StrictStruct, frozen=True, tag=1):
     store_id: int = 0
     keep_value: bool = False
     keep_lease: bool = False
-    guest: bool = False
+    etcd_client: bool = False
 
 
 def sequential_key(prefix: bytes, revision: int) -> bytes:
@@ -279,22 +279,22 @@ class Grant(StrictStruct, frozen=True, tag=7):
 
 class KeepAlive(StrictStruct, frozen=True, tag=8):
     """Renew a lease for its full TTL. Succeeds unless the lease has expired or was revoked.
-    `guest` is as in Revoke; if it is set, the result includes `granted_ms`."""
+    `etcd_client` is as in Revoke; if it is set, the result includes `granted_ms`."""
 
     lease: int
-    guest: bool = False
+    etcd_client: bool = False
 
 
 class Revoke(StrictStruct, frozen=True, tag=9):
     """Revoke a lease and delete its keys. Succeeds unless the lease no longer exists.
 
-    `guest` marks the command of an etcd client, which knows nothing of Quorate's locks and jobs.
+    `etcd_client` marks the command of a client that knows nothing of Quorate's locks and jobs.
     Such a command fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX,
     other than those that Enqueue creates.
     """
 
     lease: int
-    guest: bool = False
+    etcd_client: bool = False
 
 
 class ForceRevoke(Revoke, frozen=True, tag=38):
@@ -843,13 +843,13 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         token: From a client: its authentication token.
         tls_cas: The certificates of a replica's CAs. A replica with TLS sends nothing else to a
             client that connects in plain text.
-        roster: From a PBFT replica: the signed config. `api.pbft.signed_config` explains this field
-            and the next three.
+        signed_config: From a PBFT replica: its configuration. `api.pbft.signed_config` explains
+            this field and the next three.
         challenge: From a PBFT replica: random bytes that both proofs must sign.
         token_hash: From a PBFT client, in a second Hello, instead of `token`.
         proof: The signature of the PBFT replica or client.
-        voucher: From a replica that proxies for an etcd client: that client's identity.
-        voucher_address: With `voucher`: that client's IP address, for the audit log.
+        forwarded_identity: From a replica that proxies for an etcd client: that client's identity.
+        forwarded_address: With that identity: the client's IP address, for the audit log.
         revoked: From a replica: the client's certificate is revoked. Nothing else follows.
         generation: From a replica: when its cluster was last restored from a backup; 0 if never.
     """
@@ -863,14 +863,14 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     relay: bool = False
     token: str = ""
     tls_cas: list[bytes] = []
-    roster: bytes = b""
+    signed_config: bytes = b""
     challenge: bytes = b""
     token_hash: str = ""
     proof: bytes = b""
-    voucher: ForwardedIdentity | None = None
+    forwarded_identity: ForwardedIdentity | None = None
+    forwarded_address: str = ""
     revoked: bool = False
     generation: int = 0
-    voucher_address: str = ""
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):

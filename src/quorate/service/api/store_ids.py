@@ -53,22 +53,12 @@ def id_of_copy(store_id: int, revision: int, origin: int) -> int:
         revision: The revision of the copy.
         origin: The id that a new store would get now.
     """
-    began_ms = _start_of_copy(store_id, revision, origin, jitter_ms=origin % JITTER_MS)
-    return _with_time(store_id or origin, began_ms)
-
-
-def id_in_new_lineage(store_id: int, revision: int, origin: int) -> int:
-    """Like `id_of_copy`, but with the lineage of `origin`, as `EntryKind.NEW_STORE_ID` demands."""
-    return _with_time(origin, _start_of_copy(store_id, revision, origin, jitter_ms=0))
-
-
-def _start_of_copy(store_id: int, revision: int, origin: int, *, jitter_ms: int) -> int:
     former_ms = store_id >> RANDOM_BITS
     # Without the subtraction, a newer backup would start ahead of an older one restored after it.
     began_ms = (origin >> RANDOM_BITS) - (revision >> TOKEN_BITS_PER_MS)
     if began_ms < former_ms:  # this host's clock is behind the one that the original used
-        began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS) + jitter_ms
-    return max(began_ms, former_ms + 1)
+        began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS) + origin % JITTER_MS
+    return _with_time(store_id or origin, max(began_ms, former_ms + 1))
 
 
 def id_above(store_id: int, token: int) -> int:

@@ -224,7 +224,8 @@ class AsyncUsers:
         Raises:
             InvalidArgument: With `Code.RESERVED_LEASE`, if `force` is needed.
         """
-        command = messages.ForceRevoke(as_int64(id, "id"), guest=not force)
+        # The store protects reserved leases from etcd clients, which is the same check.
+        command = messages.ForceRevoke(as_int64(id, "id"), etcd_client=not force)
         return (await self._core.write(command)).succeeded
 
     # Tokens.

@@ -66,7 +66,7 @@ class Principal(msgspec.Struct, frozen=True):
         It is authenticated with the cluster's secret. Otherwise any client could connect to the
         leader and claim to be forwarding the requests of root.
         """
-        claim = messages.encode_body(("voucher", self.token_hash, self.common_name))
+        claim = messages.encode_body(("forwarded identity", self.token_hash, self.common_name))
         proof = hmac.digest(secret.encode(), claim, "sha256")
         return messages.ForwardedIdentity(self.token_hash, self.common_name, proof)
 

@@ -42,7 +42,7 @@ def generation_in(hello: Hello, config: Config) -> int:
     if config.protocol != "pbft":
         return hello.generation if hello.cluster == config.cluster else 0
     # Only the operator's signature counts. Otherwise one faulty replica could stop all others.
-    signed = decode_config(hello.roster, config.operator)
+    signed = decode_config(hello.signed_config, config.operator)
     return signed.generation if signed is not None and signed.cluster == config.cluster else 0
 
 

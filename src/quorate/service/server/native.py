@@ -259,8 +259,8 @@ class NativeConnection(asyncio.Protocol):
         hello = hello or messages.Hello()
         if not self._handler.has_users:  # hashing a token would need an optional dependency
             self._principal = Principal(address=self.host)
-        elif self._keys is None and hello.voucher is not None:
-            self._principal = self._forwarded(hello.voucher, hello.voucher_address)
+        elif self._keys is None and hello.forwarded_identity is not None:
+            self._principal = self._forwarded(hello.forwarded_identity, hello.forwarded_address)
             self._connections.mark_forwarded(self)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)

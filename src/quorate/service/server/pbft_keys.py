@@ -18,7 +18,7 @@ from quorate.service.replication.operator_events import OperatorEvents
 
 log = logging.getLogger(__name__)
 
-SIGNED_CONFIG_FILE = "roster.toml"
+SIGNED_CONFIG_FILE = "signed-config.toml"
 """The file in the data directory that holds the latest signed config."""
 
 

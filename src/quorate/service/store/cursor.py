@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Any, Final, TypeVar
 
+import msgspec
 from sortedcontainers import SortedDict
 
 CHUNK_BYTES = 256 << 10
@@ -24,12 +25,12 @@ Chunk = list[tuple[bytes, StoredItem]]
 T = TypeVar("T")
 
 
-def in_chunks(records: Iterable[T], size_of: Callable[[T], int]) -> Iterator[list[T]]:
+def in_chunks(records: Iterable[T]) -> Iterator[list[T]]:
     """Group records into chunks. A record that is larger than CHUNK_BYTES gets its own chunk."""
     chunk: list[T] = []
     chunk_bytes = 0
     for record in records:
-        size = size_of(record)
+        size = len(msgspec.msgpack.encode(record))
         if chunk and (chunk_bytes + size > CHUNK_BYTES or len(chunk) == CHUNK_ITEMS):
             yield chunk
             chunk = []

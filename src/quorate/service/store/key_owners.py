@@ -9,7 +9,7 @@ from collections.abc import Callable
 class KeyOwners:
     """The owners of keys. Ownership grants no permission.
 
-    A key has no owner if it was written without authentication, or before quotas existed.
+    A key has no owner if it was written without authentication.
 
     Args:
         by_key: The owner of each key that has one.

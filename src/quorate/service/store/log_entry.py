@@ -24,21 +24,15 @@ class EntryKind(enum.IntEnum):
     """
 
     WRITES = 0
-    """Applies batches of writes without the quotas of users. It is no longer proposed. Older logs
-    have it, and a write that was acknowledged then must not be rejected when it is replayed."""
+    """Applies batches of writes."""
     TICK = 1
     """Only advances the time, because a lease is due or no time has been written for a while."""
-    NEW_STORE_ID = 2
-    """Like `RESTORED`, but also starts a new lineage. It is no longer proposed. Older logs have it,
-    and the conditional writes after it name the id that it produces."""
-    PURGE_SESSIONS = 3
+    PURGE_SESSIONS = 2
     """Drops the sessions that their clients have closed."""
-    DROP_HISTORY = 4
+    DROP_HISTORY = 3
     """Discards the history, whose old values would keep a full disk full."""
-    RESTORED = 5
+    RESTORED = 4
     """Gives the store a new id in the same lineage, because it was restored from a copy."""
-    METERED_WRITES = 6
-    """Applies batches of writes, and charges them to their users' quotas."""
 
 
 class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):

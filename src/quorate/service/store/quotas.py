@@ -24,9 +24,7 @@ def default_quota(store_quota_bytes: int) -> int:
     return min(max(store_quota_bytes // DEFAULT_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX)
 
 
-def quota_of(
-    name: str, users: UserTable, role_quotas: dict[str, int], store_quota_bytes: int
-) -> int | None:
+def quota_of(name: str, users: UserTable, store_quota_bytes: int) -> int | None:
     """The largest quota of a user's roles, or the default if none of them has one.
 
     Returns None if only the store's quota applies: to administrators, and without authentication.
@@ -34,5 +32,5 @@ def quota_of(
     user = users.users.get(name)
     if user is None or ADMIN_ROLE in user.roles:
         return None
-    quotas = [role_quotas[role] for role in user.roles if role in role_quotas]
+    quotas = [users.role_quotas[role] for role in user.roles if role in users.role_quotas]
     return max(quotas) if quotas else default_quota(store_quota_bytes)

@@ -96,7 +96,7 @@ class SessionQuota(Protocol):
 class _KeptDetails(NamedTuple):
     result: WriteResult
     size: int  # when encoded
-    payer: str | None  # the owner of the session; None once the session has been evicted
+    owner: str  # of the session
     memory_bytes: int
 
 
@@ -125,7 +125,8 @@ class Sessions:
         self._changed_sessions: dict[int, None] | None = None
         self._changed_details: dict[tuple[int, int], None] | None = None
         for id, number, result in details:
-            self._keep_details(id, number, result)
+            if id in self._sessions:  # data salvaged from a damaged snapshot may lack sessions
+                self._keep_details(id, number, result)
 
     def __len__(self) -> int:
         return len(self._sessions)
@@ -141,7 +142,7 @@ class Sessions:
         owner: str,
         now_ms: int,
         execute: Callable[[Command], Result],
-        quota: SessionQuota | None = None,
+        quota: SessionQuota,
     ) -> list[Result]:
         """Execute the commands of a batch that have not been executed yet, and return all results.
 
@@ -161,11 +162,7 @@ class Sessions:
         results = []
         for number, command in enumerate(batch.commands, batch.first):
             result: Result
-            has_room = (
-                self.memory_bytes <= SESSION_RESERVE_BYTES
-                or quota is None
-                or quota.has_room_for_sessions()
-            )
+            has_room = self.memory_bytes <= SESSION_RESERVE_BYTES or quota.has_room_for_sessions()
             if number in known:
                 result = known[number]
                 if type(result) is WriteResult and result.truncated:
@@ -216,46 +213,30 @@ class Sessions:
             del self.memory_by_owner[owner]
 
     def _keep_details(self, id: int, number: int, result: WriteResult) -> None:
-        self._drop_details((id, number))  # left by an evicted session
         size = len(msgspec.msgpack.encode(result))
         memory_bytes = size + RESULT_BYTES * _count_parts(result)
-        payer = self._payer(id, number)
-        self._details[id, number] = _KeptDetails(result, size, payer, memory_bytes)
+        owner = self._sessions[id].owner
+        self._details[id, number] = _KeptDetails(result, size, owner, memory_bytes)
         self._details_bytes += size
-        if payer is not None:
-            self._charge(payer, memory_bytes)
+        self._charge(owner, memory_bytes)
         _note(self._changed_details, (id, number))
         while self._details_bytes > DETAILS_BYTES_MAX:
             self._drop_details(next(iter(self._details)))
 
-    def _payer(self, id: int, number: int) -> str | None:
-        """The owner of the session that has a truncated copy of this result, if one has."""
-        if (session := self._sessions.get(id)) is None:
-            return None
-        result = session.results.get(number)
-        return session.owner if type(result) is WriteResult and result.truncated else None
-
     def _drop_details(self, key: tuple[int, int]) -> None:
         if (details := self._details.pop(key, None)) is not None:
             self._details_bytes -= details.size
-            if details.payer is not None:
-                self._charge(details.payer, -details.memory_bytes)
+            self._charge(details.owner, -details.memory_bytes)
             _note(self._changed_details, key)
 
-    def _remove(self, id: int, *, keep_details: bool = False) -> Session:
+    def _remove(self, id: int) -> None:
         session = self._sessions.pop(id)
-        for key in [(id, number) for number in session.results if (id, number) in self._details]:
-            details = self._details[key]
-            if not keep_details:
-                self._drop_details(key)
-            elif details.payer is not None:
-                self._charge(details.payer, -details.memory_bytes)
-                self._details[key] = details._replace(payer=None)
+        for number in session.results:
+            self._drop_details((id, number))
         self._charge(session.owner, -_memory_of(session))
         _note(self._changed_sessions, id)
-        return session
 
-    def _use(self, batch: Write, owner: str, now_ms: int, quota: SessionQuota | None) -> Session:
+    def _use(self, batch: Write, owner: str, now_ms: int, quota: SessionQuota) -> Session:
         """Find or open the session of a batch, and make it the most recently used."""
         session = self._sessions.pop(batch.session, None)
         if session is None:
@@ -264,14 +245,13 @@ class Sessions:
             # would execute the command twice, so the client must be told instead.
             if batch.first != 1 or type(batch.commands[0]) is not OpenSession:
                 raise error_for(Code.SESSION_EXPIRED, _UNKNOWN_SESSION)
-            if quota is not None and not quota.has_room_for_sessions():
+            if not quota.has_room_for_sessions():
                 if not quota.user:
                     raise Overloaded("the store has no room for another session")
                 raise error_for(Code.QUOTA_EXCEEDED)
             # One user may have filled the table. The others can still use their reserves.
-            is_named = quota is not None and bool(quota.user)
-            is_reserved = is_named and self.memory_by_owner.get(owner, 0) <= SESSION_RESERVE_BYTES
-            self._make_room(now_ms, may_overflow=is_reserved)
+            is_within_reserve = self.memory_by_owner.get(owner, 0) <= SESSION_RESERVE_BYTES
+            self._make_room(now_ms, may_overflow=bool(quota.user) and is_within_reserve)
             session = Session(now_ms, owner=owner)
             self._charge(owner, SESSION_BYTES)
         self._sessions[batch.session] = session
@@ -290,7 +270,7 @@ class Sessions:
             if may_overflow or len(self._sessions) < OVERFLOW_FACTOR * SESSIONS_MAX:
                 return
             raise Overloaded(f"too many sessions (limit {OVERFLOW_FACTOR * SESSIONS_MAX})")
-        self._remove(oldest, keep_details=True)  # PBFT's recorded checkpoints still have them
+        self._remove(oldest)
 
     def evict_idle(self, now_ms: int) -> None:
         """Evict the sessions that have been unused for IDLE_MS, which no client uses any more."""
@@ -335,8 +315,11 @@ class Sessions:
         for session in self._sessions.values():
             recount[session.owner] += _memory_of(session)
         for (id, number), details in self._details.items():
-            if (payer := self._payer(id, number)) is not None:
-                recount[payer] += details.memory_bytes
+            require(
+                id in self._sessions and number in self._sessions[id].results,
+                "each complete result belongs to a session",
+            )
+            recount[self._sessions[id].owner] += details.memory_bytes
         require(
             Counter(self.memory_by_owner) == recount and self.memory_bytes == recount.total(),
             "the memory of each user's sessions equals a recount",

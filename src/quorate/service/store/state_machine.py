@@ -13,7 +13,6 @@ from itertools import chain, zip_longest
 from typing import Any, get_args
 
 import msgspec
-from msgspec.structs import replace
 
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
@@ -37,7 +36,7 @@ from quorate.service.store.cursor import (
     StoredItem,
 )
 from quorate.service.store.history import Change, History, change_size
-from quorate.service.store.invariants import require, violation
+from quorate.service.store.invariants import violation
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import LEASE_BYTES, Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
@@ -56,9 +55,6 @@ STORE_BYTES_MAX = 4 << 30
 """The default quota of a store."""
 RESERVE_BYTES = 8 << 20
 """How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
-HEADER_USERS_BYTES = 1 << 20
-"""A larger table of users is moved from the header of a snapshot into chunks."""
-_USER_DICTS = "users", "roles", "tokens", "user_versions"
 _UNDO_CHUNK_CHANGES = 2_000
 _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
@@ -70,19 +66,13 @@ _Description = StoreInfo | Identity | Directory | list[int] | list[Usage] | list
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """The first part of a snapshot. Items, leases and the history follow in chunks, and so do the
-    sessions and users for which it has no room.
-
-    PBFT's checkpoints hash the encoded header, so new state belongs in `SnapshotChunk`.
-    """
+    """The first part of a snapshot: the counters and limits. All that can grow is in chunks."""
 
     slot: int
     revision: int
     now_ms: int
     digest: int
     members: bytes
-    sessions: list[tuple[int, Session]]
-    details: list[Details]
     last_lease_id: int
     store_id: int
     stamp: Stamp
@@ -90,7 +80,7 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     quota_bytes: int
     history_changes: int
     history_bytes: int
-    users: UserTable
+    has_evicted: bool
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -102,11 +92,9 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
         undo: Changes, oldest first, as key, revision and old item. Their new items can be derived
             from the later changes and the current items, so no value is stored twice.
         owners: The owner of each of the `items`; empty if none has one.
-        sessions: Sessions that follow those of the header.
-        details: Complete results that follow those of the header.
-        users: Users, roles and tokens to add to those of the header.
-        role_quotas: The quotas of roles.
-        has_evicted: Whether idle sessions have been evicted to make room.
+        sessions: Sessions with their ids, the least recently used first.
+        details: The complete results that sessions remember, oldest first.
+        users: Parts of the table of users; see `UserTable.parts`.
     """
 
     items: cursor.Chunk = []
@@ -115,14 +103,7 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
     owners: list[str] = []
     sessions: list[tuple[int, Session]] = []
     details: list[Details] = []
-    users: UserTable | None = None
-    role_quotas: dict[str, int] = {}
-    has_evicted: bool = False
-
-    @property
-    def extends_header(self) -> bool:
-        """Whether this is one of the chunks of `StateMachine.split_header`."""
-        return self.users is not None or bool(self.role_quotas) or self.has_evicted
+    users: list[UserTable] = []
 
     @staticmethod
     def of_items(items: cursor.Chunk, owners: dict[bytes, str]) -> SnapshotChunk:
@@ -146,9 +127,6 @@ class StateMachine:
         stamp: How `now_ms` was measured. Empty if leases may have been renewed since then.
         store_id: Distinguishes this store from all others, including its restored copies.
         quota_bytes: The maximum memory for keys, values, leases and sessions.
-        role_quotas: The quota of each role that has one.
-        is_metered: Whether writes are charged to quotas. False only while entries are replayed that
-            were written before quotas existed.
         user: The user whose batch is being applied; "" if authentication is disabled.
     """
 
@@ -163,8 +141,6 @@ class StateMachine:
         self.leases = Leases()
         self.sessions = Sessions()
         self.users = UserTable()
-        self.role_quotas: dict[str, int] = {}
-        self.is_metered = True
         self.user = ""
         self._user_quota: int | None = None  # of `user`
         self._removed_users: list[str] = []  # by the batch that is being applied
@@ -199,7 +175,7 @@ class StateMachine:
 
     def quota_of(self, user: str) -> int | None:
         """The quota of a user; None if only the store's quota applies."""
-        return quotas.quota_of(user, self.users, self.role_quotas, self.quota_bytes)
+        return quotas.quota_of(user, self.users, self.quota_bytes)
 
     @property
     def is_retired(self) -> bool:
@@ -208,10 +184,7 @@ class StateMachine:
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow. Keys under the reserved prefix get some extra room."""
-        used_bytes = self.keyspace.memory_bytes + self.leases.memory_bytes
-        if self.is_metered and self.sessions.memory_bytes > SESSION_RESERVE_BYTES:
-            used_bytes = self.used_bytes
-        return used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
+        return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
 
     def check_room(self, *, reserved: bool) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
@@ -254,16 +227,11 @@ class StateMachine:
             self.stamp = Stamp()
         if entry.kind is EntryKind.RESTORED:
             self._change_store_id(entry.origin)
-        elif entry.kind is EntryKind.NEW_STORE_ID:
-            self._set_store_id(
-                store_ids.id_in_new_lineage(self.store_id, self.revision, entry.origin)
-            )
         elif entry.kind is EntryKind.PURGE_SESSIONS:
             self.sessions.purge_closed(self.now_ms)
         elif entry.kind is EntryKind.DROP_HISTORY:
             self.keyspace.history.compact(self.revision)
         self.expire_leases()
-        self.is_metered = entry.kind is not EntryKind.WRITES
         budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
 
@@ -362,13 +330,11 @@ class StateMachine:
         self._budget = budget or WorkLimit()
         keyspace = self.keyspace
         sessions = self.sessions
-        if self.is_metered and (
-            REMOVED_OWNER in sessions.memory_by_owner
-            or (sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(reserved=False))
+        if REMOVED_OWNER in sessions.memory_by_owner or (
+            sessions.memory_bytes > SESSION_RESERVE_BYTES and self.check_room(reserved=False)
         ):
             sessions.evict_idle(self.now_ms)
-        quota = self if self.is_metered else None
-        results = sessions.execute_once(batch, owner, self.now_ms, self._execute, quota)
+        results = sessions.execute_once(batch, owner, self.now_ms, self._execute, self)
         while self._removed_users:  # only now, because the batch's own session may be among theirs
             self._release(self._removed_users.pop())
         if keyspace.next_revision != keyspace.revision + 1:  # two writes would share a revision
@@ -381,8 +347,8 @@ class StateMachine:
         """Apply the following commands with the permissions and the quota of a user."""
         self._caller = caller
         self.user = "" if caller is None else caller.user
-        self.keyspace.writer = self.user if self.is_metered else ""
-        self._user_quota = self.quota_of(self.user) if self.keyspace.writer else None
+        self.keyspace.writer = self.user
+        self._user_quota = self.quota_of(self.user)
 
     def _release(self, user: str) -> None:
         """Free the sessions and the unused leases of a user who has been removed."""
@@ -405,7 +371,6 @@ class StateMachine:
         self.leases.check_invariants(self.keyspace.leased_keys())
         self.sessions.check_invariants(self.now_ms)
         self.users.check_invariants()
-        require(self.role_quotas.keys() <= self.users.roles.keys(), "each quota has a role")
         if with_history:
             self.keyspace.history.check_invariants(self.revision, self.keyspace.get)
 
@@ -588,12 +553,12 @@ class StateMachine:
         lease = self.leases[command.lease]
         # Native clients never choose ids. So this client's own lease has expired, and an etcd
         # client has since chosen the same id. Success would tell it that it still holds its lock.
-        if lease.is_chosen and not command.guest:
+        if lease.is_chosen and not command.etcd_client:
             return self._result(False)
-        if (code := self.check_lease(lease.id, etcd_client=command.guest)) is not None:
+        if (code := self.check_lease(lease.id, etcd_client=command.etcd_client)) is not None:
             return code
         self.leases.keep_alive(lease.id, self.now_ms)
-        granted_ms = lease.ttl_ms if command.guest else 0
+        granted_ms = lease.ttl_ms if command.etcd_client else 0
         return WriteResult(True, self.revision, self.store_id, granted_ms=granted_ms)
 
     def _time_to_live(self, command: messages.TimeToLive) -> Result:
@@ -628,7 +593,7 @@ class StateMachine:
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if (code := self.check_lease(command.lease, etcd_client=command.guest)) is not None:
+        if (code := self.check_lease(command.lease, etcd_client=command.etcd_client)) is not None:
             return code
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED
@@ -680,35 +645,22 @@ class StateMachine:
         if self._caller is None:
             return Code.AUTHENTICATION_OFF
         # This is checked here and not at the leader, because two administrators may remove each
-        # other at the same time. Logs from before the quotas had no such rule, and a change that
-        # was acknowledged then must be replayed as it was.
-        if self.is_metered and self.users.would_lock_out(command):
+        # other at the same time.
+        if self.users.would_lock_out(command):
             return Code.LAST_ADMINISTRATOR
         outcome = self.users.apply(command)
         if isinstance(outcome, Code):
             return outcome
         if outcome:
             self._report(command)
-        match command:
-            case messages.SetQuota(role, quota_bytes) if quota_bytes is not None:
-                self.role_quotas[role] = quota_bytes
-            case messages.SetQuota(role) | messages.RemoveRole(role):
-                self.role_quotas.pop(role, None)
-            case messages.RemoveUser(name) if outcome and self.is_metered:
-                self._removed_users.append(name)
+            if isinstance(command, messages.RemoveUser):
+                self._removed_users.append(command.name)
         return self._result(outcome)
 
     # Snapshots.
 
     def header(self) -> Header:
         """The header of a snapshot of the state as it is now. Later commands do not change it."""
-        header = self.header_without_sessions()
-        header.sessions = self.sessions.snapshot()
-        header.details = self.sessions.snapshot_details()
-        return header
-
-    def header_without_sessions(self) -> Header:
-        """The header without the sessions, which take long to copy if there are many."""
         history = self.keyspace.history
         return Header(
             slot=self.slot,
@@ -716,8 +668,6 @@ class StateMachine:
             now_ms=self.now_ms,
             digest=self.keyspace.digest,
             members=self.members,
-            sessions=[],
-            details=[],
             last_lease_id=self.leases.last_id,
             store_id=self.store_id,
             stamp=self.stamp,
@@ -725,39 +675,22 @@ class StateMachine:
             quota_bytes=self.quota_bytes,
             history_changes=history.changes_max,
             history_bytes=history.bytes_max,
-            users=self.users.copy(),
+            has_evicted=self.sessions.has_evicted,
         )
-
-    def split_header(self, header: Header) -> tuple[Header, list[SnapshotChunk]]:
-        """Move the users out of a current header if they are many. Returns the header, and the
-        chunks that complete it: those users, the quotas, and `has_evicted`."""
-        chunks = [
-            SnapshotChunk(role_quotas=dict(group))
-            for group in cursor.in_chunks(self.role_quotas.items(), _encoded_size)
-        ]
-        if self.sessions.has_evicted:
-            chunks.append(SnapshotChunk(has_evicted=True))
-        if _encoded_size(header.users) <= HEADER_USERS_BYTES:
-            return header, chunks
-        for name in _USER_DICTS:
-            groups = cursor.in_chunks(getattr(header.users, name).items(), _encoded_size)
-            tables = (replace(UserTable(), **{name: dict(group)}) for group in groups)
-            chunks += (SnapshotChunk(users=table) for table in tables)
-        emptied = replace(header.users, **{name: {} for name in _USER_DICTS})
-        return replace(header, users=emptied), chunks
 
     @contextlib.contextmanager
     def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
         """The state as it is now. The chunks can be read while the store keeps changing."""
-        header, extensions = self.split_header(self.header())
-        header, sessions = split_sessions(header)
+        clients = client_chunks(
+            self.users.parts(), self.sessions.snapshot(), self.sessions.snapshot_details()
+        )
         owners = dict(self.keyspace.owners.by_key)
         history = self.keyspace.history
         leases = _lease_chunks(self.leases.snapshot())
         undo = _undo_chunks(history.after(history.known_since))
         with self.keyspace.cursor() as items:
             owned = (SnapshotChunk.of_items(chunk, owners) for chunk in items)
-            yield header, chain(owned, leases, undo, extensions, sessions)
+            yield self.header(), chain(clients, owned, leases, undo)
 
     @staticmethod
     def restored(header: Header, chunks: Iterable[SnapshotChunk]) -> StateMachine:
@@ -800,26 +733,13 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
 }
 
 
-def split_sessions(header: Header) -> tuple[Header, Iterator[SnapshotChunk]]:
-    """Leave only the first sessions and details in a header, so that it fits into a frame. Returns
-    that header, and chunks with the others."""
-    sessions = cursor.in_chunks(header.sessions, _encoded_size)
-    details = cursor.in_chunks(header.details, _encoded_size)
-    first_sessions = next(sessions, [])
-    first_details = next(details, [])
-    chunks = chain(
-        (SnapshotChunk(sessions=group) for group in sessions),
-        (SnapshotChunk(details=group) for group in details),
-    )
-    first = replace(header, sessions=first_sessions, details=first_details)
-    if _encoded_size(first) <= 2 * HEADER_USERS_BYTES:
-        return first, chunks
-    large = SnapshotChunk(sessions=first_sessions), SnapshotChunk(details=first_details)
-    return replace(header, sessions=[], details=[]), chain(large, chunks)
-
-
-def _encoded_size(record: object) -> int:
-    return len(encode(record))
+def client_chunks(
+    users: list[UserTable], sessions: list[tuple[int, Session]], details: list[Details]
+) -> Iterator[SnapshotChunk]:
+    """The chunks of the users and their sessions."""
+    yield from (SnapshotChunk(users=group) for group in cursor.in_chunks(users))
+    yield from (SnapshotChunk(sessions=group) for group in cursor.in_chunks(sessions))
+    yield from (SnapshotChunk(details=group) for group in cursor.in_chunks(details))
 
 
 def _lease_chunks(leases: list[StoredLease]) -> Iterator[SnapshotChunk]:
@@ -853,11 +773,9 @@ class Restorer:
         self._leased_keys: dict[int, set[bytes]] = {}
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
         self._owners: dict[bytes, str] = {}
-        self._sessions = list(header.sessions)
-        self._details = list(header.details)
-        self._users = header.users.copy()
-        self._role_quotas: dict[str, int] = {}
-        self._has_evicted = False
+        self._sessions: list[tuple[int, Session]] = []
+        self._details: list[Details] = []
+        self._users = UserTable()
 
     def take_over(self, former: StateMachine, keys: Iterable[bytes], leases: Iterable[int]) -> None:
         """Start from the items and leases of `former`, except for the given `keys` and `leases`, so
@@ -892,11 +810,8 @@ class Restorer:
         self.add_owners(chunk.owned_keys())
         self._sessions += chunk.sessions
         self._details += chunk.details
-        if chunk.users is not None:
-            for name in _USER_DICTS:
-                getattr(self._users, name).update(getattr(chunk.users, name))
-        self._role_quotas.update(chunk.role_quotas)
-        self._has_evicted |= chunk.has_evicted
+        for part in chunk.users:
+            self._users.add_part(part)
 
     def finish(self) -> StateMachine:
         """The state, after all chunks have been added."""
@@ -922,9 +837,8 @@ class Restorer:
             self._leases[id] = StoredLease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
         machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
         machine.sessions = Sessions(self._sessions, self._details)
-        machine.sessions.has_evicted = self._has_evicted
+        machine.sessions.has_evicted = header.has_evicted
         machine.users = self._users
-        machine.role_quotas = self._role_quotas
         return machine
 
     def _history(self) -> History:

@@ -28,8 +28,6 @@ from quorate.service.store.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT, R
 
 RESULT_ITEM_BYTES = 48
 """The maximum encoded size of an item in a result, not counting its key and value."""
-KEPT_VALUE_BYTES_MIN = 512 << 10
-"""The least size that is charged for keeping a value. Replaying existing logs depends on it."""
 
 _ABSENT: StoredItem = (b"", 0, 0, 0, 0)
 _RELATIONS = {
@@ -158,14 +156,14 @@ class TxnExecution:
         self._longest_put = max(self._longest_put, len(put.value))
         if put.keep_value:  # the value is the stored one, or that of an earlier operation
             stored = (self._keyspace.get(put.key) or _ABSENT)[VALUE]
-            self._spend(max(KEPT_VALUE_BYTES_MIN, len(stored), self._longest_put) // BYTES_PER_UNIT)
+            self._spend(max(len(stored), self._longest_put) // BYTES_PER_UNIT)
         if (put.keep_value or put.keep_lease) and self._keyspace.get(put.key) is None:
             raise error_for(Code.KEY_NOT_FOUND)
 
     def _plan_attachment(self, put: Put) -> None:
         if put.lease not in self._leases:
             raise error_for(Code.LEASE_EXPIRED)
-        if (code := self._machine.check_lease(put.lease, etcd_client=put.guest)) is not None:
+        if (code := self._machine.check_lease(put.lease, etcd_client=put.etcd_client)) is not None:
             raise error_for(code)
         old = None if put.sequential else self._keyspace.get(put.key)
         if old is None or old[LEASE] != put.lease:

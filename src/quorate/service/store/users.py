@@ -11,11 +11,13 @@ import math
 from zlib import crc32
 
 import msgspec
+from msgspec.structs import replace
 
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.errors import Code, Unauthenticated
 from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
+from quorate.service.store.cursor import in_chunks
 from quorate.service.store.invariants import require
 
 
@@ -28,6 +30,7 @@ class Caller(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unkn
 
 REPLICA = Caller("", 0)
 """The caller of a replica's own writes. No user has this name."""
+_DICTS = "roles", "role_quotas", "users", "user_versions", "tokens"
 
 
 class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -36,6 +39,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     Attributes:
         users: The users by name.
         roles: The roles by name, without the built-in one.
+        role_quotas: The quota of each role that has one, in bytes.
         tokens: The tokens by their hashes.
         root_hashes: The hashes of the root tokens that were adopted from configuration files,
             oldest first. Each is adopted only once, so that a revoked token stays revoked although
@@ -47,24 +51,41 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 
     users: dict[str, User] = {}
     roles: dict[str, Role] = {}
+    role_quotas: dict[str, int] = {}
     tokens: dict[str, Token] = {}
     root_hashes: list[str] = []
     version: int = 0
     user_versions: dict[str, int] = {}
     digest: int = 0
 
-    def copy(self) -> UserTable:
-        """A copy that later commands do not change."""
-        return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=UserTable)
+    def parts(self) -> list[UserTable]:
+        """A copy of the table, in parts that each fit into a chunk of a snapshot."""
+        if not self.version:
+            return []
+        counters = UserTable(version=self.version, digest=self.digest)
+        parts = [replace(counters, root_hashes=list(self.root_hashes))]
+        for name in _DICTS:
+            groups = in_chunks(getattr(self, name).items())
+            parts += (replace(counters, **{name: dict(group)}) for group in groups)
+        return parts
+
+    def add_part(self, part: UserTable) -> None:
+        """Add the next of another table's `parts`."""
+        self.version = part.version
+        self.digest = part.digest
+        self.root_hashes += part.root_hashes
+        for name in _DICTS:
+            getattr(self, name).update(getattr(part, name))
 
     def check_invariants(self) -> None:
-        """Raise ProtocolBug if a token, role or version refers to something that does not exist."""
+        """Raise ProtocolBug if an entry refers to a user or a role that does not exist."""
         require(
             all(token.user in self.users for token in self.tokens.values()),
             "each token belongs to an existing user",
         )
         granted = {role for user in self.users.values() for role in user.roles}
         require(granted <= {ADMIN_ROLE, *self.roles}, "each role of a user exists")
+        require(self.role_quotas.keys() <= self.roles.keys(), "each quota has a role")
         require(self.user_versions.keys() == self.users.keys(), "exactly the users have versions")
 
     # Reads.
@@ -127,7 +148,7 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def identity(self, name: str) -> Identity:
         """The permissions of a user. An unknown user has none."""
         user = self.users.get(name, User(name))
-        roles = [self.roles[role] for role in user.roles if role != ADMIN_ROLE]
+        roles = [self.roles[role] for role in user.roles if role in self.roles]
         return Identity(
             name,
             admin=ADMIN_ROLE in user.roles,
@@ -159,8 +180,8 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
                 return self._set_role(command.role)
             case messages.RemoveRole():
                 return self._remove_role(command.name)
-            case messages.SetQuota():  # the state machine keeps the quotas
-                return command.role in self.roles or Code.UNKNOWN_ROLE
+            case messages.SetQuota():
+                return self._set_quota(command.role, command.quota_bytes)
             case messages.AddToken():
                 return self._add_token(command.hash, command.user, command.expires)
             case messages.RevokeToken():
@@ -189,7 +210,17 @@ class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     def _remove_role(self, name: str) -> bool:
         for user in self._users_with(name):
             self._set_user(User(user.name, tuple(role for role in user.roles if role != name)))
+        self.role_quotas.pop(name, None)
         return self.roles.pop(name, None) is not None
+
+    def _set_quota(self, role: str, quota_bytes: int | None) -> bool | Code:
+        if role not in self.roles:
+            return Code.UNKNOWN_ROLE
+        if quota_bytes is None:
+            self.role_quotas.pop(role, None)
+        else:
+            self.role_quotas[role] = quota_bytes
+        return True
 
     def _add_token(self, hash: str, user: str, expires: float | None) -> bool | Code:
         if user not in self.users:

@@ -83,4 +83,4 @@ def test_closed_sessions_are_purged_once_a_second_while_there_are_too_many(
         leader.proposals.applied(leader.node.entries()[-1], [Overloaded("too many sessions")])
     assert leader.refusals() == [Code.OVERLOADED] * 2
     kinds = [entry.kind for entry in leader.node.entries()]
-    assert kinds == [EntryKind.METERED_WRITES, EntryKind.PURGE_SESSIONS, EntryKind.METERED_WRITES]
+    assert kinds == [EntryKind.WRITES, EntryKind.PURGE_SESSIONS, EntryKind.WRITES]

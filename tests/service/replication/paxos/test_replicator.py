@@ -206,7 +206,7 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
         await asyncio.sleep(0)
         assert [entry.kind for entry in node.entries()] == [
             EntryKind.RESTORED,
-            EntryKind.METERED_WRITES,
+            EntryKind.WRITES,
         ]
 
     asyncio.run(body())

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from msgspec.structs import asdict, replace
+from msgspec.structs import asdict
 
 from quorate.protocols import pbft
 from quorate.protocols.pbft.replica import TimedReplica
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.config import Members, Replica
-from quorate.service.replication.pbft.execution import METERED
 from quorate.service.replication.pbft.replicator import PbftReplicator
 
 
@@ -18,5 +17,4 @@ def test_a_replica_of_a_cluster_starts_like_one_of_the_world() -> None:
     served = PbftReplicator.initial_state(members.of("r1", "00" * 32))
     simulated = pbft.shipped(interval=CHECKPOINT_INTERVAL, max_skew_ms=250).processes[0]
     assert type(served) is TimedReplica
-    group = replace(simulated.group, clock=replace(simulated.group.clock, settings=METERED))
-    assert asdict(served).items() <= asdict(replace(simulated, group=group)).items()
+    assert asdict(served).items() <= asdict(simulated).items()

@@ -23,7 +23,6 @@ from quorate.service.api.messages import Command, KeepAlive, OpenSession, Put, W
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
-from quorate.service.replication.pbft.execution import METERED
 from quorate.service.store import sessions
 from quorate.testing import World, run_seed
 from service.replication.pbft.test_pbft import backend_in
@@ -161,11 +160,9 @@ def test_an_old_request_is_not_executed_again_after_its_session_was_dropped(tmp_
             assert revision() == 3
 
 
-@pytest.mark.parametrize(("settings", "revision"), [(METERED, 1), ("", 2)])
 def test_an_old_request_is_not_executed_again_after_a_quota_evicted_its_session(
-    settings: str, revision: int, tmp_path: Path
+    tmp_path: Path,
 ) -> None:
-    """Batches from before quotas, whose stamps lack METERED, are not charged for sessions."""
     executor = backend_in(tmp_path).executor
     executor.machine.quota_bytes = 100_000
     first: list[Command] = [OpenSession(), Put(b"key", b"")]
@@ -175,10 +172,10 @@ def test_an_old_request_is_not_executed_again_after_a_quota_evicted_its_session(
         expires_ms = 60_000 * (1 if session == 1 else minute) + 30_000
         op = encode_body([Write(session, 1, 1, expires_ms, commands)])
         operations = (Operation(f"c{session}", 1, op),)
-        stamp = Stamp(60_000 * minute, 0, settings)
+        stamp = Stamp(60_000 * minute, 0)
         executor.execute_batch(Ordered(0, seq, operations, False, stamp))
-    assert executor.machine.sessions.has_evicted == bool(settings)
-    assert executor.machine.revision == revision
+    assert executor.machine.sessions.has_evicted
+    assert executor.machine.revision == 1
 
 
 def test_a_full_table_of_sessions_takes_the_writes_of_a_client_whose_clock_is_right() -> None:

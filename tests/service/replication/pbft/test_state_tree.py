@@ -18,7 +18,8 @@ from quorate.service.replication.pbft.merkle import InnerNode, Leaf
 from quorate.service.replication.pbft.state_tree import StateTree, Table
 from quorate.service.store import sessions
 from quorate.service.store.log_entry import Stamp
-from quorate.service.store.state_machine import Header, StateMachine
+from quorate.service.store.state_machine import Header, SnapshotChunk, StateMachine
+from quorate.service.store.users import UserTable
 from support.service.store.machines import advance, encoded, store_of, write
 
 
@@ -68,31 +69,42 @@ def test_a_tree_follows_its_store_and_gives_another_store_the_same_state(seed: i
         copied.install(tree)
         assert tree_of(copy).digest == tree.digest
         assert copy.header() == store.header()
+        assert copy.sessions.snapshot() == store.sessions.snapshot()
         assert copy.read(messages.Info()) == store.read(messages.Info())
         assert copy.keyspace.history.after(0) == store.keyspace.history.after(0)
         write(copy, 1, OpenSession(), Put(b"own", b"", ttl_ms=500), Delete(b"1", b"2"), session=9)
     saved = StateMachine.restored(*state_tree.snapshot_of(tree))
     assert tree_of(saved).digest == tree.digest
-    assert encoded(saved)[:2] == encoded(store)[:2]
+    assert encoded(saved) == encoded(store)
 
 
 def test_each_field_of_the_header_counts() -> None:
-    store = store_of(3)
-    write(store, 1, OpenSession(), Put(b"0", b"", previous=True), Put(b"1", b"", previous=True))
-    header = store.header()
-    others: dict[str, Any] = {
-        "members": b"other",
-        "sessions": header.sessions[::-1],
-        "details": header.details[::-1],
-        "stamp": Stamp(1),
-        "users": replace(header.users, users={"eve": User("eve")}),
-    }
+    header = store_of(3).header()
+    others: dict[str, Any] = {"members": b"other", "stamp": Stamp(1), "has_evicted": True}
     headers = [
         replace(header, **{field: others.get(field) or getattr(header, field) + 1})
         for field in Header.__struct_fields__
     ]
     digests = {state_tree.tree_of(each, []).digest for each in (header, *headers)}
     assert len(digests) == 1 + len(headers)
+
+
+def test_the_users_the_owners_and_the_order_of_sessions_count() -> None:
+    store = store_of(3)
+    write(store, 1, OpenSession(), Put(b"0", b"", previous=True), Put(b"1", b"", previous=True))
+    chunk = SnapshotChunk(
+        list(store.keyspace.items()),
+        sessions=store.sessions.snapshot(),
+        details=store.sessions.snapshot_details(),
+    )
+    chunks = [
+        chunk,
+        replace(chunk, sessions=chunk.sessions[::-1]),
+        replace(chunk, details=chunk.details[::-1]),
+        replace(chunk, users=[UserTable({"eve": User("eve")})]),
+        replace(chunk, owners=["eve", "", ""]),
+    ]
+    assert len({state_tree.tree_of(store.header(), [it]).digest for it in chunks}) == len(chunks)
 
 
 def test_a_checkpoint_hashes_what_has_changed_and_not_the_store() -> None:
@@ -141,7 +153,7 @@ def test_a_tree_follows_sessions_and_results_that_are_dropped() -> None:
                 assert followed.refresh().digest == tree_of(store).digest
             if turn == 50:
                 followed.install(tree_of(store))
-    assert len(store.header().sessions) == 5
+    assert len(store.sessions) == 5
 
 
 def test_the_shape_of_a_tree_depends_on_its_keys_alone() -> None:

@@ -98,9 +98,9 @@ def test_a_watch_ends_with_its_right(leads: bool) -> None:
 
 @simulated(has_users=True)
 async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
-    async def answer_to(voucher: messages.ForwardedIdentity) -> Any:
+    async def answer_to(identity: messages.ForwardedIdentity) -> Any:
         answers = asyncio.Queue[Any]()
-        link = ReplicaConnection(lambda _, answer: answers.put_nowait(answer), identity=voucher)
+        link = ReplicaConnection(lambda _, answer: answers.put_nowait(answer), identity=identity)
         await asyncio.get_running_loop().create_connection(lambda: link, etcd.leader, 7001)
         link.write(messages.Query(1, [messages.Get(b"a")]))
         return await answers.get()

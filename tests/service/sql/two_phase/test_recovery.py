@@ -95,7 +95,7 @@ def test_a_paused_coordinator_raises_no_alarm_about_what_was_committed_and_forgo
         accounts.move(tx)
     assert accounts.moved() == (1, 1)
     assert survivor.outcome(tx.id) is Outcome.UNKNOWN
-    assert accounts.postgres.sql("SELECT * FROM quorate_receipts") == []
+    assert accounts.postgres.sql("SELECT * FROM quorate_markers") == []
 
 
 def test_a_decision_is_kept_until_all_databases_show_their_commit_markers(
@@ -111,7 +111,7 @@ def test_a_decision_is_kept_until_all_databases_show_their_commit_markers(
     assert coordinator.resolve(id) is Outcome.COMMITTED
     assert not caplog.records
 
-    accounts.mariadb.sql("DELETE FROM quorate_receipts")  # as if the branch were hidden
+    accounts.mariadb.sql("DELETE FROM quorate_markers")  # as if the branch were hidden
     collect(coordinator)
     reported = [record.args[0] for record in caplog.records if record.levelname == "ERROR"]
     assert {(type(each), each.database) for each in reported} == {(HeuristicMixed, "ledger")}

@@ -182,7 +182,7 @@ def test_a_key_that_cannot_be_inserted_is_no_doubt(
     assert tx.outcome is Outcome.ABORTED
 
 
-@pytest.mark.parametrize("table", ["quorate_database", "quorate_keys", "quorate_receipts"])
+@pytest.mark.parametrize("table", ["quorate_database", "quorate_keys", "quorate_markers"])
 def test_a_missing_grant_is_unsuitable(
     accounts: Accounts, coordinator: Coordinator, table: str
 ) -> None:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 class Purpose(enum.StrEnum):
     """The kind of a statement. A signature for one purpose is not valid for another."""
 
-    CONFIG = "quorate roster"  # the value is signed, and so must stay
+    CONFIG = "quorate config"
     """The operator: these are the replicas, their keys and their settings."""
     GREETING = "quorate greeting"
     """A replica: this connection leads to me."""

@@ -73,7 +73,9 @@ def signed_greeting(
     hello: messages.Hello, config: Config, signed: Members, binding: bytes
 ) -> messages.Hello:
     """Return a replica's greeting with its proof. `binding` identifies the TLS connection."""
-    hello = replace(hello, roster=encode_config(signed), challenge=secrets.token_bytes(KEY_BYTES))
+    hello = replace(
+        hello, signed_config=encode_config(signed), challenge=secrets.token_bytes(KEY_BYTES)
+    )
     return replace(hello, proof=sign(config.secret, Purpose.GREETING, *_scope(hello, binding)))
 
 
@@ -84,7 +86,7 @@ def verify_greeting(greeting: messages.Hello, operator: str, epoch: int, binding
         BadMessage: If the operator has not signed the configuration, its epoch is below `epoch`,
             or the sender does not have the key of the replica that it names.
     """
-    signed = decode_config(greeting.roster, operator)
+    signed = decode_config(greeting.signed_config, operator)
     if signed is None:
         raise BadMessage(
             "the replica's configuration is not signed by the operator of this cluster, or has a "

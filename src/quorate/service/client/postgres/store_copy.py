@@ -89,7 +89,7 @@ class StoreCopy:
         if entry.action is Action.BREAK:
             self.epoch = entry.epoch
             self._apply_break(row.now_ms)
-        kind = EntryKind.METERED_WRITES if machine.slot % PURGE_SLOTS else EntryKind.PURGE_SESSIONS
+        kind = EntryKind.WRITES if machine.slot % PURGE_SLOTS else EntryKind.PURGE_SESSIONS
         outcomes = machine.apply(Entry(0, 0, row.now_ms, entry.batches, kind, Stamp(machine.slot)))
         self.chain = row.chain
         self._digests[row.chain] = machine.digest

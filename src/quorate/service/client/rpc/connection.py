@@ -119,7 +119,9 @@ class ReplicaConnection(asyncio.Protocol):
         token = "" if credentials.operator else credentials.token
         self.write(
             messages.Hello(
-                token=token, voucher=self._identity, voucher_address=self._identity_address
+                token=token,
+                forwarded_identity=self._identity,
+                forwarded_address=self._identity_address,
             )
         )
 

@@ -15,13 +15,13 @@ TIMEOUT_S = 2.0
 RESEND_S = 0.25
 
 
-class HealthPing(Message, frozen=True, tag="Call"):
+class HealthPing(Message, frozen=True):
     """Leader → other replicas: asks whether they are running and can vote."""
 
     number: int
 
 
-class HealthPong(Message, frozen=True, tag="Present"):
+class HealthPong(Message, frozen=True):
     """Replica → leader: the sender is running and can vote."""
 
     number: int

@@ -166,7 +166,7 @@ class Proposals:
         self.propose_store_id()  # the Leading output, which also does this, may still be pending
         batches = [pending.encoded for pending in taken]
         callers = [pending.caller for pending in taken if pending.caller is not None]
-        self._propose(EntryKind.METERED_WRITES, self._number, batches, callers)
+        self._propose(EntryKind.WRITES, self._number, batches, callers)
 
     def propose_tick(self) -> None:
         """Propose an entry that only advances the store's time, unless another is in flight."""

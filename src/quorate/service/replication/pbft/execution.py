@@ -48,10 +48,6 @@ PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 RESULT_BYTES_MAX = 32
 """The maximum size of a command's result in a response, unless the result has items."""
 
-METERED = ";quotas"
-"""Ends the settings in the stamp of a batch whose writes are charged to quotas. Older logs lack it,
-and a write that was acknowledged then must not be rejected when it is replayed."""
-
 _NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
 
@@ -85,8 +81,7 @@ class Executor:
         """Execute operations at the time that was agreed for them, and return their results."""
         if batch.stamp is not None:
             self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
-            self._agreed_access = self.access.under(batch.stamp.settings.removesuffix(METERED))
-            self.machine.is_metered = batch.stamp.settings.endswith(METERED)
+            self._agreed_access = self.access.under(batch.stamp.settings)
             self.advance_time(batch.stamp)
         return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
 

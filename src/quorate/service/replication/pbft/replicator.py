@@ -28,7 +28,7 @@ from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.execution import METERED, Executor
+from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
@@ -74,7 +74,7 @@ class PbftReplicator(Replicator):
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        clock = replace(agreed_clock(config), settings=_root_hash(config) + METERED)
+        clock = replace(agreed_clock(config), settings=_root_hash(config))
         group = replace(replica_group(config), clock=clock)
         return shipped_replica(config.node, group, bytes.fromhex(config.first_state))
 

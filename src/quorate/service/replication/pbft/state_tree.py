@@ -24,9 +24,10 @@ from quorate.service.store.state_machine import (
     Restorer,
     SnapshotChunk,
     StateMachine,
+    client_chunks,
     encode,
-    split_sessions,
 )
+from quorate.service.store.users import UserTable
 
 BLOCK_REVISIONS = 32
 """How many revisions of the history share a record, unless they are larger than a chunk."""
@@ -34,17 +35,13 @@ BLOCK_REVISIONS = 32
 Undo = tuple[bytes, int, StoredItem | None]
 _Values = dict[bytes, Any]
 _HISTORY_KEY = struct.Struct(">QI")  # the block, and the part of it
-_EXTENSION = b"x"
-_OWNER = b"o"
 
 
 class Table(enum.IntEnum):
     """The kinds of records."""
 
     HEADER = 0
-    """One record with the counters, the limits and the users, whose key is empty. A new table would
-    change the digest of every existing checkpoint, so later kinds of state are kept here, too: the
-    chunks that extend the header (_EXTENSION), and the owner of each key (_OWNER)."""
+    """One record with the counters and the limits, whose key is empty."""
     ITEMS = 1
     LEASES = 2
     HISTORY = 3
@@ -53,27 +50,30 @@ class Table(enum.IntEnum):
     predecessor, so moving one session changes only three records."""
     DETAILS = 5
     """The long results of sessions, linked in the same way."""
+    USERS = 6
+    """The parts of the table of users, by their positions."""
+    OWNERS = 7
+    """The owner of each key that has one."""
 
 
 EMPTY = InnerNode.of([merkle.EMPTY] * len(Table))
 """The tree without any record."""
 
 _DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
-    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, msgspec.Raw]),
+    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, Header]),
     Table.ITEMS: msgspec.msgpack.Decoder(tuple[bytes, StoredItem]),
     Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, StoredLease]),
     Table.HISTORY: msgspec.msgpack.Decoder(tuple[bytes, list[Undo]]),
     Table.SESSIONS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, tuple[int, Session]]]),
     Table.DETAILS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, Details]]),
+    Table.USERS: msgspec.msgpack.Decoder(tuple[bytes, UserTable]),
+    Table.OWNERS: msgspec.msgpack.Decoder(tuple[bytes, str]),
 }
-_HEADER_TYPES: dict[bytes, type] = {b"": Header, _EXTENSION: SnapshotChunk, _OWNER: str}
 
 
 def read_record(piece: bytes, digest: bytes) -> Leaf:
     """The record in a piece that has this digest."""
     key, value = _DECODERS[piece[0]].decode(memoryview(piece)[1:])
-    if piece[0] == Table.HEADER:
-        value = msgspec.msgpack.decode(value, type=_HEADER_TYPES.get(key[:1], Header))
     return Leaf(piece[0], key, value, digest, len(piece))
 
 
@@ -147,7 +147,6 @@ class StateTree:
         self._keys = self._machine.keyspace.track_changes()
         self._leases = self._machine.leases.track_changes()
         self._owned_keys = self._machine.keyspace.owners.track_changes()
-        self._extensions = _with_prefix(self.tree, _EXTENSION).keys()
         self._machine.sessions.track_changes()
         self._sessions = _Chain(_values(self.tree, Table.SESSIONS))
         self._details = _Chain(_values(self.tree, Table.DETAILS))
@@ -162,29 +161,25 @@ class StateTree:
         """Hash what has changed, and return the tree of the store as it is now."""
         machine = self._machine
         changes: dict[Table, _Values] = {
-            Table.HEADER: self._header_changes(),
+            Table.HEADER: {b"": machine.header()},
             Table.ITEMS: {key: machine.keyspace.get(key) for key in self._keys},
             Table.LEASES: {encode(id): machine.leases.get(id) for id in self._leases},
             Table.HISTORY: self._history_changes(),
             Table.SESSIONS: self._sessions.move_to_end(machine.sessions.take_changed_sessions()),
             Table.DETAILS: self._details.move_to_end(machine.sessions.take_changed_details()),
+            Table.USERS: _changes(
+                _values(self.tree, Table.USERS), _numbered(machine.users.parts())
+            ),
+            Table.OWNERS: {
+                key: machine.keyspace.owners.by_key.get(key) for key in self._owned_keys
+            },
         }
         self._keys.clear()
         self._leases.clear()
+        self._owned_keys.clear()
         self._revision = machine.revision
         self.tree = updated(self.tree, {table: _edits(table, it) for table, it in changes.items()})
         return self.tree
-
-    def _header_changes(self) -> _Values:
-        machine = self._machine
-        header, chunks = machine.split_header(machine.header_without_sessions())
-        extensions = _numbered(chunks)
-        changes: _Values = dict.fromkeys(self._extensions) | extensions | {b"": header}
-        self._extensions = extensions.keys()
-        owners = machine.keyspace.owners.by_key
-        changes.update((_OWNER + key, owners.get(key)) for key in self._owned_keys)
-        self._owned_keys.clear()
-        return changes
 
     def _history_changes(self) -> _Values:
         """The history changes at its two ends, so the blocks between them stay as they are."""
@@ -214,11 +209,11 @@ class StateTree:
             SnapshotChunk(
                 [(key, record.value) for key, record in items.items() if record],
                 [record.value for record in leases.values() if record],
-                list(chain.from_iterable(_history(tree))),
+                list(chain.from_iterable(_in_order(tree, Table.HISTORY))),
             )
         )
-        restorer.add_owners(_owners(tree).items())
-        for chunk in _extensions(tree):
+        restorer.add_owners(_values(tree, Table.OWNERS).items())
+        for chunk in _client_chunks(tree):
             restorer.add(chunk)
         self._machine.install(restorer.finish())
         self.tree = tree
@@ -231,46 +226,58 @@ def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> InnerNode:
     leases: _Values = {}
     undo: list[Undo] = []
     owners: _Values = {}
-    extensions = []
-    header = replace(header, sessions=list(header.sessions), details=list(header.details))
+    users: list[UserTable] = []
+    sessions: dict[int, tuple[int, Session]] = {}
+    details: dict[tuple[int, int], Details] = {}
     for chunk in chunks:
-        owners.update((_OWNER + key, owner) for key, owner in chunk.owned_keys())
-        header.sessions += chunk.sessions
-        header.details += chunk.details
-        if chunk.extends_header:
-            extensions.append(chunk)
+        users += chunk.users
+        sessions.update((entry[0], entry) for entry in chunk.sessions)
+        details.update((entry[:2], entry) for entry in chunk.details)
+        owners.update(chunk.owned_keys())
         items.update(chunk.items)
         leases.update((encode(lease.id), lease) for lease in chunk.leases)
         undo += chunk.undo
-    tables = {Table.ITEMS: items, Table.LEASES: leases, Table.HISTORY: _blocks(undo)}
-    tables.update(_header_tables(header))
-    tables[Table.HEADER] |= owners | _numbered(extensions)
+    tables: dict[Table, _Values] = {
+        Table.HEADER: {b"": header},
+        Table.ITEMS: items,
+        Table.LEASES: leases,
+        Table.HISTORY: _blocks(undo),
+        Table.SESSIONS: _Chain({}).move_to_end(sessions),
+        Table.DETAILS: _Chain({}).move_to_end(details),
+        Table.USERS: _numbered(users),
+        Table.OWNERS: owners,
+    }
     return updated(EMPTY, {table: _edits(table, values) for table, values in tables.items()})
 
 
 def header_of(tree: InnerNode) -> Header:
-    """The header of a tree, with all sessions. Changing them does not change the tree."""
+    """The header of a tree."""
     header: Header = _values(tree, Table.HEADER)[b""]
+    return header
+
+
+def snapshot_of(tree: InnerNode) -> tuple[Header, Iterator[SnapshotChunk]]:
+    """The snapshot of a tree, like that of `StateMachine.snapshot`."""
+    owners = _values(tree, Table.OWNERS)
+    return header_of(tree), chain(_client_chunks(tree), _key_chunks(tree, owners))
+
+
+def _client_chunks(tree: InnerNode) -> Iterator[SnapshotChunk]:
+    # A store changes its sessions in place, so it must not share them with the tree.
     sessions = [
         (id, replace(session, results=dict(session.results)))
         for id, session in _Chain(_values(tree, Table.SESSIONS)).entries()
     ]
     details = list(_Chain(_values(tree, Table.DETAILS)).entries())
-    return replace(header, sessions=sessions, details=details)
+    return client_chunks(_in_order(tree, Table.USERS), sessions, details)
 
 
-def snapshot_of(tree: InnerNode) -> tuple[Header, Iterator[SnapshotChunk]]:
-    """The snapshot of a tree, like that of `StateMachine.snapshot`."""
-    header, sessions = split_sessions(header_of(tree))
-    return header, chain(_chunks(tree, _owners(tree)), _extensions(tree), sessions)
-
-
-def _chunks(tree: InnerNode, owners: dict[bytes, str]) -> Iterator[SnapshotChunk]:
+def _key_chunks(tree: InnerNode, owners: dict[bytes, str]) -> Iterator[SnapshotChunk]:
     for group in _groups(tree, Table.ITEMS):
         yield SnapshotChunk.of_items([(record.key, record.value) for record in group], owners)
     for group in _groups(tree, Table.LEASES):
         yield SnapshotChunk(leases=[record.value for record in group])
-    for block in _history(tree):
+    for block in _in_order(tree, Table.HISTORY):
         yield SnapshotChunk(undo=block)
 
 
@@ -284,22 +291,13 @@ def _values(tree: InnerNode, table: Table) -> _Values:
     return {record.key: record.value for record in merkle.records(tree.children[table])}
 
 
-def _with_prefix(tree: InnerNode, prefix: bytes) -> _Values:
-    records = merkle.records(tree.children[Table.HEADER])
-    return {record.key: record.value for record in records if record.key.startswith(prefix)}
+def _in_order(tree: InnerNode, table: Table) -> list[Any]:
+    values = _values(tree, table)
+    return [values[key] for key in sorted(values)]
 
 
-def _owners(tree: InnerNode) -> dict[bytes, str]:
-    return {key.removeprefix(_OWNER): owner for key, owner in _with_prefix(tree, _OWNER).items()}
-
-
-def _extensions(tree: InnerNode) -> list[SnapshotChunk]:
-    chunks = _with_prefix(tree, _EXTENSION)
-    return [chunks[key] for key in sorted(chunks)]
-
-
-def _numbered(extensions: list[SnapshotChunk]) -> _Values:
-    return {_EXTENSION + index.to_bytes(4): chunk for index, chunk in enumerate(extensions)}
+def _numbered(parts: list[UserTable]) -> _Values:
+    return {index.to_bytes(4): part for index, part in enumerate(parts)}
 
 
 def _edits(table: int, values: _Values) -> Edits:
@@ -311,14 +309,6 @@ def _changes(present: _Values, wanted: _Values) -> _Values:
     changes: _Values = {key: None for key in present if key not in wanted}
     changes.update((key, value) for key, value in wanted.items() if present.get(key) != value)
     return changes
-
-
-def _header_tables(header: Header) -> dict[Table, _Values]:
-    return {
-        Table.HEADER: {b"": replace(header, sessions=[], details=[])},
-        Table.SESSIONS: _Chain({}).move_to_end({entry[0]: entry for entry in header.sessions}),
-        Table.DETAILS: _Chain({}).move_to_end({entry[:2]: entry for entry in header.details}),
-    }
 
 
 def _blocks(undo: Iterable[Undo]) -> _Values:
@@ -335,11 +325,6 @@ def _blocks(undo: Iterable[Undo]) -> _Values:
             size += len(key) + (len(old[0]) if old else 0)
         blocks.update((_HISTORY_KEY.pack(block, index), part) for index, part in enumerate(parts))
     return blocks
-
-
-def _history(tree: InnerNode) -> list[list[Undo]]:
-    blocks = _values(tree, Table.HISTORY)
-    return [blocks[key] for key in sorted(blocks)]
 
 
 def _groups(tree: InnerNode, table: Table) -> Iterator[list[Leaf]]:

@@ -105,7 +105,7 @@ def put_of(request: schema.PutRequest) -> messages.Put:
         previous=request.prev_kv,
         keep_value=request.ignore_value,
         keep_lease=request.ignore_lease,
-        guest=request.lease != 0,
+        etcd_client=request.lease != 0,
     )
 
 

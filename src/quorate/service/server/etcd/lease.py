@@ -34,7 +34,7 @@ async def revoke(
     session: ProxySession, request: schema.LeaseRevokeRequest
 ) -> schema.LeaseRevokeResponse:
     """Handle LeaseRevoke."""
-    result = await session.write(messages.Revoke(request.ID, guest=True))
+    result = await session.write(messages.Revoke(request.ID, etcd_client=True))
     if not result.succeeded:
         raise EtcdError.LEASE_NOT_FOUND.error()
     response = schema.LeaseRevokeResponse()
@@ -97,7 +97,7 @@ class KeepAliveStream:
     async def _renew(self) -> None:
         while (request := await self._stream.receive()) is not None:
             await self._room.acquire()
-            result = self._session.write(messages.KeepAlive(request.ID, guest=True))
+            result = self._session.write(messages.KeepAlive(request.ID, etcd_client=True))
             self._renewals.put_nowait((request.ID, result))
         self._renewals.put_nowait(None)
 

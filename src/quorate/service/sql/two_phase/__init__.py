@@ -10,8 +10,8 @@ A *branch* is the part of a transaction that runs in one database. A *prepared* 
 durable and holds its locks; its database has promised to commit it or roll it back on request, and
 to do neither on its own. A *decision counter* is a key in the store; transaction n of a counter is
 committed if and only if the counter reaches n. Each database has one *commit marker* for each
-counter: a row in `quorate_receipts`, whose column `lane` is the counter's name. A branch sets the
-marker to its own number just before it prepares, so the number is visible once the branch commits.
+counter: a row in `quorate_markers`. A branch sets the marker to its own number just before it
+prepares, so the number is visible once the branch commits.
 
 Why a commit cannot be half done
 --------------------------------

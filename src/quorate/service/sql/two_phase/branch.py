@@ -223,7 +223,7 @@ class Branch:
         if code in ACCESS_DENIED:
             raise DatabaseUnsuitable(
                 f"{error}; the application's database user needs SELECT, INSERT and UPDATE on "
-                "quorate_database, quorate_receipts and quorate_keys"
+                "quorate_database, quorate_markers and quorate_keys"
             ) from error
         if code in READ_ONLY:
             raise DatabaseUnsuitable(

@@ -30,8 +30,8 @@ TABLES = {
     # The id of the database. It is not a row of the next table, because every branch reads it, and
     # SERIALIZABLE branches that read and wrote the same table would conflict with each other.
     "quorate_database": "one INT PRIMARY KEY, id VARCHAR(32) NOT NULL",
-    # The commit markers: for each decision counter ("lane"), the last transaction committed here.
-    "quorate_receipts": "lane VARCHAR(48) PRIMARY KEY, number BIGINT NOT NULL",
+    # The commit markers: for each decision counter, the last transaction committed here.
+    "quorate_markers": "counter VARCHAR(48) PRIMARY KEY, number BIGINT NOT NULL",
     # The idempotency keys.
     "quorate_keys": "id VARCHAR(48) PRIMARY KEY, created BIGINT NOT NULL",
 }
@@ -94,8 +94,8 @@ class Database:
         """Return whether the database has committed its branch of a transaction."""
         # A later number counts, too. A counter is reused only after its transaction has committed
         # in every database (`Commit.release_counter`), and is never reused after an abort.
-        where = f"lane = '{id.counter_name}' AND number >= {id.number}"
-        return bool(self._run(f"SELECT 1 FROM quorate_receipts WHERE {where}"))
+        where = f"counter = '{id.counter_name}' AND number >= {id.number}"
+        return bool(self._run(f"SELECT 1 FROM quorate_markers WHERE {where}"))
 
     def has_key(self, key_id: str) -> bool:
         """Return whether the database has committed a transaction with this idempotency key."""
@@ -118,7 +118,7 @@ class Database:
     def delete_commit_marker(self, id: TransactionId) -> None:
         """Delete the commit marker of a counter that has been deleted from the store."""
         with self._connection() as dialect:
-            delete = f"DELETE FROM quorate_receipts WHERE lane = '{id.counter_name}'"
+            delete = f"DELETE FROM quorate_markers WHERE counter = '{id.counter_name}'"
             dialect.sql.execute_raw(dialect.with_short_lock_timeout(delete))
 
     def delete_old_keys(self, age_s: float) -> bool:
@@ -184,7 +184,7 @@ class Databases:
                 raise DatabaseUnsuitable(
                     f"databases {other!r} and {database.name!r} have the same id. If they are the "
                     "same database, list it only once. If one is a copy of the other, empty its "
-                    "tables quorate_database and quorate_receipts"
+                    "tables quorate_database and quorate_markers"
                 )
 
     def known(self, id: str) -> Database | None:

@@ -169,8 +169,7 @@ class PostgreSql(TwoPhaseDialect):
     def prepare(self, name: str, id: TransactionId) -> None:
         self._send(
             "CLOSE quorate_guard",
-            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
-            f" ON CONFLICT (lane) DO UPDATE SET number = {id.number}",
+            f"{_insert_marker(id)} ON CONFLICT (counter) DO UPDATE SET number = {id.number}",
             f"PREPARE TRANSACTION '{name}'",
         )
 
@@ -361,8 +360,7 @@ class MariaDb(Xa):
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_verified(
             name,
-            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
-            f" ON DUPLICATE KEY UPDATE number = {id.number}",
+            f"{_insert_marker(id)} ON DUPLICATE KEY UPDATE number = {id.number}",
             f"XA END '{name}'",
             f"XA PREPARE '{name}'",
         )
@@ -469,10 +467,7 @@ class MySql(Xa):
         return database_id, True  # like MariaDB, it cannot cheaply tell whether it has written
 
     def prepare(self, name: str, id: TransactionId) -> None:
-        self.sql.execute_raw(
-            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
-            f" ON DUPLICATE KEY UPDATE number = {id.number}"
-        )
+        self.sql.execute_raw(f"{_insert_marker(id)} ON DUPLICATE KEY UPDATE number = {id.number}")
         self.sql.execute_raw(f"XA END '{name}'")
         self.sql.execute_raw(f"XA PREPARE '{name}'")
 
@@ -569,3 +564,8 @@ def _restore(name: str) -> str:
         " @@idle_transaction_timeout = @quorate_idle,"
         f" @quorate_owner = RELEASE_LOCK('{name}')"
     )
+
+
+def _insert_marker(id: TransactionId) -> str:
+    values = f"'{id.counter_name}', {id.number}"
+    return f"INSERT INTO quorate_markers (counter, number) VALUES ({values})"

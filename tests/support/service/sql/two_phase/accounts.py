@@ -42,7 +42,7 @@ class Accounts:
             database.sql(create, f"DELETE FROM {table}", f"INSERT INTO {table} VALUES {rows}")
         with self.coordinator():
             for database in postgres, mariadb:
-                database.sql("DELETE FROM quorate_receipts", "DELETE FROM quorate_keys")
+                database.sql("DELETE FROM quorate_markers", "DELETE FROM quorate_keys")
 
     def coordinator(self, client: Any = None, **options: Any) -> quorate.sql.Coordinator:
         """By default it does not recover, so that a slow machine aborts nothing."""
