@@ -1,13 +1,18 @@
-"""Which commands the store reports as breaking a lock."""
+"""Which commands the store reports for the audit log."""
 
 from __future__ import annotations
+
+from typing import Any
 
 import pytest
 
 from quorate.service.api import messages as m
 from quorate.service.api.users import User
+from quorate.service.store.audited_changes import LeaseRevoked, LockKeyRemoved, Retirement
+from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import first_write
+from support.service.store.machines import run, with_users
 
 LEASE = 7
 
@@ -30,3 +35,34 @@ def test_only_the_holders_own_release_is_not_reported(user: str, how: str) -> No
         )
     assert machine.keyspace.get(key) is None
     assert reported == ([] if user == "ada" and how in ("Dequeue", "Revoke") else [user])
+
+
+LOCK = b"quorate/locks/a/1"
+RETIRE = m.Put(m.RETIRED_KEY, b"")
+
+
+@pytest.mark.parametrize(
+    ("command", "changes"),
+    [
+        (m.Put(LOCK, b"", LEASE), []),
+        (m.Put(LOCK, b"", ttl_ms=100), [LockKeyRemoved(LOCK, "alice")]),
+        (m.Delete(b"plain"), []),
+        (m.Revoke(LEASE), [LeaseRevoked(LEASE, "alice", [LOCK])]),
+        (m.Put(b"plain", b""), []),
+        (RETIRE, [Retirement()]),
+        (m.Txn([], [RETIRE]), [Retirement()]),
+        (m.SetLimits(quota_bytes=1), [m.SetLimits(quota_bytes=1)]),
+        (m.RaiseTokens(1), [m.RaiseTokens(1)]),
+        (m.RemoveUser("bob"), [m.RemoveUser("bob")]),
+        (m.RemoveUser("nobody"), []),
+    ],
+)
+def test_what_an_administrator_changes_is_reported(command: m.Command, changes: list[Any]) -> None:
+    store = with_users()
+    leased = (m.Put(key, b"", LEASE) for key in (LOCK, b"plain"))
+    run(store, m.Grant(60_000, id=LEASE), *leased, user="alice")
+    reported: list[Any] = []
+    batches = [first_write(session=1), first_write(command, session=2)]
+    entry = Entry(1, 1, 0, batches, callers=[store.users.caller("root")] * 2)
+    store.apply(entry, lambda *report: reported.append(report))
+    assert reported == [(1, "root", change) for change in changes]

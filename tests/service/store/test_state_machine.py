@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from types import ModuleType
+from typing import Any
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from msgspec.structs import replace
 
 from quorate import Code, InvalidArgument
+from quorate.service.api import messages
 from quorate.service.api.messages import (
     Command,
     Delete,
@@ -15,16 +20,30 @@ from quorate.service.api.messages import (
     KeepAlive,
     OpenSession,
     Put,
+    Range,
     Revoke,
     Write,
     compare_and_set,
 )
 from quorate.service.api.store_ids import RANDOM_BITS, TOKEN_MARGIN, fencing_token
+from quorate.service.api.users import Identity
 from quorate.service.store import cursor, state_machine
-from quorate.service.store.log_entry import EntryKind
-from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp
+from quorate.service.store.state_machine import Header, Restorer, SnapshotChunk, StateMachine
 from support.service.results import changed, deleted, unmet
-from support.service.store.machines import ME, advance, encoded, keys, opened, page, reloaded, write
+from support.service.store.machines import (
+    ME,
+    advance,
+    encoded,
+    keys,
+    opened,
+    page,
+    reloaded,
+    run,
+    store_of,
+    with_users,
+    write,
+)
 
 # Commands.
 
@@ -103,7 +122,109 @@ def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_ba
     assert write(store, 3, Grant(1000))[0].lease == store.store_id + 1
 
 
+def test_raised_tokens_exceed_the_given_one() -> None:
+    store = StateMachine()
+    run(store, messages.RaiseTokens(10**9))
+    assert fencing_token(store.store_id, 0) > 10**9
+
+
+def test_only_an_empty_store_leaves_revision_zero() -> None:
+    store = StateMachine()
+    assert run(store, *[messages.LeaveRevisionZero()] * 2) == changed(1)
+    assert run(store, Put(b"a", b"")) == changed(2)
+
+
+def test_each_limit_is_set_alone() -> None:
+    store = StateMachine()
+    for limit in {"quota_bytes": 1}, {"history_changes": 2}, {"history_bytes": 3}:
+        expected = replace(store.read(messages.Info()), **limit)
+        run(store, messages.SetLimits(**limit))
+        assert reloaded(store).read(messages.Info()) == expected
+
+
+def test_an_entry_drops_the_history_only_if_that_is_its_kind() -> None:
+    store = store_of(2)
+    advance(store, 0)
+    assert store.keyspace.history.compacted == 0
+    advance(store, 0, kind=EntryKind.DROP_HISTORY)
+    assert store.keyspace.history.compacted == 2
+
+
+def test_a_range_is_counted_as_a_whole_only_on_request() -> None:
+    queries = [Range(b"", b"", limit=1), Range(b"", b"", limit=1, counted=True)]
+    queries.append(Range(b"", b"", count_only=True))
+    results: list[Any] = [store_of(3).read(query) for query in queries]
+    assert [(len(it.items), it.count) for it in results] == [(1, 1), (1, 3), (0, 3)]
+
+
+def test_without_authentication_everyone_is_an_administrator() -> None:
+    store = with_users()
+    assert store.read(messages.WhoAmI()) == Identity("", admin=True)
+    assert store.read(messages.WhoAmI("alice")) == Identity("alice")
+
+
+def test_a_retired_store_serves_only_sessions_and_the_read_before_a_backup() -> None:
+    store = store_of(1)
+    run(store, Put(messages.RETIRED_KEY, b""))
+    assert run(store, Delete(messages.RETIRED_KEY)) is Code.STORE_RETIRED
+    assert store.read(Get(b"0")) is store.read(Range(b"", b"")) is Code.STORE_RETIRED
+    assert store.read(Get(b"")) is None
+    assert run(store).succeeded
+
+
+def test_a_restored_backup_keeps_its_keys_but_no_locks_sessions_or_retirement() -> None:
+    store = StateMachine()
+    store.apply(Entry(1, 0, 0, [], stamp=Stamp(clock=1)))
+    run(store, Put(b"a", b"", ttl_ms=100), Put(b"quorate/locks/a/1", b"", ttl_ms=100))
+    run(store, Put(messages.RETIRED_KEY, b""))
+    store.detach_from_original(5 << RANDOM_BITS)
+    assert (keys(page(store)), len(store.leases), len(store.sessions)) == ([b"a"], 1, 0)
+    assert (store.is_retired, store.stamp, store.store_id >> RANDOM_BITS) == (False, Stamp(), 5)
+    assert store.revision == 5
+    store.detach_from_original(6 << RANDOM_BITS)
+    store.check_invariants()
+
+
 # Snapshots.
+
+
+def test_an_installed_snapshot_has_every_field_of_its_header() -> None:
+    header = Header(1, 20, 3, 4, b"5", 6, 7, Stamp(8), 9, 10, 11, 12, has_evicted=True)
+    store = StateMachine()
+    store.install(StateMachine.restored(header, []))
+    assert store.header() == header
+
+
+def test_a_key_whose_lease_was_lost_with_a_damaged_snapshot_is_kept() -> None:
+    chunk = SnapshotChunk([(b"a", (b"", 1, 1, 1, 7))])
+    store = StateMachine.restored(store_of(1).header(), [chunk])
+    advance(store, messages.LEASE_MS_MAX - 1)
+    assert keys(page(store)) == [b"a"]
+    store.check_invariants()
+
+
+def test_a_restorer_takes_over_all_but_the_given_keys_and_leases() -> None:
+    former = StateMachine()
+    run(former, *[Grant(100)] * 3, Put(b"a", b"", 1), Put(b"b", b"", 1), Put(b"c", b"", 2))
+    run(former, Put(b"d", b"value"))
+    restorer = Restorer(former.header())
+    restorer.take_over(former, [b"absent", b"b", b"c", b"d"], [2])
+    store = restorer.finish()
+    assert (keys(page(store)), store.leases.ids()) == ([b"a"], [1, 3])
+    store.check_invariants()
+
+
+@pytest.mark.parametrize(
+    ("module", "limit"), [(cursor, "CHUNK_BYTES"), (state_machine, "_UNDO_CHUNK_CHANGES")]
+)
+def test_the_history_is_saved_in_bounded_chunks(
+    module: ModuleType, limit: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(module, limit, 2 if module is state_machine else 1)
+    with store_of(4).snapshot() as (_, chunks):
+        *_, first, second = chunks
+    assert (len(first.undo), len(second.undo)) == (2, 2)
+
 
 KEYS = st.sampled_from([b"a", b"b", b"c", b"d", b"e", b"f"])
 VALUES = st.binary(max_size=3)

@@ -5,7 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from quorate import Item, RequestFailed
-from quorate.service.api.messages import PAGE_BYTES, Command, OpenSession, Put, Range, Write
+from quorate.service.api.messages import (
+    PAGE_BYTES,
+    Command,
+    OpenSession,
+    Put,
+    Range,
+    SetUser,
+    Write,
+)
+from quorate.service.api.users import User
 from quorate.service.replication.backup_streams import snapshot_parts
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
@@ -34,6 +43,21 @@ def write(
         return store.write(Write(session, first, floor, 0, list(commands)), owner)
     except RequestFailed as error:
         return error.code
+
+
+def run(store: StateMachine, *commands: Command, user: str = "", on_change: Any = None) -> Any:
+    """The result of the last of some commands, which a user sends in a new session."""
+    batch = Write(1_000 + len(store.sessions), 1, 1, 0, [OpenSession(), *commands])
+    caller = store.users.caller(user) if user else None
+    return store.write(batch, caller=caller, on_change=on_change)[-1]
+
+
+def with_users() -> StateMachine:
+    """A store with the administrator root, and the users alice and bob, who have no roles."""
+    store = StateMachine()
+    for user in User("root", ("admin",)), User("alice"), User("bob"):
+        store.users.apply(SetUser(user))
+    return store
 
 
 def advance(
