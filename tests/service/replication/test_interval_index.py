@@ -5,6 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.replication.interval_index import IndexedRange, RangeIndex
 
 KEYS = [b"", b"a", b"a\0", b"aa", b"ab", b"b", b"ba", b"c", b"\xff", b"\xff\xff"]
@@ -37,3 +38,21 @@ def test_ranges_that_are_added_in_order_leave_the_tree_shallow() -> None:
     for number in range(2_000):
         index.add(b"%05d" % number, b"%05d\0" % number, number)
     assert depth(index._root) < 40
+
+
+def test_a_range_that_is_removed_leaves_nothing_in_the_tree() -> None:
+    def ends(node: IndexedRange[int] | None) -> list[bytes]:
+        if node is None:
+            return []
+        below = [*ends(node.left), node.end, *ends(node.right)]
+        assert node.reach == max(below)
+        return below
+
+    greatest_end = b"\xff" * (KEY_BYTES_MAX + 1)
+    ranges = [(start, end) for start in KEYS for end in (b"", greatest_end, start + b"\0")]
+    index = RangeIndex[int]()
+    for start, end in ranges:
+        index.add(start, end, 0)
+    for removed, (start, end) in enumerate(ranges, 1):
+        index.remove(start, end, 0)
+        assert len(ends(index._root)) == len(ranges) - removed

@@ -14,7 +14,9 @@ from quorate.service.api.messages import KEY_BYTES_MAX
 
 T = TypeVar("T")
 
-_AFTER_ALL_KEYS = b"\xff" * (KEY_BYTES_MAX + 1)
+_AFTER_ALL_KEYS = b"\xff" * (KEY_BYTES_MAX + 2)
+"""The end of a range that has none. It is longer than any end that a client can send, because two
+nodes with the same bounds would have no order, and `remove` could leave one in the tree forever."""
 
 
 class IndexedRange(Generic[T]):
