@@ -91,3 +91,9 @@ def test_the_free_space_is_measured_again_after_much_growth_and_on_a_full_disk()
         assert quota.fits(1)
         measurements.append(snapshots.spare_bytes.call_count)
     assert measurements == [1, 1, 2, 2, 3]
+
+
+def test_a_write_may_be_larger_than_an_entry_while_the_disk_has_room() -> None:
+    snapshots = mock.Mock(**{"spare_bytes.return_value": 1 << 40})
+    quota = DiskQuota(fake_node(), StateMachine(), snapshots)
+    assert quota.admits(first_write(Put(b"k", b"v")), ENTRY_BYTES_MAX + 1)

@@ -118,6 +118,7 @@ async def test_the_log_is_truncated_only_after_a_snapshot_with_members(outcome: 
     assert replica.node.compact.called == is_truncated
     kind = EventKind.DISK if isinstance(outcome, OSError) else EventKind.SNAPSHOT
     assert [event.kind for event in replica.events.recent()] == [kind]
+    assert replica.events.recent()[0].text.endswith(("in 1.00 s", "no room"))
 
 
 @in_virtual_time

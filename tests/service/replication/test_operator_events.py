@@ -39,6 +39,9 @@ async def test_a_flood_of_one_kind_is_counted_and_hides_no_other(world: World) -
     assert last.text == f"a forged line ({1000 - BURST} more since the last one)"
     assert len(events.recent()) == 1 + BURST
     assert events.count(EventKind.LOGIN) == 1002
+    await asyncio.sleep(INTERVAL_S)
+    events.warn(EventKind.LOGIN, "later")
+    assert events.recent()[-1].text == "later (1 more since the last one)"
 
 
 @simulate(seeds=3)

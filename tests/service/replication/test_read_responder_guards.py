@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from typing import Any
+from unittest import mock
 
 import pytest
 
+from quorate import Code
 from quorate.service.api.messages import Get, Info, Put, Query
 from quorate.service.replication import read_responder
 from quorate.service.replication.client_memory import ClientMemory
@@ -94,3 +96,31 @@ async def test_no_further_response_begins_once_a_client_is_congested() -> None:
         responder.add(client, Query(id, [Info()]))
     await client.read()
     assert frames(client) == [(1, 0), (2, 0)]
+
+
+@in_virtual_time
+async def test_a_long_response_is_interrupted_at_the_end_of_a_time_slice(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(read_responder, "TIME_SLICE_S", 0)
+    ReadResponder(opened()).add(client := FakeClient(), Query(1, [Info()] * 3))
+    assert frames(client) == [(1, 0)]
+    await asyncio.sleep(RETRY_S)
+    assert frames(client) == [(1, 0), (1, 1), (1, 2)]
+
+
+@in_virtual_time
+async def test_nothing_more_is_sent_to_a_client_that_has_disconnected() -> None:
+    responder = ReadResponder(opened())
+    responder.add(client := SlowClient(), Query(1, [Info()] * 2))
+    responder.forget(client)
+    await client.read()
+    assert frames(client) == [(1, 0)]
+
+
+@in_virtual_time
+async def test_an_error_code_is_sent_in_the_place_of_an_item() -> None:
+    store = opened()
+    with mock.patch.object(store, "read", return_value=Code.STORE_RETIRED):
+        ReadResponder(store).add(client := FakeClient(), Query(1, [Get(b"key")]))
+    assert [frame.results for frame in client.received] == [[Code.STORE_RETIRED]]

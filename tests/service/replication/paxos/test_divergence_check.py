@@ -24,6 +24,7 @@ def test_a_warning_of_different_states_ends_when_they_match_again() -> None:
     assert not warned(256, n1=5, n2=5)
     assert warned(512, n1=6, n2=6, n3=7)
     assert warned(256, n3=5)  # a late message
+    assert warned(512, n3=6)  # only a later slot shows that the replica has been replaced
     assert warned(768, n1=8, n2=8)
     assert not warned(768, n3=8)
 

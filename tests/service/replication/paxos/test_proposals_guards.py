@@ -98,6 +98,12 @@ def test_a_full_queue_admits_only_the_first_write_of_each_user() -> None:
     assert leader.fill(BOB) == 1
 
 
+def test_a_user_beyond_its_quota_may_queue_only_one_write() -> None:
+    leader = Leader()
+    leader.memory.charge("", 1 << 40)
+    assert leader.fill(ALICE) == 1
+
+
 @pytest.mark.parametrize("is_aborted", [False, True])
 def test_writes_that_leave_the_queue_are_refunded(is_aborted: bool) -> None:
     leader = Leader()
@@ -108,6 +114,7 @@ def test_writes_that_leave_the_queue_are_refunded(is_aborted: bool) -> None:
     else:
         leader.propose()
     assert leader.memory.by_user == leader.proposals._queued_by_user == {}
+    assert leader.proposals.pending == (0 if is_aborted else sum(admitted))
     assert (leader.fill(ALICE), leader.fill()) == admitted
 
 
@@ -183,6 +190,13 @@ def test_only_the_entry_for_a_new_id_makes_a_copy_another_store() -> None:
     leader.proposals.propose_drop_history()
     leader.proposals.applied(leader.node.entries()[0], [])
     assert leader.proposals.needs_store_id
+
+
+def test_an_entry_without_a_number_ends_no_round() -> None:
+    leader = Leader()
+    leader.proposals.propose_drop_history()
+    leader.proposals.applied(leader.node.entries()[0], [])
+    assert leader.statistics.write_latency.count == 0
 
 
 @pytest.mark.parametrize("code", [Code.OVERLOADED, Code.QUOTA_EXCEEDED, Code.SESSION_EXPIRED])

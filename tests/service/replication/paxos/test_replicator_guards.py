@@ -32,7 +32,7 @@ from quorate.service.replication.paxos.replicator import (
     TAKEOVER_RETRY_S,
     TAKEOVER_S,
 )
-from quorate.service.replication.replicator import clock_ms
+from quorate.service.replication.replicator import Replicator, clock_ms
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
@@ -160,16 +160,17 @@ async def test_the_time_of_the_store_continues_from_a_snapshot(
 
 @in_virtual_time
 async def test_a_simulated_replica_checks_its_store_after_each_change(tmp_path: Path) -> None:
-    replica = Replica(tmp_path)
+    replica, real = Replica(tmp_path), Replica(tmp_path)
     replica.replicator.invariants = InvariantChecker(replica.machine)
     bug = ProtocolBug("an invariant is violated")
     with mock.patch.object(StateMachine, "check_invariants", side_effect=bug):
-        Replica(tmp_path).replicator._install(StateMachine())  # a real replica does not
+        real.replicator._install(StateMachine())
         for change in (replica.replicator.load, lambda: replica.output(decided(1, PUT))):
             with pytest.raises(ProtocolBug):
                 change()
         replica.replicator._install(StateMachine())
     replica.node.fail.assert_called_once_with(bug)
+    real.node.fail.assert_not_called()
 
 
 @in_virtual_time
@@ -224,6 +225,13 @@ def test_the_status_shows_whether_a_replica_has_joined_and_caught_up(tmp_path: P
 def test_a_leader_redirects_to_nobody_even_if_it_has_promised_to_another(tmp_path: Path) -> None:
     replica = Replica(tmp_path, leader="", promised=Ballot(2, "n2"))
     assert replica.replicator.leader_address() == ""
+
+
+@pytest.mark.parametrize(("leader", "address"), [("n1", ""), ("n2", "n2:2"), ("", "")])
+def test_the_default_redirect_is_to_the_leader_in_the_status(
+    tmp_path: Path, leader: str, address: str
+) -> None:
+    assert Replicator.leader_address(Replica(tmp_path, leader=leader).replicator) == address
 
 
 @in_virtual_time
