@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
 from typing import Any
 from unittest import mock
 
@@ -12,24 +13,58 @@ import pytest
 import quorate
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
-from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
+from quorate.service.sql.two_phase.decision_log import (
+    PREFIX,
+    CounterRecord,
+    Decision,
+    DecisionLog,
+)
 from quorate.service.sql.two_phase.ids import TransactionId
 from support.waiting import HANG_S
 
 
-def test_closing_a_counter_does_not_undo_a_commit_since_it_was_read(
-    store: quorate.LocalCluster,
-) -> None:
+@pytest.fixture
+def decisions(store: quorate.LocalCluster) -> Iterator[DecisionLog]:
     with store.client(timeout=HANG_S) as client:
         client.delete_range(prefix="")
-        decisions = DecisionLog(client, HANG_S)
-        counter = decisions.take()
-        id = counter.next_id
-        decisions.create(counter)
-        (undecided,) = decisions.items()
-        assert decisions.decide(counter, ["orders"])
-        decisions.close(undecided, id.store_id)
-        assert decisions.read(id) is Decision.COMMITTED
+        yield DecisionLog(client, HANG_S)
+
+
+def test_closing_a_counter_does_not_undo_a_commit_since_it_was_read(decisions: DecisionLog) -> None:
+    counter = decisions.take()
+    id = counter.next_id
+    decisions.create(counter)
+    (undecided,) = decisions.items()
+    assert decisions.decide(counter, ["orders"])
+    decisions.close(undecided, id.store_id)
+    assert decisions.read(id) is Decision.COMMITTED
+
+
+def test_a_counter_that_is_closed_or_deleted_rejects_a_late_decision(
+    decisions: DecisionLog,
+) -> None:
+    counter = decisions.take()
+    id = counter.next_id
+    decisions.create(counter)
+    assert decisions.settle(id) is Decision.ABORTED
+    assert not decisions.decide(counter, ["orders"])
+    (closed,) = decisions.items()
+    decisions.delete(closed, id.store_id)
+    assert not decisions.decide(counter, ["orders"])
+    assert decisions.read(id) is Decision.FORGOTTEN
+
+
+def test_a_restored_store_rejects_a_decision_although_its_counter_is_open(
+    decisions: DecisionLog, store: quorate.LocalCluster
+) -> None:
+    counter = decisions.take()
+    counter.store_id -= 1  # that of the original, whose backup has the counter
+    id = counter.next_id
+    with store.client(timeout=HANG_S) as client:
+        client.put(PREFIX + id.counter_name, msgspec.json.encode(counter.record))
+    with pytest.raises(WrongStore):
+        decisions.decide(counter, ["orders"])
+    assert decisions.read(id) is Decision.FOREIGN
 
 
 REUSE_S = 1_000.0

@@ -35,11 +35,15 @@ def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
     assert [trial.audit.committed - 1 for trial in trials] == [0, 0, 0, 1, 1, 1]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     "name", {(guard.scenario, guard.settings.retention): n for n, guard in GUARDS.items()}.values()
 )
 def test_the_scenario_of_a_guard_passes_with_the_guard(servers: Servers, name: str) -> None:
-    """`make nightly-commit` shows that the same scenario fails without the guard."""
+    """`make nightly-commit` shows that the same scenario fails without the guard.
+
+    Each guard also has a direct test in this folder, so that `make test` notices its deletion.
+    """
     assert problems(name, servers, is_removed=False) == []
 
 
@@ -81,12 +85,14 @@ def test_each_kind_of_false_answer_is_recognized() -> None:
     assert false_answers(true + false, journal) == false
 
 
-def test_300_transfers_under_random_faults(servers: Servers) -> None:
+@pytest.mark.nightly(except_for=["mariadb-100"])
+@pytest.mark.parametrize("transfers", [100, 300])
+def test_transfers_under_random_faults(servers: Servers, transfers: int) -> None:
     faults = [fault for fault in AT_RANDOM if fault not in (Fault.KILL_POSTGRES, Fault.KILL_XA)]
     faults.remove(Fault.KILL_LEADER)  # with one replica, this is an outage
     with Site(servers, Settings(keys=True, retention=2.0)) as site:
-        run = RandomFaults(site, seed=1).run(faults, transfers=300, gap=12)
+        run = RandomFaults(site, seed=1).run(faults, transfers=transfers, gap=12)
     assert run.problems == [], run
-    assert run.audit.committed >= 300
+    assert run.audit.committed >= transfers
     assert run.styles.keys() == set(Style)
     assert run.struck.keys() == set(faults)

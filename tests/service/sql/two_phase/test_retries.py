@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Iterable
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt, Outcome
+from quorate import UsageError
+from quorate.service.sql.two_phase.ids import key_id
+from quorate.service.sql.two_phase.retries import with_retries
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, HeuristicMixed, InDoubt, Outcome
 from support.service.sql.two_phase.accounts import DEPOSIT, Accounts
 
 
@@ -73,3 +79,88 @@ def test_only_what_is_safe_is_retried_and_a_doubt_is_never_hidden(
     with pytest.raises(told):
         fail()
     assert not left
+
+
+def attempt(
+    error: Exception | None = None,
+    *,
+    claimed: Iterable[str] = (),
+    is_own: bool = True,
+    repeated: bool = False,
+) -> Any:
+    """A transaction that ends with `error`, which is that of its commit if `is_own`."""
+    transaction = mock.MagicMock(repeated=repeated)
+    transaction._commit = mock.Mock(
+        error=error if is_own else None, claimed=set(claimed), in_doubt_at=set(claimed)
+    )
+    for end in transaction.__exit__, transaction.__aexit__:
+        end.side_effect = error
+    return transaction
+
+
+def call(*attempts: Any, key: str | None = "key", is_async: bool = False) -> Any:
+    """Make all these attempts, and return the result or the error of the call."""
+
+    async def coroutine(_: Any) -> str:
+        return "result"
+
+    begin = mock.Mock(side_effect=attempts)
+    function = coroutine if is_async else lambda _: "result"
+    retrying = with_retries(function, begin, 3, 0, (lambda: key) if key else None)
+    try:
+        result = asyncio.run(retrying()) if is_async else retrying()
+    except Exception as error:
+        result = error
+    assert begin.mock_calls == [mock.call(key=key)] * len(attempts)
+    return result
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_a_call_ends_with_its_first_commit_or_its_last_attempt(is_async: bool) -> None:
+    assert call(attempt(Aborted()), attempt(), key=None, is_async=is_async) == "result"
+    assert call(attempt(repeated=True), is_async=is_async) is None
+    errors = [Aborted() for _ in range(3)]
+    assert call(*map(attempt, errors), is_async=is_async) is errors[-1]
+
+
+def test_a_doubt_without_a_key_is_raised_at_once_and_is_not_its_own_cause() -> None:
+    doubt = InDoubt("id", "")
+    assert call(attempt(doubt), key=None) is doubt
+    assert doubt.__cause__ is None
+
+
+def test_a_transaction_that_cannot_be_created_ends_the_call_and_hides_no_doubt() -> None:
+    doubt, closed = InDoubt("id", ""), UsageError()
+    assert call(attempt(doubt), closed) is doubt
+    assert doubt.__cause__ is closed
+
+
+def test_a_lost_branch_is_reported_in_preference_to_a_doubt() -> None:
+    mixed = HeuristicMixed("id", "orders")
+    assert call(attempt(InDoubt("id", "")), attempt(mixed)) is mixed
+
+
+@pytest.mark.parametrize(
+    ("second", "id"),
+    [
+        (attempt(InDoubt("second", ""), claimed=["ledger"]), key_id("key")),
+        (attempt(InDoubt("second", ""), claimed=["orders"]), "second"),
+        (attempt(Aborted(), claimed=["ledger"]), "first"),
+    ],
+)
+def test_the_id_of_a_doubt_covers_each_attempt_that_may_commit(second: Any, id: str) -> None:
+    first = attempt(InDoubt("first", ""), claimed=["orders"])
+    assert call(first, second, attempt(Aborted())).id == id
+
+
+def test_waiting_for_the_key_of_an_earlier_attempt_is_no_second_doubt() -> None:
+    waiting = attempt(InDoubt("second", ""))
+    waiting._commit.in_doubt_at = {"orders"}
+    assert call(attempt(InDoubt("first", ""), claimed=["orders"]), waiting, waiting).id == "first"
+
+
+def test_inserting_the_key_does_not_end_the_doubt_about_an_inner_transaction() -> None:
+    inner = InDoubt("inner", "")
+    later = attempt(Aborted(), claimed=["orders"])
+    assert call(attempt(inner, claimed=["orders"], is_own=False), later, later) is inner
+    assert call(inner) is inner

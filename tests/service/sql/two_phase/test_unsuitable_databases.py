@@ -57,6 +57,7 @@ def test_settings_of_postgresql(change: dict[str, str], text: str) -> None:
         ({"version": "12.0.2-MariaDB", "sync_binlog": "0"}, "sync_binlog = 1"),
         ({"innodb_flush_log_at_trx_commit": "0"}, "innodb_flush_log_at_trx_commit = 1"),
         ({"wsrep_on": "ON"}, "Galera"),
+        ({"wsrep_on": "ON", "log_bin": "OFF", "sync_binlog": "0"}, "Galera"),
     ],
 )
 def test_settings_of_mariadb(change: dict[str, str], text: str) -> None:
@@ -68,7 +69,7 @@ def test_settings_of_mariadb(change: dict[str, str], text: str) -> None:
     ("change", "setting"),
     [
         ({"version": "5.7.44-log"}, "version"),
-        ({"version": "8.0.43"}, "version"),
+        ({"version": "8.0.43", "xa_detach_on_prepare": "OFF"}, "version"),
         ({"xa_detach_on_prepare": "OFF"}, "xa_detach_on_prepare"),
         ({"binlog_format": "STATEMENT"}, "binlog_format"),
         ({"binlog_format": "STATEMENT", "log_bin": "OFF", "read_only": "ON"}, "read_only"),

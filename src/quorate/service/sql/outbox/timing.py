@@ -35,9 +35,7 @@ class Repetition(msgspec.Struct, frozen=True, omit_defaults=True):
 
     def schedule(self) -> Schedule:
         """Return the schedule. Raises InvalidValue, also if this host lacks the time zone."""
-        if self.interval_s or not self.cron:
-            return IntervalSchedule(self.interval_s)
-        return parse_cron(self.cron, self.tz)
+        return parse_cron(self.cron, self.tz) if self.cron else IntervalSchedule(self.interval_s)
 
     def has_times_of(self, other: Repetition) -> bool:
         """Return whether both have the same schedule."""

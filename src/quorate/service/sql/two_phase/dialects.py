@@ -186,9 +186,9 @@ class PostgreSql(TwoPhaseDialect):
             wait(self.sql.dbapi.rollback())
             return
         wait(self.sql.dbapi.rollback())  # only psycopg2 needs to be told that it has ended
-        self._set_autocommit(True)
+        self.sql.driver_connection.autocommit = True
         self.finish(name, commit=commit)
-        self._set_autocommit(False)
+        self.sql.driver_connection.autocommit = False
 
     def has_rolled_back(self, error: BaseException) -> bool:
         # These classes of SQLSTATE mean a failure of the connection, the server or its resources,
@@ -200,7 +200,7 @@ class PostgreSql(TwoPhaseDialect):
 
     def configure_for_recovery(self) -> None:
         self.sql.dbapi.rollback()
-        self._set_autocommit(True)
+        self.sql.driver_connection.autocommit = True
 
     def create_table(self, name: str, statement: str) -> None:
         self.sql.run(self.sql.create_table(name, statement))
@@ -239,13 +239,6 @@ class PostgreSql(TwoPhaseDialect):
     def _send(self, *statements: str) -> None:
         for statement in statements if self._is_asyncpg else ["; ".join(statements)]:
             self.sql.execute_raw(statement)
-
-    def _set_autocommit(self, value: bool) -> None:
-        driver = self.sql.driver_connection
-        if hasattr(driver, "set_autocommit"):
-            wait(driver.set_autocommit(value))
-        else:
-            driver.autocommit = value
 
 
 class Psycopg(PostgreSql):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import sqlite3
 import uuid
 from collections.abc import Awaitable, Callable, Iterator
@@ -69,3 +70,14 @@ def simulate(scenario: Callable[[World, Shop], Awaitable[Any]], seed: int = 0) -
     result = run_seed(in_shop, seed)
     assert result.error is None, result.error
     return result.result
+
+
+def in_virtual_time(test: Callable[..., Awaitable[None]]) -> Callable[..., None]:
+    """Turn a coroutine function that needs no hosts and no faults into a test."""
+
+    @functools.wraps(test)
+    def run(**fixtures: Any) -> None:
+        if error := run_seed(lambda _: test(**fixtures), 0).error:
+            raise error
+
+    return run

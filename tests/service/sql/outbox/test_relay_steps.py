@@ -1,0 +1,338 @@
+"""The rules of one relay, in virtual time and without a store."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import sqlite3
+import threading
+import time
+import uuid
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from types import SimpleNamespace
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import Fenced, HealthReason, UsageError, fence
+from quorate.service.client.health.registry import STALL_S, HealthRegistry
+from quorate.service.client.jobs.hooks import Hooks
+from quorate.service.sql.outbox import relay as relay_module
+from quorate.service.sql.outbox.relay import CRASHED, STOP_CHECK_S, Relay, RelaySpec
+from quorate.service.sql.outbox.relay_connection import RelayConnection
+from quorate.service.sql.outbox.table import NEVER, Claim
+from quorate.service.sql.outbox.worker_pool import BATCH_MAX
+from quorate.service.sql.status import OutboxStatus, StatusPublisher
+from quorate.sql import OutboxMessage, create_outbox
+from support.service.mistakes.table import Immediate
+from support.service.sql.outbox.shop import OUTBOX, in_virtual_time
+
+PAST = datetime(1999, 1, 1, tzinfo=UTC)
+FOREVER_S = 10_000
+
+
+class Site:
+    """An outbox in memory, and its relay.
+
+    The payload of a message is the seconds that its delivery takes. A negative one then fails.
+
+    Attributes:
+        calls: The ids of the messages that were passed to the handler.
+        statements: What the relay has sent to the database.
+        published: The statuses that the relay has published.
+    """
+
+    def __init__(self) -> None:
+        self._uri = f"file:{uuid.uuid4()}?mode=memory&cache=shared"
+        self.database = sqlite3.connect(self._uri, uri=True)
+        create_outbox(self.database)
+        self.health = HealthRegistry()
+        self.calls: list[str] = []
+        self.statements: list[str] = []
+        self.published: list[OutboxStatus] = []
+
+    def send(self, payload: float = 0, **options: Any) -> str:
+        with self.database:
+            return OUTBOX.send(self.database, payload, **options)
+
+    def update(self, id: str, change: str) -> None:
+        with self.database:
+            self.database.execute(f"UPDATE quorate_outbox SET {change} WHERE id = ?", [id])
+
+    def rows(self, columns: str = "due") -> list[Any]:
+        rows = self.database.execute(f"SELECT {columns} FROM quorate_outbox ORDER BY number")
+        return [row if len(row) > 1 else row[0] for row in rows]
+
+    def count(self, text: str) -> int:
+        return sum(text in statement for statement in self.statements)
+
+    def problems(self) -> dict[HealthReason, str]:
+        return {problem.reason: problem.cause for problem in self.health.snapshot().problems}
+
+    def start(self, *, token: int = 1, namespace: str = "", **options: Any) -> asyncio.Task[None]:
+        self.run: Any = SimpleNamespace(
+            name=OUTBOX.name, token=token, namespace=namespace, should_stop=False
+        )
+        defaults = {"name": OUTBOX.name, "connect": self._connect, "function": self._handle}
+        defaults |= {"concurrency": 1, "attempts": 2, "backoff_s": 100, "is_async": True}
+        spec = RelaySpec(**{"poll_s": 0.1, "ttl_s": 1, **defaults, **options})
+        store: Any = SimpleNamespace(health=self.health)
+        return asyncio.create_task(Relay(spec, self.run, Hooks()).serve(store))
+
+    def take_over(self) -> None:
+        """Do what a newer relay does first."""
+        with self.database:
+            fence(self.database, SimpleNamespace(name=OUTBOX.name, token=2))
+
+    async def _connect(self) -> sqlite3.Connection:
+        connection = sqlite3.connect(self._uri, uri=True, factory=Immediate)
+        connection.set_trace_callback(self.statements.append)
+        return connection
+
+    async def _handle(self, message: OutboxMessage) -> None:
+        self.calls.append(message.id)
+        await asyncio.sleep(abs(message.payload))
+        if message.payload < 0:
+            raise OSError("rejected")
+
+
+@pytest.fixture
+def site() -> Iterator[Site]:
+    site = Site()
+    publish = mock.AsyncMock(side_effect=site.published.append)
+    with contextlib.closing(site.database), mock.patch.object(StatusPublisher, "publish", publish):
+        yield site
+
+
+def with_concurrent_writers() -> Any:
+    """A context in which the relay takes its database for another kind than SQLite."""
+    return mock.patch.object(relay_module, "Dialect")
+
+
+@in_virtual_time
+async def test_the_result_of_each_delivery_is_recorded(site: Site) -> None:
+    ids = [site.send(0), site.send(-0.1, key="a"), site.send(0, key="a"), site.send(-0.1)]
+    site.update(ids[3], "failures = 1")
+    site.start(concurrency=4)
+    await asyncio.sleep(0.01)
+    assert site.rows() == [Claim.SHARED] * 3
+    await asyncio.sleep(1)
+    assert sorted(site.calls) == sorted([ids[0], ids[1], ids[3]])
+    [retried, released, dead] = site.rows("due, failures")
+    assert (released, dead, retried[1]) == ((0, 0), (NEVER, 2), 1)
+    assert time.time() < retried[0] / 1000 < time.time() + 100
+
+
+@in_virtual_time
+async def test_a_former_relay_does_not_release_the_claims_of_its_successor(site: Site) -> None:
+    site.take_over()
+    site.update(site.send(), f"due = {Claim.SHARED}")
+    with pytest.raises(Fenced):
+        await asyncio.wait_for(site.start(), 1)
+    assert site.rows("due, crashes") == [(Claim.SHARED, 0)]
+
+
+@in_virtual_time
+async def test_a_relay_that_is_fenced_records_nothing_and_leaves_no_task(site: Site) -> None:
+    before = asyncio.all_tasks()
+    site.send(1)
+    site.send(FOREVER_S)
+    relay = site.start(concurrency=2)
+    await asyncio.sleep(0.5)
+    site.take_over()
+    with pytest.raises(Fenced):
+        await asyncio.wait_for(relay, 2)
+    await asyncio.sleep(0.01)
+    assert (site.rows(), asyncio.all_tasks()) == ([Claim.SHARED] * 2, before)
+
+
+@in_virtual_time
+async def test_the_idle_timeout_is_set_before_the_fence_is_locked(site: Site) -> None:
+    limit = mock.AsyncMock(side_effect=lambda: site.statements.append("limit"))
+    with mock.patch.object(RelayConnection, "limit_idle_time", limit):
+        site.start()
+        await asyncio.sleep(0.01)
+    assert "quorate_fence" in site.statements[site.statements.index("limit") + 1]
+
+
+@in_virtual_time
+async def test_an_outbox_is_relayed_by_only_one_namespace(site: Site) -> None:
+    site.start(namespace="billing")
+    await asyncio.sleep(0.01)
+    with pytest.raises(UsageError, match="'search'"):
+        await asyncio.wait_for(site.start(namespace="search"), 1)
+
+
+@in_virtual_time
+async def test_a_claim_that_was_alone_is_a_failure_and_any_other_a_suspicion(site: Site) -> None:
+    site.update(site.send(), f"due = {Claim.ALONE}, crashes = 1")
+    site.update(site.send(FOREVER_S), f"due = {Claim.SHARED}")
+    site.send(FOREVER_S)
+    site.start(concurrency=2)
+    await asyncio.sleep(0.5)
+    assert site.rows("error, crashes") == [(CRASHED, 2), (None, 1), (None, 0)]
+    assert site.rows()[1:] == [Claim.ALONE, 0]
+    await asyncio.sleep(1)  # after the ttl, the suspect is no longer alone, and must not be blamed
+    assert site.rows()[1:] == [Claim.SHARED] * 2
+
+
+@in_virtual_time
+async def test_the_times_of_a_cancelled_repetition_are_deleted_and_not_retried(site: Site) -> None:
+    site.send(-0.1)
+    time_of_tick = site.send(-0.1)
+    site.update(time_of_tick, "repeat_name = 'tick'")
+    site.send(repeat=FOREVER_S, delay=FOREVER_S, name="tick")
+    site.start(attempts=9)
+    await asyncio.sleep(1)
+    with site.database:
+        OUTBOX.cancel(site.database, "tick")
+    site.update(time_of_tick, "due = 0")
+    await asyncio.sleep(2)
+    assert (site.calls.count(time_of_tick), site.rows("repeat_name")) == (1, [None])
+    assert site.problems()[HealthReason.DELIVERY_FAILING].startswith("1 message")
+
+
+@in_virtual_time
+async def test_a_backlog_is_delivered_without_waiting_for_a_poll(site: Site) -> None:
+    for _ in range(BATCH_MAX + 1):
+        site.send(at=PAST)
+    site.start(poll_s=60)
+    await asyncio.sleep(STOP_CHECK_S / 2)
+    assert (len(site.calls), site.rows()) == (BATCH_MAX + 1, [])
+
+
+@in_virtual_time
+async def test_an_idle_relay_only_reads_once_for_each_poll(site: Site) -> None:
+    site.send()
+    site.start(poll_s=5)
+    await asyncio.sleep(1)
+    site.statements.clear()
+    await asyncio.sleep(10)
+    assert site.count("BEGIN") == 2
+    assert {statement.split()[0] for statement in site.statements} == {"BEGIN", "SELECT", "COMMIT"}
+
+
+@in_virtual_time
+async def test_a_busy_relay_counts_and_looks_for_scheduled_messages_only_once_in_a_while(
+    site: Site,
+) -> None:
+    for _ in range(5):
+        site.send(0.01)
+    site.start(poll_s=5)
+    await asyncio.sleep(0.5)
+    assert len(site.calls) == 5
+    assert (site.count("count(*)"), site.count(f"number LIMIT {BATCH_MAX}")) == (1, 1)
+
+
+@in_virtual_time
+async def test_the_relay_leaves_sqlite_to_its_handler_while_no_worker_is_free(site: Site) -> None:
+    site.send(FOREVER_S)
+    site.start()
+    await asyncio.sleep(0.01)
+    site.statements.clear()
+    await asyncio.sleep(2)
+    assert site.statements == []
+    with with_concurrent_writers():
+        site.send()
+        await asyncio.sleep(3)
+    assert (site.published[-1].backlog, site.rows()) == (2, [Claim.SHARED, 0])
+
+
+@in_virtual_time
+async def test_a_relay_that_is_stopping_finishes_its_deliveries_and_takes_up_nothing(
+    site: Site,
+) -> None:
+    before = asyncio.all_tasks()
+    ids = [site.send(0), site.send(5), site.send(0)]
+    relay = site.start(poll_s=0.1)
+    await asyncio.sleep(0.01)
+    assert site.rows() == [Claim.SHARED] * 2
+    site.run.should_stop = True
+    site.send(at=PAST)
+    await asyncio.sleep(1)
+    assert site.rows() == [Claim.SHARED, 0]
+    site.statements.clear()
+    await asyncio.sleep(1)
+    assert site.count("quorate_fence") == 0
+    await asyncio.wait_for(relay, 3.1)
+    await asyncio.sleep(0.01)
+    assert (site.calls, site.rows(), asyncio.all_tasks()) == (ids[:2], [0], before)
+
+
+@in_virtual_time
+async def test_a_request_to_stop_does_not_wait_for_the_next_poll(site: Site) -> None:
+    relay = site.start(poll_s=60)
+    await asyncio.sleep(1.01)
+    site.run.should_stop = True
+    await asyncio.sleep(STOP_CHECK_S)
+    assert relay.done()
+
+
+@in_virtual_time
+async def test_the_status_is_counted_before_a_handler_can_hang(site: Site) -> None:
+    site.start()
+    await asyncio.sleep(1.5)
+    site.send(FOREVER_S)
+    await asyncio.sleep(2)
+    assert [status.backlog for status in site.published] == [0, 1, 1]
+
+
+@in_virtual_time
+async def test_failing_and_dead_messages_are_reported_while_they_exist(site: Site) -> None:
+    async def causes() -> list[str]:
+        await asyncio.sleep(2)
+        return list(site.problems().values())
+
+    site.start()
+    blocked, mended, dying = site.send(-0.1), site.send(-0.1), site.send(-0.1)
+    assert await causes() == ["3 message(s) will be retried after OSError: rejected"]
+    site.update(mended, "due = 0, payload = '0'")
+    site.update(dying, "due = 0")
+    assert await causes() == ["1 message(s) will be retried after OSError: rejected"]
+    site.update(blocked, "outbox = 'gone'")
+    assert await causes() == ["1 message(s) are dead after their last attempt"]
+    site.update(dying, "outbox = 'gone'")
+    assert await causes() == []
+
+
+@pytest.mark.parametrize(("concurrency", "victims"), [(1, "all other"), (2, "its key")])
+@in_virtual_time
+async def test_a_slow_handler_is_reported_and_the_problems_end_with_the_relay(
+    site: Site, concurrency: int, victims: str
+) -> None:
+    site.send(-0.1)
+    relay = site.start(poll_s=1, concurrency=concurrency)
+    await asyncio.sleep(3)
+    site.send(FOREVER_S)
+    await asyncio.sleep(STALL_S - 1)
+    assert list(site.problems()) == [HealthReason.DELIVERY_FAILING]
+    await asyncio.sleep(4)
+    assert len(site.problems()) == 2
+    assert victims in site.problems()[HealthReason.RUN_OVERDUE]
+    relay.cancel()
+    await asyncio.sleep(2 * STALL_S)
+    assert site.problems() == {}
+
+
+@in_virtual_time
+async def test_a_database_that_hangs_is_reported_and_no_status_is_published(site: Site) -> None:
+    relay = site.start(connect=asyncio.Event().wait)
+    await asyncio.sleep(STALL_S + 1)
+    assert (list(site.problems()), site.published) == ([HealthReason.STALLED], [])
+    relay.cancel()
+    await asyncio.sleep(0.01)
+    assert site.problems() == {}
+
+
+def test_a_blocking_relay_runs_in_a_thread_and_raises_its_error(site: Site) -> None:
+    def connect() -> None:
+        raise ConnectionRefusedError(threading.current_thread())
+
+    async def main() -> None:
+        await site.start(connect=connect, is_async=False)
+
+    with pytest.raises(ConnectionRefusedError) as caught:
+        asyncio.run(main())
+    assert caught.value.args[0] is not threading.current_thread()

@@ -1,0 +1,121 @@
+"""The statements on due and scheduled messages, without a relay."""
+
+from __future__ import annotations
+
+import sqlite3
+import time
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import UTC, datetime
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import InvalidValue
+from quorate.service.sql.connection import adapt, run_blocking
+from quorate.service.sql.drivers import Dialect
+from quorate.service.sql.outbox.scheduled import ScheduledTable
+from quorate.service.sql.outbox.table import IDS_MAX, Claim, MessageTable
+from quorate.sql import create_outbox
+from support.servers.server import Database
+from support.service.sql.outbox.shop import OUTBOX
+
+PAST = datetime(2001, 1, 1, tzinfo=UTC)
+
+
+@pytest.fixture
+def database() -> Iterator[sqlite3.Connection]:
+    with closing(sqlite3.connect(":memory:")) as database:
+        create_outbox(database)
+        yield database
+
+
+@pytest.fixture
+def messages(database: sqlite3.Connection) -> MessageTable:
+    return MessageTable(adapt(database), OUTBOX.name)
+
+
+@pytest.fixture
+def scheduled(database: sqlite3.Connection) -> ScheduledTable:
+    return ScheduledTable(adapt(database), OUTBOX.name)
+
+
+def test_a_message_is_dropped_only_in_the_state_that_the_operator_expects(
+    database: sqlite3.Connection, messages: MessageTable
+) -> None:
+    ids = {is_claimed: OUTBOX.send(database, {}) for is_claimed in (False, True)}
+    run_blocking(messages.claim([ids[True]], Claim.SHARED))
+    for is_claimed, id in ids.items():
+        assert not run_blocking(messages.drop(id, is_claimed=not is_claimed))
+        assert run_blocking(messages.drop(id, is_claimed=is_claimed))
+
+
+@pytest.mark.parametrize(("dialect", "count"), [(Dialect.MYSQL, IDS_MAX + 1), (Dialect.SQLITE, 2)])
+def test_innodb_gets_one_id_per_statement_so_that_it_waits_for_no_sender(
+    dialect: Dialect, count: int
+) -> None:
+    sql = mock.AsyncMock(dialect=dialect)
+    run_blocking(MessageTable(sql, OUTBOX.name).delete(["id"] * (IDS_MAX + 1)))
+    assert sql.execute.call_count == count
+
+
+def test_a_payload_may_exceed_the_text_type_of_mariadb(mariadb: Database) -> None:
+    with mariadb.connect() as connection:
+        create_outbox(connection)
+        OUTBOX.send(connection, payload := "x" * 2**16, delay=1)
+        assert [message.payload for message in OUTBOX.scheduled(connection)] == [payload]
+
+
+def test_scheduled_messages_are_listed_by_kind_and_dropped_by_id(
+    database: sqlite3.Connection, scheduled: ScheduledTable
+) -> None:
+    ids = {
+        False: OUTBOX.send(database, {}, delay=1),
+        True: OUTBOX.send(database, {}, repeat=1, name="tick"),
+    }
+    for repeating, id in ids.items():
+        [entry] = run_blocking(scheduled.entries(10, repeating=repeating))
+        assert entry.message.id == id
+    assert [run_blocking(scheduled.drop(ids[True])) for _ in range(2)] == [True, False]
+
+
+def test_a_message_that_the_relay_takes_between_two_statements_is_not_reported_as_dropped() -> None:
+    sql = mock.AsyncMock(**{"fetch.return_value": [("slot",)], "execute.return_value": 0})
+    assert not run_blocking(ScheduledTable(sql, OUTBOX.name).drop("id"))
+
+
+def test_a_message_that_is_skipped_holds_back_only_the_later_ones_of_its_key(
+    database: sqlite3.Connection, messages: MessageTable, scheduled: ScheduledTable
+) -> None:
+    for name, key in ("cancelled", "a"), ("held", "a"), ("replaced", None), ("free", None):
+        OUTBOX.send(database, name, key=key, at=PAST, name=name)
+    found = run_blocking(scheduled._due(round(time.time() * 1000), 10))
+    OUTBOX.cancel(database, "cancelled")
+    OUTBOX.send(database, "replaced", delay=3600, name="replaced")
+    with mock.patch.object(scheduled, "_due", return_value=found):
+        assert run_blocking(scheduled.enqueue_due(10)) == 1
+    assert [message.payload for message in run_blocking(messages.due(10))] == ["free"]
+
+
+@pytest.mark.parametrize(
+    ("change", "next_s"),
+    [
+        ({"catch_up": 2}, 1010),
+        ({"at": datetime.fromtimestamp(1010, UTC)}, 1010),
+        ({"repeat": 7}, 2002),
+    ],
+)
+def test_sending_again_keeps_an_overdue_time_only_if_the_new_schedule_has_it(
+    database: sqlite3.Connection, change: dict[str, Any], next_s: int
+) -> None:
+    for now_s, options in (1000, {}), (2000, change):
+        with mock.patch.object(time, "time", return_value=now_s):
+            OUTBOX.send(database, {}, **{"repeat": 10, "name": "tick", **options})
+    [message] = OUTBOX.scheduled(database)
+    assert message.scheduled.timestamp() == next_s
+
+
+def test_cancel_rejects_an_empty_name(database: sqlite3.Connection) -> None:
+    with pytest.raises(InvalidValue, match="name"):
+        OUTBOX.cancel(database, "")
