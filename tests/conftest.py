@@ -112,9 +112,10 @@ def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
     return made
 
 
-def pytest_collection_finish() -> None:
-    """Exempt what lives to the end, such as modules and thousands of tests, from garbage
-    collection. Scanning it again and again made some tests take seconds longer."""
+def pytest_runtest_setup() -> None:
+    """Exempt from garbage collection what earlier tests have left alive: modules, caches and
+    thousands of tests. Each simulation ends with a collection, and scanning all of that took
+    twenty times as long as a short simulation."""
     gc.collect()
     gc.freeze()
 

@@ -22,11 +22,13 @@ from quorate.testing.event_queue import Event
 _MAPPINGS = (dict, defaultdict, OrderedDict, Counter)
 _CONTAINERS = (*_MAPPINGS, list, set, deque)
 _INSTALLED = re.compile(r"(site|dist)-packages|(^|/)\.")  # or in a hidden directory
+_TEST_FILE = re.compile(r"test_.*\.py|.*_test\.py")  # pytest's default patterns
 
 
 @contextlib.contextmanager
 def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snapshot]:
     """Undo changes to module variables, except in test modules, which may collect results there.
+    A large project has so many test modules that saving them would take longer than a run.
 
     Warns if several processes ran, because real processes do not share variables.
     """
@@ -34,6 +36,7 @@ def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snap
         scenario = scenario.func
     tests = {frame.f_globals.get("__name__") for frame, _ in traceback.walk_stack(None)}
     tests.add(getattr(scenario, "__module__", None))
+    tests.update(each.__name__ for each in _own_modules() if _is_test_file(_file_of(each)))
     snapshot = Snapshot(tests)
     try:
         yield snapshot
@@ -147,6 +150,11 @@ def _file_of(module: ModuleType) -> str:
 def _is_own(name: str, file: str, here: str) -> bool:
     is_below = file.startswith(here) and not _INSTALLED.search(file.removeprefix(here))
     return is_below and name.partition(".")[0] != "quorate"
+
+
+@functools.cache
+def _is_test_file(file: str) -> bool:
+    return _TEST_FILE.fullmatch(os.path.basename(file)) is not None
 
 
 def _content(value: Any) -> list[Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import sys
 import weakref
 from collections.abc import Callable, Iterable, Iterator
@@ -117,6 +118,7 @@ def patches_for_copies(calls: list[Patch]) -> list[Patch]:
     return found
 
 
+@functools.cache
 def _is_searched(module: str) -> bool:
     standard = module.partition(".")[0] in sys.stdlib_module_names and module not in _FOR_PROGRAMS
     return not standard and not module.startswith("quorate.testing.")
