@@ -110,3 +110,41 @@ async def test_a_fetch_is_recent_for_a_while(tmp_path: Path) -> None:
     assert store.recently_fetched
     await asyncio.sleep(CATCH_UP_S + 1)
     assert not store.recently_fetched
+
+
+def test_an_incomplete_snapshot_is_written_as_it_grows_and_then_removed(tmp_path: Path) -> None:
+    writer = SnapshotWriter(tmp_path, SAVING_FILE, FakeDisk())
+    writer.write(bytes(1_000))
+    assert (tmp_path / SAVING_FILE).stat().st_size > 1_000
+    writer.close()
+    assert os.listdir(tmp_path) == []
+
+
+def test_no_snapshot_is_saved_in_a_directory_that_has_replaced_the_own_one(tmp_path: Path) -> None:
+    directory = tmp_path / "data"
+    directory.mkdir()
+    store = SnapshotStore(directory)
+    store.load()
+    directory.rename(tmp_path / "moved")
+    directory.mkdir()
+    with pytest.raises(OSError, match="was replaced by another directory"):
+        asyncio.run(store.save(store_at(1)))
+
+
+@in_virtual_time
+async def test_an_older_snapshot_is_served_until_nobody_fetches_it(tmp_path: Path) -> None:
+    store = SnapshotStore(tmp_path, FakeDisk())
+    await store.save(store_at(1))
+    first = store.serve(FetchRecord(0, 0))
+    await store.save(store_at(2))
+    assert store.serve(FetchRecord(1, first.next)).slot == 1
+    await asyncio.sleep(snapshots.KEEP_FETCHED_S + 1)
+    store.spare_bytes(store_at(2))
+    assert store.serve(FetchRecord(1, first.next)).slot == 2
+
+
+def test_a_snapshot_that_a_later_one_has_removed_is_not_opened(tmp_path: Path) -> None:
+    """A fetch and a save finish in threads of their own, and open their files afterwards."""
+    store = saved(tmp_path, 1)
+    store._open(2)
+    assert store.serve(FetchRecord(0, 0)).slot == 1

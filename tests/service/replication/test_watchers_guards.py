@@ -278,3 +278,34 @@ async def test_a_waiter_is_woken_only_by_the_keys_directly_ahead() -> None:
     assert client.keys() == [b"q3"]
     assert [call.args[2] for call in checked.call_args_list] == [b"q2", b"q1", None]
     assert leader.watch(QueueWatch(1, b"q3", b"q3\0", 3)).keys() == [b"q3"]
+
+
+@in_virtual_time
+async def test_a_watch_from_a_compacted_revision_gets_none_of_the_remaining_changes() -> None:
+    leader = Leader(b"a", b"b", b"c")
+    leader.apply(messages.Compact(3))
+    client = leader.watch(all_keys(0))
+    await client.read()
+    assert (client.errors(), client.keys(), leader.watchers.count) == ([Code.COMPACTED], [], 0)
+
+
+@in_virtual_time
+async def test_a_client_is_told_if_its_watch_still_lags_after_the_last_page() -> None:
+    """Otherwise the client would take the next Progress to mean that it has missed nothing."""
+    leader = Leader(b"a", b"b")
+    client = leader.watch(all_keys(0), room=1)
+    leader.put(b"c")
+    await client.read(room=1)
+    *_, last_page, notice = (it for it in client.received if isinstance(it, messages.Changes))
+    assert (last_page.more, notice.more, notice.events) == (False, True, [])
+    assert leader.memory.by_user == {"": memory_of(all_keys(0))}
+
+
+@in_virtual_time
+async def test_a_new_watch_does_not_hide_changes_from_the_others() -> None:
+    leader = Leader()
+    client = leader.watch(all_keys(0))
+    write(leader.store, 100, Put(b"a", b""), floor=100)
+    leader.watch(all_keys(0))
+    leader.watchers.notify()
+    assert client.keys() == [b"a"]

@@ -66,3 +66,12 @@ def test_what_an_administrator_changes_is_reported(command: m.Command, changes: 
     entry = Entry(1, 1, 0, batches, callers=[store.users.caller("root")] * 2)
     store.apply(entry, lambda *report: reported.append(report))
     assert reported == [(1, "root", change) for change in changes]
+
+
+def test_a_release_does_not_hide_a_later_removal_of_the_same_key() -> None:
+    store = with_users()
+    run(store, m.Grant(60_000, id=LEASE), m.Dequeue(LOCK), user="root")
+    reported: list[Any] = []
+    commands = m.Put(LOCK, b"", LEASE), m.Delete(LOCK)
+    run(store, *commands, user="root", on_change=lambda _, change: reported.append(change))
+    assert reported == [LockKeyRemoved(LOCK, "root")]

@@ -11,9 +11,10 @@ from quorate.service.api.messages import (
     PAGE_MAX,
     Delete,
     Put,
+    Range,
 )
 from quorate.service.store import history
-from support.service.store.machines import keys, opened, page, paged, reloaded, store_of, write
+from support.service.store.machines import keys, opened, page, paged, reloaded, run, store_of, write
 
 
 def test_a_range_is_in_key_order_and_excludes_its_end() -> None:
@@ -93,3 +94,15 @@ def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
     machine.keyspace.history._changes[:400] = unread
     (change,) = machine.keyspace.history.after(machine.revision - 1)
     assert change[0] == b"999"
+
+
+def test_a_key_is_found_by_its_distance_from_another() -> None:
+    keyspace = store_of(3).keyspace
+    assert [keyspace.key_before(b"2", distance) for distance in (1, 2, 3)] == [b"1", b"0", None]
+
+
+def test_a_range_of_the_past_has_its_revision_and_excludes_its_end() -> None:
+    store = store_of(3)
+    run(store, Delete(b"1"), Delete(b"2"))
+    result = store.read_range(Range(b"0", b"2", revision=3), PAGE_BYTES)
+    assert (keys(list(result.items)), result.revision) == ([b"0", b"1"], 3)

@@ -13,6 +13,7 @@ from quorate.service.api.users import User
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import first_write
+from support.service.store.machines import with_users
 
 ROOT = hash_token("root's token")
 OTHER = hash_token("another token")
@@ -55,3 +56,23 @@ def test_one_of_two_may_go_but_not_both(route: m.Command) -> None:
     second = [ADMIN, m.AddToken(OTHER, "ada")]
     assert last_result(*second, route).succeeded
     assert last_result(*second, route, m.RemoveUser("ada")) is Code.LAST_ADMINISTRATOR
+
+
+def test_the_last_administrator_stays_even_without_a_token() -> None:
+    """That administrator logs in with a certificate."""
+    assert with_users().users.would_lock_out(m.RemoveUser("root"))
+
+
+def test_a_store_without_administrators_or_their_tokens_has_none_to_keep() -> None:
+    users = StateMachine().users
+    users.apply(m.SetUser(User("bob")))
+    users.apply(m.AddToken(OTHER, "bob"))
+    assert not users.would_lock_out(m.RemoveUser("bob"))
+
+
+def test_the_last_token_stays_even_if_it_expires() -> None:
+    users = with_users().users
+    users.apply(m.AddToken(ROOT, "root", 4e9))
+    assert users.would_lock_out(m.RevokeToken(token_id(ROOT)))
+    users.apply(m.AddToken(OTHER, "root", 4e9))
+    assert not users.would_lock_out(m.RevokeToken(token_id(ROOT)))

@@ -51,6 +51,30 @@ class Store:
         assert self.run(user, *[m.KeepAlive(1)] * 19_999) is Code.OVERLOADED
 
 
+@pytest.mark.parametrize(("user", "has_room"), [("", False), ("alice", False), ("bob", True)])
+def test_in_a_full_store_the_sessions_of_each_user_have_a_reserve(
+    monkeypatch: pytest.MonkeyPatch, user: str, has_room: bool
+) -> None:
+    """Without authentication, all sessions share one reserve."""
+    monkeypatch.setattr(state_machine, "SESSION_RESERVE_BYTES", 5_000)
+    store = Store()
+    store.run("alice", *[m.KeepAlive(1)] * 100)
+    store.machine.quota_bytes = 0
+    store.run(user)
+    assert store.machine.has_room_for_sessions() == has_room
+
+
+def test_idle_sessions_are_evicted_only_from_a_full_store(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(state_machine, "SESSION_RESERVE_BYTES", 0)
+    store = Store()
+    advance(store.machine, IDLE_MS)
+    store.run("root")
+    assert not store.machine.sessions.has_evicted
+    store.machine.quota_bytes = 0
+    store.run("root")
+    assert store.machine.sessions.has_evicted
+
+
 def test_a_user_over_its_quota_can_free_memory_and_the_others_go_on() -> None:
     store = Store()
     lease = store.run("alice", m.Grant(DAY_MS)).lease

@@ -132,3 +132,9 @@ def test_work_is_charged_for_each_step_key_and_scanned_change(command: Txn, work
     execution = TxnExecution(store_of(CHANGES_PER_UNIT))
     execution.run(command)
     assert execution.work == work
+
+
+def test_no_comparison_holds_for_the_value_of_an_absent_key() -> None:
+    """As in etcd. Otherwise an absent key would pass for one with an empty value."""
+    is_empty = Comparison(b"a", Target.VALUE, Relation.EQUAL, b"")
+    assert not run(StateMachine(), Txn([is_empty], [])).succeeded

@@ -8,9 +8,11 @@ from typing import Any
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from quorate import Code, InvalidArgument
 from quorate.service.api import messages
+from quorate.service.api.etcd_queue_keys import queue_of
 from quorate.service.api.messages import (
     KEYS_MAX,
     Comparison,
@@ -24,7 +26,7 @@ from quorate.service.api.messages import (
     Txn,
     Write,
 )
-from quorate.service.store import keyspace, sessions, work_limit
+from quorate.service.store import keyspace, sessions, transaction, work_limit
 from quorate.service.store.log_entry import Entry, Stamp
 from quorate.service.store.state_machine import RESERVE_BYTES
 from support.service.store.machines import ME, advance, encoded, opened, reloaded, write
@@ -105,6 +107,59 @@ def test_the_batches_of_an_entry_share_a_budget_and_the_rest_can_be_sent_again(
     assert deferred() == [False, False, True, False]
     assert deferred() == [False] * 4
     assert (len(writer.store.keyspace), writer.store.revision) == (1, 34)
+
+
+def with_budget(command: messages.Command, work: int) -> tuple[Any, bool]:
+    """The result of a command in an entry with so much work left, and whether that is then spent.
+
+    The leases 1, 2 and 3 have that many keys.
+    """
+    writer = Writer()
+    for lease in (1, 2, 3):
+        writer(Grant(1000))
+        writer.fill(lease, b"%d" % lease, lease=lease)
+    with mock.patch.object(work_limit, "ENTRY_WORK", work):
+        budget = work_limit.WorkLimit()
+    [result] = writer.store.write(Write(ME, 100, 100, 0, [command]), budget=budget)
+    return result, budget.is_spent
+
+
+@pytest.mark.parametrize(
+    ("command", "is_deferred"),
+    [
+        (Delete(b"a"), False),
+        (Delete(b"a", previous=True), True),
+        (Revoke(1), False),
+        (Revoke(2), True),
+        (messages.TimeToLive(1), False),
+        (messages.TimeToLive(1, keys=True), True),
+        (messages.Enqueue(queue_of(b"a"), 4, b""), True),
+    ],
+)
+def test_only_commands_of_constant_cost_run_once_the_budget_is_spent(
+    command: messages.Command, is_deferred: bool
+) -> None:
+    result, _ = with_budget(command, work=0)
+    assert (result is Code.OVERLOADED) == is_deferred
+
+
+@pytest.mark.parametrize(
+    "command", [messages.TimeToLive(3, keys=True), messages.Enqueue(queue_of(b"a"), 3, b"")]
+)
+def test_searching_the_keys_of_a_lease_is_charged(command: messages.Command) -> None:
+    def cost(command: messages.Command) -> int:
+        return next(work for work in range(1, 100) if not with_budget(command, work)[1])
+
+    assert cost(command) - cost(replace(command, lease=1)) == 2
+
+
+def test_the_puts_of_one_transaction_together_fill_a_lease(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(transaction, "KEYS_MAX", 4)
+    writer = Writer()
+    writer(Grant(1000), Put(b"a", b"", 1), Put(b"b", b"", 1))
+    puts = [Put(key, b"", 1) for key in (b"c", b"d", b"e")]
+    assert writer(Txn([], puts)) == [Code.TOO_MANY_KEYS]
+    assert writer(Txn([], puts[:2]))[0].succeeded
 
 
 def test_a_lease_has_no_more_keys_than_can_be_deleted_at_once() -> None:
