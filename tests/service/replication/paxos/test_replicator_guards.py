@@ -596,3 +596,14 @@ async def test_only_a_slow_fsync_is_reported(tmp_path: Path) -> None:
     for duration_s in (0.01, 5):
         replicator.on_sync(duration_s)
     assert (replicator.statistics.fsyncs.count, replicator.events.count(EventKind.DISK)) == (2, 1)
+
+
+@in_virtual_time
+async def test_a_stall_is_noticed_after_an_earlier_round_has_completed(tmp_path: Path) -> None:
+    replica = Replica(tmp_path)
+    await replica.begin(QUERY)
+    replica.complete()
+    await asyncio.sleep(2 * STALL_S)
+    client = await replica.begin(WRITE)
+    await asyncio.sleep(2 * STALL_S)
+    assert [type(response) for response in client.received] == [messages.ErrorResponse]

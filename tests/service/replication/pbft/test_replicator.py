@@ -163,3 +163,10 @@ async def test_a_failed_login_is_reported_with_the_id_of_its_token() -> None:
     with_token, without = (event.text for event in replica.replicator.events.recent())
     assert token_id(hash_token("alice")) in with_token
     assert "id" not in without
+
+
+def test_the_watches_hear_of_each_batch_with_its_clients() -> None:
+    replica = LoneReplica()
+    with mock.patch.object(replica.replicator.feeds, "notify") as notify:
+        replica.write(Put(b"a", b""))
+    assert list(notify.call_args.args[0]) == [ROOT]

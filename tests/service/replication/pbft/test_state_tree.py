@@ -20,7 +20,7 @@ from quorate.service.store import sessions
 from quorate.service.store.log_entry import Stamp
 from quorate.service.store.state_machine import Header, SnapshotChunk, StateMachine
 from quorate.service.store.users import UserTable
-from support.service.store.machines import advance, encoded, store_of, write
+from support.service.store.machines import advance, encoded, run, store_of, with_users, write
 
 
 def tree_of(store: StateMachine) -> InnerNode:
@@ -167,3 +167,23 @@ def test_the_shape_of_a_tree_depends_on_its_keys_alone() -> None:
         assert merkle.updated(small, {key: records[key] for key in removed}).digest == full.digest
         assert dict(merkle.difference(full, small)) == removed
     assert len(list(merkle.records(full))) == 700  # updates have left it as it was
+
+
+def test_an_installed_store_knows_the_owners_of_its_keys() -> None:
+    store, copy = with_users(), StateMachine()
+    run(store, Put(b"a", b""), user="alice")
+    StateTree(copy).install(tree_of(store))
+    assert copy.keyspace.owners.by_key == {b"a": "alice"}
+
+
+@pytest.mark.parametrize(("limit", "value"), [("CHUNK_ITEMS", 4), ("CHUNK_BYTES", 350)])
+def test_long_parts_of_a_tree_are_split_so_that_they_fit_a_message(
+    limit: str, value: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(state_tree, limit, value)
+    store = store_of(10)
+    run(store, *(Delete(b"%d" % number) for number in range(10)))
+    undo = [(key, revision, old) for key, _, revision, old in store.keyspace.history.after(10)]
+    assert [len(part) for part in state_tree._blocks(undo).values()] == [4, 4, 2]
+    groups = list(state_tree._groups(tree_of(store_of(12)), Table.ITEMS))
+    assert {len(group) for group in groups} == {4}

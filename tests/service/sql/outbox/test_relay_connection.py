@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import functools
 import sqlite3
 from typing import Any
 from unittest import mock
@@ -10,6 +11,7 @@ from unittest import mock
 import pytest
 
 from quorate.service.sql.outbox.relay_connection import RelayConnection
+from support.servers.server import Database
 
 IDLE_TIMEOUT = {
     "postgres": "SELECT setting::int / 1000 FROM pg_settings "
@@ -75,3 +77,35 @@ def test_a_transaction_has_begun_before_its_first_write_and_the_connection_is_cl
     asyncio.run(relay())
     with pytest.raises(sqlite3.ProgrammingError):
         raw.cursor()
+
+
+@pytest.mark.parametrize("autocommit", [False, True])
+def test_a_transaction_is_begun_once_and_committed_in_either_mode(
+    postgres_server: Any, autocommit: bool
+) -> None:
+    raw = postgres_server.connect(None, autocommit=autocommit)
+    warnings: list[object] = []
+    raw.add_notice_handler(warnings.append)  # such as "there is already a transaction in progress"
+
+    async def relay() -> None:
+        async with RelayConnection.open(lambda: raw, is_async=False, idle_s=600) as connection:
+            for _ in range(2):
+                async with connection.transaction():
+                    first = await connection.sql.fetch("SELECT txid_current()")
+                    assert await connection.sql.fetch("SELECT txid_current()") == first
+
+    asyncio.run(relay())
+    assert warnings == []
+
+
+def test_a_driver_without_a_commit_method_is_sent_the_statement(postgres_server: Any) -> None:
+    import asyncpg
+
+    async def relay() -> None:
+        connect = functools.partial(asyncpg.connect, Database(postgres_server, "postgres").url())
+        async with RelayConnection.open(connect, is_async=True, idle_s=600) as connection:
+            async with connection.transaction():
+                assert await connection.sql.in_transaction()
+            assert not await connection.sql.in_transaction()
+
+    asyncio.run(relay())

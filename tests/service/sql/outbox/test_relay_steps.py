@@ -336,3 +336,36 @@ def test_a_blocking_relay_runs_in_a_thread_and_raises_its_error(site: Site) -> N
     with pytest.raises(ConnectionRefusedError) as caught:
         asyncio.run(main())
     assert caught.value.args[0] is not threading.current_thread()
+
+
+@in_virtual_time
+async def test_a_slow_handler_is_reported_but_an_idle_relay_is_not(site: Site) -> None:
+    relay = site.start(poll_s=1)
+    await asyncio.sleep(2 * STALL_S)
+    assert site.problems() == {}
+    site.send(FOREVER_S)
+    await asyncio.sleep(STALL_S + 5)
+    assert site.problems()
+    relay.cancel()
+    await asyncio.wait([relay])
+    assert site.problems() == {}
+
+
+@in_virtual_time
+async def test_failing_deliveries_are_reported_until_the_relay_ends(site: Site) -> None:
+    site.update(site.send(), f"due = {NEVER}, failures = 2")
+    relay = site.start()
+    await asyncio.sleep(5)
+    assert site.problems()
+    site.run.should_stop = True
+    await relay
+    assert site.problems() == {}
+
+
+@in_virtual_time
+async def test_the_status_counts_a_message_whose_delivery_hangs(site: Site) -> None:
+    site.start()
+    await asyncio.sleep(0.15)
+    site.send(FOREVER_S)
+    await asyncio.sleep(relay_module.STATUS_INTERVAL_S - 0.1)
+    assert [status.backlog for status in site.published] == [1]

@@ -119,3 +119,9 @@ def test_sending_again_keeps_an_overdue_time_only_if_the_new_schedule_has_it(
 def test_cancel_rejects_an_empty_name(database: sqlite3.Connection) -> None:
     with pytest.raises(InvalidValue, match="name"):
         OUTBOX.cancel(database, "")
+
+
+def test_a_single_message_that_replaces_another_gets_a_new_id(database: sqlite3.Connection) -> None:
+    """Otherwise an inbox would take it for a duplicate of the first, which it may have seen."""
+    first, second = (OUTBOX.send(database, {}, name="reminder", at=PAST) for _ in range(2))
+    assert first != second

@@ -15,6 +15,7 @@ import pytest
 from psycopg import errors
 
 from quorate.service.sql.mysql_version import MySqlVersion
+from quorate.service.sql.two_phase import requirements
 from quorate.service.sql.two_phase.databases import create_tables
 from quorate.service.sql.two_phase.dialects import (
     DETACH_S,
@@ -224,3 +225,68 @@ def test_a_connection_without_a_supported_driver_is_unsuitable() -> None:
         pytest.raises(DatabaseUnsuitable, match="got object"),
     ):
         dialect_of(pg8000)
+
+
+# MySQL is installed only at night, so these tests script its connection.
+
+
+def scripted_mysql(**responses: Any) -> MySql:
+    """A statement that begins with one of these words, such as XA_END, returns or raises that."""
+
+    def execute(statement: str) -> Any:
+        words = statement.replace(" ", "_")
+        response = next((it for start, it in responses.items() if words.startswith(start)), [])
+        if isinstance(response, Exception):
+            raise response
+        return response
+
+    sql = mock.Mock(execute_raw=mock.Mock(side_effect=execute))
+    return MySql(sql, mock.Mock(is_old_mysql=False))
+
+
+def statements_of(dialect: Any) -> list[str]:
+    """The first two words of each statement so far."""
+    return [" ".join(call.args[0].split()[:2]) for call in dialect.sql.execute_raw.call_args_list]
+
+
+@pytest.mark.parametrize(
+    ("is_prepared", "commit", "statements"),
+    [
+        (False, True, ["XA END", "XA COMMIT"]),
+        (False, False, ["XA END", "XA ROLLBACK"]),
+        (True, True, ["INSERT INTO", "XA END", "XA PREPARE", "XA COMMIT"]),
+        (True, False, ["INSERT INTO", "XA END", "XA PREPARE", "XA ROLLBACK"]),
+    ],
+)
+def test_a_branch_in_mysql_is_limited_in_time_from_its_start_to_its_end(
+    is_prepared: bool, commit: bool, statements: list[str]
+) -> None:
+    branch = scripted_mysql()
+    branch.begin(NAME, TIMEOUTS)
+    if is_prepared:
+        branch.prepare(NAME, ID)
+    (branch.end_prepared if is_prepared else branch.end_unprepared)(NAME, commit=commit)
+    limit, restore = "SET @quorate_lock", "SET @@innodb_lock_wait_timeout"
+    assert statements_of(branch) == ["XA START", limit, *statements, restore]
+
+
+def test_mysql_is_unsuitable_in_a_transaction_or_if_its_branches_stay_attached() -> None:
+    with pytest.raises(DatabaseUnsuitable):
+        scripted_mysql(XA_START=pymysql.OperationalError(1400, "")).begin(NAME, TIMEOUTS)
+    with pytest.raises(DatabaseUnsuitable, match="xa_detach_on_prepare"):
+        scripted_mysql(SELECT=[("id", 0)]).examine(NAME)
+    assert scripted_mysql(SELECT=[("id", 1)]).examine(NAME) == ("id", True)
+
+
+def test_a_user_that_cannot_list_the_branches_of_mysql_is_a_problem() -> None:
+    denied = scripted_mysql(XA_RECOVER=pymysql.OperationalError(1401, ""))
+    with mock.patch.object(requirements, "mysql_problems", return_value=[]):
+        assert denied.problems() == [requirements.CANNOT_RECOVER]
+
+
+def test_recovery_in_mysql_reads_the_latest_commits_and_waits_briefly() -> None:
+    recovery = scripted_mysql()
+    recovery.configure_for_recovery()
+    [isolation, timeout] = (call.args[0] for call in recovery.sql.execute_raw.call_args_list)
+    assert isolation.endswith("READ COMMITTED")
+    assert timeout.endswith("innodb_lock_wait_timeout = 1")
