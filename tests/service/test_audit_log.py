@@ -65,12 +65,13 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
             root.users.revoke_token(token.id)
             root.users.remove("web")
             root.users.remove_role("web")
+            # Under PBFT, n1 may lag, and it knows the address only while the client is connected.
+            wait_until(lambda: events(cluster, "n1", audit="role.removed"))
         with with_token(cluster, token.secret) as stale, pytest.raises(Unauthenticated):
             stale.put("colour", "green")
         wait_until(
             lambda: events(cluster, "n1", audit="login.rejected", token=token.id, address=HOST)
         )
-        wait_until(lambda: events(cluster, "n1", audit="role.removed"))
         written = events(cluster, "n1", user="root", address=HOST)
         assert [event["audit"] for event in written] == [
             *("role.set", "quota.set", "user.set", "token.created"),

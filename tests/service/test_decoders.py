@@ -94,7 +94,6 @@ NOT_FUZZED = {
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
     "service/client/rpc/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
-    "service/store/users.py": "it decodes what it has just encoded",
     "service/sql/drivers.py": "it passes the program's own URL on to a database driver",
     "service/client/postgres/link.py": "it decodes what it has just encoded",
     "service/client/postgres/sql_table.py": "decodes only what our own SQL function has built",

@@ -76,6 +76,7 @@ def test_a_coroutine_may_run_a_simulation_and_continue() -> None:
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_seeds_run_in_several_threads_as_they_do_alone() -> None:
     async def program() -> float:
         began = time.monotonic()
@@ -126,6 +127,7 @@ def test_a_failure_names_the_faults_that_cause_it_and_repeats(
     assert str(repeated.value).splitlines()[-5:] == text.splitlines()[-5:]
 
 
+@pytest.mark.slow
 @pytest.mark.nightly("False")
 @pytest.mark.parametrize("in_group", [False, True])
 def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:

@@ -58,6 +58,7 @@ def test_a_power_loss_discards_what_was_not_forced() -> None:
     assert {exists for _, exists in found} == {False, True}
 
 
+@pytest.mark.slow
 def test_after_a_power_loss_a_replaced_file_is_the_old_or_the_new_one() -> None:
     async def scenario(world: World) -> bytes:
         host = world.host("a")

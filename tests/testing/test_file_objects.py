@@ -64,6 +64,7 @@ def test_a_file_that_was_overwritten_without_fsync_may_be_old_new_or_empty(
     assert _after_a_power_loss(write) == {"old", "new", ""}
 
 
+@pytest.mark.slow
 @pytest.mark.nightly("a")
 @pytest.mark.parametrize("mode", ["a", "r"])
 def test_fsync_keeps_the_data_whichever_file_object_it_is_given(mode: str) -> None:

@@ -183,6 +183,7 @@ async def working(client: AsyncClient) -> AsyncIterator[None]:
         assert (await client.get("count")).version == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(n, marks=pytest.mark.nightly) for n in (1, 2, 3, 4))]
@@ -271,6 +272,7 @@ def test_a_directory_from_before_a_restore_or_recovery_is_not_deployed(
     site.run(program)
 
 
+@pytest.mark.slow
 def test_no_step_begins_before_all_replicas_have_taken_the_previous_one(tmp_path: Path) -> None:
     site = Site(tmp_path)
 

@@ -345,6 +345,7 @@ def watch_idly(client: Client, number: int, since: int = 0) -> None:
     client.catch_up()
 
 
+@pytest.mark.slow
 @in_loop
 async def test_the_work_for_a_write_does_not_grow_with_idle_watches() -> None:
     calls = []

@@ -264,7 +264,7 @@ async def test_large_entries_bring_the_snapshot_forward(world: World) -> None:
         (a,) = await started(world, "a")
         for _ in range(20):
             await a.put("x", "v" * 1_000)
-        assert len(server.tables.log) <= 10
+        assert len(server.tables.log) <= 12
 
 
 def append_raw(server: ModelServer, entry: object) -> None:

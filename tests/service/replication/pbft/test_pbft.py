@@ -303,6 +303,7 @@ def test_large_answers_can_be_read_at_once(tmp_path: Path) -> None:
     run(body())
 
 
+@pytest.mark.slow
 def test_values_and_transactions_have_lower_limits_than_under_paxos(tmp_path: Path) -> None:
     most = bytes(size_limits.VALUE_BYTES_MAX)
     huge = bytes(messages.VALUE_BYTES_MAX)
