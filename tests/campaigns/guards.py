@@ -205,7 +205,7 @@ LOST: dict[str, Any] = {
 
 GUARDS = {
     "messages and answers wait until what they promise is forced to disk": by_seed(
-        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=1
+        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=7
     ),
     "the disk is told to write": by_seed(
         (disk.Disk, "sync", nothing), OUTAGES
@@ -282,7 +282,7 @@ GUARDS = {
     ),
     "a watch is told when its changes are gone": by_seed(
         (watchers.Watchers, "_is_compacted", returns(False)),
-        {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=3
+        {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=6
     ),
     "a quiet watch is told how far it has come": by_seed(
         (watchers.Watchers, "_report_progress", nothing),

@@ -57,10 +57,7 @@ def beside_cluster(
         return await world.host("client").run(work, world)
 
     # A replica tells copies of its files by their inodes. These stand for the originals.
-    with (
-        mock.patch("quorate.runtime.wal.identity", return_value="original"),
-        mock.patch("quorate.runtime.wal_marks.identity", return_value="original"),
-    ):
+    with mock.patch("quorate._platform.files.identity", return_value="original"):
         run = run_seed(scenario, seed, limit_s=start_s + RUN_S)
     if run.error is not None:
         raise run.error
