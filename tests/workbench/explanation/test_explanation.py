@@ -149,6 +149,13 @@ def test_a_mutant_is_compared_with_the_original_in_source_and_in_the_run() -> No
     assert [(line[0], "Stable" in line) for line in changed] == [("-", True), ("+", False)]
 
 
+def test_a_mutant_that_calls_the_original_method_removes_none_of_its_lines() -> None:
+    why = explained_diagram(counterexample("takes_first_vote")).explanation
+    assert why is not None
+    assert why.mutation is not None
+    assert [line[0] for line in why.mutation.diff] == [" ", " ", "+", "+", " "]
+
+
 def test_marked_steps_are_drawn_even_if_the_middle_of_the_diagram_is_omitted() -> None:
     diagram = explained_diagram(counterexample("forgets_vote"))
     drawn = text_diagram(diagram, 80, lines_max=8)

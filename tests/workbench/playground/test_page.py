@@ -68,3 +68,14 @@ def test_no_label_of_the_diagram_is_cut_off(player: Player, width: int) -> None:
         player.press("Step")
     too_wide = "all => all.filter(each => each.scrollWidth > each.clientWidth).length"
     assert player.page.locator("html, #diagram, #run li, #lanes b").evaluate_all(too_wide) == 0
+
+
+def test_the_diagram_has_room_for_a_request_of_pbft(player: Player) -> None:
+    player.choose(protocol="pbft")
+    player.press("Step")
+    diagram = player.page.locator("#diagram").bounding_box()
+    move = player.page.locator("#run li:not(.current)").last.bounding_box()
+    assert diagram is not None
+    assert move is not None
+    messages = 1 + 3 + 9 + 12 + 4  # request, pre-prepare, prepare, commit, reply
+    assert diagram["height"] > messages * move["height"]

@@ -5,6 +5,8 @@ from __future__ import annotations
 import ast
 import difflib
 import inspect
+import re
+import sys
 import textwrap
 from collections.abc import Iterator, Mapping
 from itertools import islice
@@ -66,14 +68,50 @@ def _diff(broken: type) -> Iterator[str]:
     members = _members(broken)
     if members:
         yield f"  class {broken.__bases__[0].__name__}:"
-    for name, new in members.items():
-        hunks = list(difflib.unified_diff(inherited.get(name, []), new, n=CONTEXT_LINES))[2:]
+    for name, lines in members.items():
+        new = _unqualified(broken, lines)
+        old = _replaced_lines(broken, name, inherited.get(name, []), new)
+        hunks = list(difflib.unified_diff(old, new, n=CONTEXT_LINES))[2:]
         if hunks and not hunks[0].startswith(("@@ -1,", "@@ -1 ", "@@ -0,")):
             yield f"      {new[0]}"  # the signature, which the first hunk does not reach
         elif hunks:
             del hunks[0]
         for line in hunks:
             yield "          …" if line.startswith("@@") else f"{line[0]}     {line[1:]}".rstrip()
+
+
+def _unqualified(broken: type, lines: list[str]) -> list[str]:
+    """Write `paxos.Promise` as `Promise`, where only the mutant's file needs the module's name."""
+    own, original = (vars(sys.modules[cls.__module__]) for cls in (broken, broken.__bases__[0]))
+    for name, value in own.items():
+        if (
+            inspect.ismodule(value)
+            and value.__name__.startswith("quorate.")
+            and name not in original
+        ):
+            lines = [re.sub(rf"(?<![\w.]){name}\.", "", line) for line in lines]
+    return lines
+
+
+def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str]) -> list[str]:
+    """Return what a member of a mutant is to be compared with.
+
+    A method that calls the one that it overrides has removed none of its lines. It is compared with
+    a method that only passes its arguments on, so that the difference is what it does besides.
+    """
+    bases = "|".join(base.__name__ for base in broken.__mro__[1:])
+    call = re.search(rf"\b({bases}|super\(.*?\))\.{name}\(", "\n".join(new))
+    if call is None or not inherited:
+        return inherited
+    parameters = [*inspect.signature(getattr(broken, name)).parameters.values()]
+    bare = (each.replace(annotation=each.empty, default=each.empty) for each in parameters)
+    arguments = [*map(str, bare)][call[1].startswith("super") :]
+    passed_on = f"{call[0]}{', '.join(arguments)})"
+    signature = new[: next(at for at, line in enumerate(new) if line.endswith(":")) + 1]
+    unchanged = [line for line in new if line.strip().removeprefix("return ") == passed_on]
+    if unchanged or any(passed_on in line for line in new):
+        return [*signature, *unchanged]
+    return [*signature, f"    {'' if signature[-1].endswith('None:') else 'return '}{passed_on}"]
 
 
 def _members(cls: type) -> dict[str, list[str]]:

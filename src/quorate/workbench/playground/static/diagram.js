@@ -6,11 +6,14 @@ import { DEPARTURE_MARK, FACT_MARK, markedMoves } from "./explanation.js";
 
 const ROWS_MAX = 300;
 const DETAILS_MAX = 160; // characters; longer details are shown only for the current move
-const FIRST_LINE = 13; // pixels from the top of a row to the middle of its first line
+const NODES_MAX = 4; // with more, a round takes so many moves that each gets only one line
 
 /** Draws the rows of `state`; those from `at` on lie in the future. */
 export function drawDiagram(state, at, goTo) {
   const view = $("#diagram");
+  const isCrowded = state.nodes.length > NODES_MAX;
+  $("main").classList.toggle("crowded", isCrowded);
+  const firstLine = isCrowded ? 8 : 13; // pixels from the top of a row to the middle of its first line
   const step = Math.min(40, (0.4 * view.clientWidth) / state.nodes.length);
   const x = (lane) => 6 + (lane + 0.5) * step;
   view.style.setProperty("--lane", `${step}px`);
@@ -24,7 +27,7 @@ export function drawDiagram(state, at, goTo) {
   const items = rows.map((row, index) => label(row, first + index + 1, at, marked, goTo));
   $("#run ol").replaceChildren(...items);
   const bottom = $("#run ol").offsetHeight;
-  const tops = items.map((item) => item.offsetTop + FIRST_LINE);
+  const tops = items.map((item) => item.offsetTop + firstLine);
   const y = (move) => (move < first ? 0 : tops[move - first] ?? bottom);
 
   const lanes = state.nodes.map((_, lane) => svg("line", { class: "lane", x1: x(lane), x2: x(lane), y1: 0, y2: bottom }));
@@ -35,7 +38,7 @@ export function drawDiagram(state, at, goTo) {
   $("#run svg").replaceChildren(...lanes, ...arrows, ...dots.filter(Boolean));
 
   const current = y(at - 1);
-  const room = Math.min(view.clientHeight - 40, Math.max(110, 40 + (items[at - 1 - first]?.offsetHeight ?? 0)));
+  const room = Math.min(view.clientHeight - 40, Math.max(isCrowded ? 0 : 110, 40 + (items[at - 1 - first]?.offsetHeight ?? 0)));
   if (current < view.scrollTop || current > view.scrollTop + view.clientHeight - room) {
     view.scrollTop = current - view.clientHeight + room + 20;
   }
@@ -47,7 +50,7 @@ function label(row, number, at, marked, goTo) {
   const style = classes(isFact && "fact", isDeparture && "departure", number === at && "current", number > at && "future", (row.node === null || row.crash) && "fault");
   const details = row.details.join(" · ");
   const showsDetails = details && (number === at || details.length <= DETAILS_MAX);
-  return html("li", { class: style, title: `Go to move ${number}`, onclick: () => goTo(number) },
+  return html("li", { class: style, title: `Go to move ${number}: ${[row.title, ...row.outputs].join(" · ")}`, onclick: () => goTo(number) },
     html("span", { class: "number" }, String(number)),
     html("div", {},
       isFact && html("span", { class: "badge fact" }, `${FACT_MARK} violation`),
