@@ -65,7 +65,7 @@ def test_steps_and_messages_have_the_names_that_faults_use() -> None:
 def test_a_node_can_crash_before_during_and_after_a_step(down: Crash, told: int) -> None:
     run = ran(down)
     assert len([fate for fate in run.messages if fate.message == "Commit"]) == told
-    assert lines(run, "tm")[-1].startswith("tm crash")
+    assert "crash" in lines(run, "tm")[-1]
 
 
 def test_the_writes_of_a_step_survive_a_crash_within_it() -> None:

@@ -19,9 +19,13 @@ from quorate.kernel import (
     NodeId,
     Output,
     Property,
+    Receive,
     Stable,
+    Start,
     Timed,
+    Timeout,
     Trace,
+    TraceEvent,
     View,
     World,
     always,
@@ -32,6 +36,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, faults_in, replay, shrink, simulate
 from quorate.workbench.sim.shrinker import Shrunk, shrink_in
+from quorate.workbench.sim.trace_executor import Execution
 from support.workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
 
 
@@ -100,6 +105,7 @@ def test_a_shrunk_trace_has_only_the_chain_of_causes() -> None:
     shrunk = small(of, trace)
     assert shrunk.before == len(trace.records) > 12
     assert shrunk.after == len(shrunk.trace.records) == 1 + 5 + 3
+    assert shrunk.is_minimal
 
 
 def test_settings_are_lowered_while_the_failure_remains() -> None:
@@ -124,6 +130,7 @@ def test_an_interruption_keeps_the_smallest_trace_so_far() -> None:
     trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
     shrunk = shrink_in(lambda changed: of, trace, progress=interrupt)
     assert 1 + 5 + 3 < shrunk.after < shrunk.before
+    assert not shrunk.is_minimal
     assert replay(of, shrunk.trace).violated == trace.header.violated
 
 
@@ -395,3 +402,74 @@ def test_a_crash_that_suppresses_an_output_remains() -> None:
     assert run_of.trace is not None
     events = [record.event for record in small(of, run_of.trace).trace.records]
     assert any(isinstance(event, Crash) for event in events)
+
+
+def scripted(of: World, *steps: tuple[NodeId, TraceEvent]) -> Trace:
+    """A trace of these steps, which violates the world's only property."""
+    execution = Execution(of)
+    records = tuple(execution.happen(*step).record(at, None) for at, step in enumerate(steps))
+    return Trace(msgspec.structs.replace(HEADER, violated=of.properties[0].name), records)
+
+
+class Announcer(Actor):
+    """On a timeout, outputs its count, sends it, and counts up. Outputs it again on a restart."""
+
+    count: Stable[int] = 0
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.set_timer("announce", 10)
+        if recovered:
+            ctx.output(Seen(self.count))
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        ctx.output(Note(self.count))
+        ctx.broadcast(("b", "c"), Ping(self.count))
+        self.count += 1
+
+
+@pytest.mark.parametrize(
+    ("holds", "events"),
+    [
+        (lambda view: not view.outputs(Note), [Start(), Timeout("announce")]),
+        (
+            lambda view: ("a", Seen(1)) not in view.emitted,
+            [Start(), Timeout("announce"), Crash(), Start(True)],
+        ),
+    ],
+    ids=["the step matters", "both matter"],
+)
+def test_a_step_is_not_hidden_in_a_crash(holds: Any, events: list[TraceEvent]) -> None:
+    of = world(Announcer("a"), properties=(always("quiet", holds),), may_crash="a")
+    trace = scripted(of, ("a", Start()), ("a", Crash(Timeout("announce"), 1)), ("a", Start(True)))
+    assert [record.event for record in small(of, trace).trace.records] == events
+
+
+class Twice(Actor):
+    """Sends ping 1 when it starts, and ping 2 on a timeout."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.send("c", Ping(1))
+        ctx.set_timer("second", 10)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        ctx.send("c", Ping(2))
+
+
+BOTH_SENT = (("c", Start()), ("s", Start()), ("s", Timeout("second")))
+
+
+def test_a_needless_delay_is_not_blamed() -> None:
+    few = always("few", lambda view: len(view.outputs(Got)) < 2)
+    of = world(Twice("s"), Counter("c", answers=False), properties=(few,))
+    trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))), ("c", Receive("s", Ping(1))))
+    assert len(faults_in(of, trace)) == 1
+    assert faults_in(of, small(of, trace).trace) == ()
+
+
+def test_a_needless_loss_is_not_blamed_for_a_lack_of_progress() -> None:
+    silence = eventually("silence", lambda view: not view.outputs(Got))
+    of = world(Twice("s"), Counter("c", answers=False), properties=(silence,))
+    trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))))
+    assert len(faults_in(of, trace)) == 1
+    shrunk = small(of, trace).trace
+    assert Receive("s", Ping(1)) in [record.event for record in shrunk.records]

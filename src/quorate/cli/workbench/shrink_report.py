@@ -88,7 +88,8 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     display.print_explanation(diagram)
     print()
     faults = faults_in(world_of(header), trace)
-    print("Faults that matter:" if faults else "No fault is needed.")
+    title = "Faults that matter:" if shrunk.is_minimal else "Faults in this run:"
+    print(title if faults else "No fault is needed.")
     for fault in faults:
         print(terminal.wrapped(f"  {fault}", "    "))
     if path is not None and is_replayable(path):

@@ -87,11 +87,11 @@ def _undelivered(entries: CausalTrace, sent: list[Sent]) -> list[Sent]:
 def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
     """Whether the violation needs this loss, that is, disappears if the message arrives.
 
-    Only Always properties are tried; for others, every loss is assumed to matter.
+    Losses are not tried for an Eventually property, because the shrinker has done that.
     """
     kinds = {prop.name: prop.kind for prop in world.properties}
     name = trace.header.violated or ""
-    if not name or kinds.get(name, Kind.ALWAYS) is not Kind.ALWAYS:
+    if not name or kinds.get(name) is Kind.EVENTUALLY:
         return True
     performed = perform(world, entries[: lost.step], "")
     node, event = performed.execution.arrival(performed.refs[lost.ref])
@@ -100,6 +100,8 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
     event = _on_its_clock(event, lost.target, (*entries[at:], *reversed(entries[:at])))
     arrival = CausalEntry(len(entries), entries[at].at_us, node.initial.me, event, lost.ref)
     again = perform(world, (*entries[:at], arrival, *entries[at:]), violation_kind(name))
+    if kinds.get(name) is Kind.AT_REST and again.execution.at_rest():
+        again.execution.monitor.check_at_rest()
     return violation_kind(name) not in map(violation_kind, again.execution.monitor.broken)
 
 

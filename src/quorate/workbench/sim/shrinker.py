@@ -3,13 +3,16 @@
 Oracle       The same property must be violated; the run itself may differ.
 Steps        Chunks of steps are dropped, then single steps, until no step can go. Steps that depend
              on a dropped one change accordingly, or are dropped with it.
-Crashes      A crash is moved between steps, and loses no writes, if the failure allows it.
+Crashes      A crash within a step is replaced by the step alone, or else moved before or after that
+             step, and it loses no writes, as far as the failure allows.
+Delays       A message that was overtaken on its link arrives in order, if the failure allows it.
 Settings     Each number among the world's settings is lowered as far as the failure allows.
 At rest      The run must end at rest: no pending timer or message may change anything.
 Eventually   After the remaining steps, faults cease. The world goes on under a fair schedule, as in
              the simulator, with every message that the first run did not lose. The property must
              still not come to hold for good. These further steps end the trace, up to the first
              state that recurs, if there is one, because the run may then repeat itself forever.
+             In the end, lost messages arrive there too, if the failure allows it.
 Synchronous  No step is dropped. In that model no message is late, so a run with fewer steps might
              not be possible.
 FIFO         If the links of a user's FIFO world skipped no message in the original run, they skip
@@ -20,14 +23,14 @@ Source       Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Kind, Network, Property, Record, Trace, World
+from quorate.kernel import At, Crash, Kind, Network, Property, Record, Trace, World
 from quorate.protocols import settings_of
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.introspection import has_user_roles
@@ -45,6 +48,7 @@ from quorate.workbench.sim.editable_trace import (
 from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, fair_suffix
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.trace_executor import Impossible
+from quorate.workbench.traces.step_descriptions import handled
 
 Build = Callable[[Mapping[str, Any]], World]
 Progress = Callable[[int, int], None]
@@ -60,12 +64,15 @@ class Shrunk(msgspec.Struct, frozen=True, kw_only=True):
         before: The number of steps of the original trace.
         after: The number of steps that are left, without those that follow once faults have ceased.
         runs: How many candidates were tried.
+        is_minimal: Whether the search has tried to do without each fault that is left. That is not
+            so in a synchronous world, or if the search ended early.
     """
 
     trace: Trace
     before: int
     after: int
     runs: int
+    is_minimal: bool
 
 
 def shrink(trace: Trace, progress: Progress | None = None, steps_max: int = 0) -> Shrunk:
@@ -158,6 +165,7 @@ class _Search:
         self._best: CausalRun
         self._lost = Lost()
         self._fifo = False
+        self._is_minimal = False
 
     def run(self) -> Shrunk:
         try:
@@ -181,8 +189,11 @@ class _Search:
         with suppress(KeyboardInterrupt, _OutOfSteps):  # the best result so far counts
             self._nodes()
             self._chunks()
-            while self._singles() or self._crashes() or self._numbers() or self._pairs():
+            ways = (self._singles, self._crashes, self._delays, self._numbers, self._pairs)
+            while any(way() for way in ways):
                 pass
+            self._losses()
+            self._is_minimal = True
             self._reorder()
         return self._result()
 
@@ -204,6 +215,7 @@ class _Search:
             before=len(self._trace.records),
             after=kept,
             runs=self._runs,
+            is_minimal=self._is_minimal,
         )
 
     def _violated(self) -> str:
@@ -308,26 +320,59 @@ class _Search:
                     return True
         return False
 
-    def _crashes(self) -> bool:
-        """Make crashes plain: between steps, and without lost writes."""
+    def _at_each_step(self, simplify: Callable[[int], bool]) -> bool:
         changed = False
-        for entry in self._entries:
-            if isinstance(entry.event, Crash) and entry.event != Crash():
-                plain = entry._replace(event=Crash(), cause=None)
-                changed |= self._try(self._plain(entry, plain))
+        at = 0
+        while at < len(self._entries):
+            changed |= simplify(at)
+            at += 1
         return changed
 
-    def _plain(self, old: CausalEntry, new: CausalEntry) -> Iterable[CausalEntry]:
+    def _crashes(self) -> bool:
+        return self._at_each_step(self._simplify_crash)
+
+    def _delays(self) -> bool:
+        return self._at_each_step(self._deliver_in_order)
+
+    def _simplify_crash(self, at: int) -> bool:
+        spare = min(entry.number for entry in self._entries) - 1
+        replacements = _simpler_than(self._entries[at], spare)
+        return any(self._try(self._with_crash_replaced(at, new)) for new in replacements)
+
+    def _with_crash_replaced(self, at: int, new: CausalTrace) -> CausalTrace:
         """The entries with one crash replaced, and the steps that it kept unheard now heard."""
-        at = self._entries.index(old)
-        earlier = [i for i in range(at) if self._entries[i].node == old.node]
-        unheard: set[int] = set()
-        for index in reversed(earlier):
-            if self._entries[index].heard:
-                break
-            unheard.add(index)
-        for index, entry in enumerate(self._entries):
-            yield new if entry is old else entry._replace(heard=entry.heard or index in unheard)
+        earlier = self._entries[:at]
+        for index in reversed(range(at)):
+            if earlier[index].node == self._entries[at].node:
+                if earlier[index].heard:
+                    break
+                earlier[index] = earlier[index]._replace(heard=True)
+        return (*earlier, *new, *self._entries[at + 1 :])
+
+    def _deliver_in_order(self, at: int) -> bool:
+        """Let a message arrive just before the first one that overtook it, if any did."""
+        entries = self._entries
+        late = entries[at]
+        first = _first_to_overtake(entries, at)
+        if first is None or isinstance(late.event, Crash):
+            return False
+        event = late.event
+        if isinstance(event, At) and isinstance(then := handled(entries[first].event), At):
+            event = At(then.at_ms, event.event)  # a clock never runs backwards
+        timely = late._replace(at_us=entries[first].at_us, event=event)
+        return self._try((*entries[:first], timely, *entries[first:at], *entries[at + 1 :]))
+
+    def _losses(self) -> None:
+        """Let each message that was lost for good arrive after the remaining steps."""
+        if self._kind is not Kind.EVENTUALLY:
+            return
+        for ref in sorted(self._lost.messages & self._best.refs.keys()):
+            lost = self._lost
+            self._lost = lost._replace(messages=lost.messages - {ref})
+            try:
+                lost = self._lost if self._try(self._entries) else lost
+            finally:  # the search may end within the attempt
+                self._lost = lost
 
     def _numbers(self) -> bool:
         """Lower the numbers among the settings."""
@@ -364,6 +409,39 @@ class _Search:
         best = self._best
         if self._try(order) and len(self._entries) > len(best.entries):
             self._best = best
+
+
+def _simpler_than(entry: CausalEntry, spare: int) -> Iterator[CausalTrace]:
+    """What might replace a crash, the simplest first. `spare`: a number that no entry has."""
+    crash = entry.event
+    if not isinstance(crash, Crash) or crash == Crash():
+        return
+    plain = entry._replace(event=Crash(), cause=None)
+    if crash.during is None:
+        yield (plain,)
+        return
+    # The step itself may be what matters, such as a timeout that aborts. Without the crash, the
+    # restart that follows is impossible, and is skipped.
+    step = entry._replace(event=crash.during, final=False)
+    yield (step,)
+    yield (plain,)
+    yield (step, plain._replace(number=spare))
+    if crash.forgets or crash.undone:
+        yield (entry._replace(event=Crash(crash.during, crash.sent)),)
+
+
+def _first_to_overtake(entries: list[CausalEntry], at: int) -> int | None:
+    """The first step before `at` that received a later message from the same node, if any."""
+    cause = entries[at].cause
+    numbers = [entry.number for entry in entries[:at]]
+    if cause is None or cause[0] not in numbers:
+        return None
+    sender, *rest = entries[numbers.index(cause[0]) : at]
+    later = {entry.number for entry in rest if entry.node == sender.node}
+    for step, entry in enumerate(entries[:at]):
+        if entry.node == entries[at].node and entry.cause and entry.cause[0] in later:
+            return step
+    return None
 
 
 def _following(

@@ -112,8 +112,9 @@ def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
         case Crash(None, _, forgets, undone):
             lost = f", {forgets + undone} writes lost" if forgets + undone else ""
             return f"{role} crash{lost}"
-        case Crash(_, sent):
-            return f"{role} crash in mid-step after {sent} sends"
+        case Crash(during, sent, forgets, undone) if during is not None:
+            lost = f", {forgets + undone} writes lost" if forgets + undone else ""
+            return f"{headline(during, node, show)}, crash in mid-step after {sent} sends{lost}"
         case _:
             return f"{role} {'restart' if inner.recovered else 'start'}"
 
