@@ -1,15 +1,17 @@
 """Equal values that a program can still tell apart (ADR 53).
 
 A model checker explores only one of all equal states, so equal states must behave equally. Python
-has two exceptions among immutable values. Equal frozensets may iterate in different orders,
-depending on how they were built and on PYTHONHASHSEED. And values of different types may be equal,
-such as 1, True and 1.0.
+has three exceptions among immutable values. Equal frozensets may iterate in different orders,
+depending on how they were built and on PYTHONHASHSEED. Values of different types may be equal, such
+as 1, True and 1.0. And the `__eq__` of a class may ignore a part of its instances, such as a field
+with `compare=False`.
 """
 
 from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable, Iterable, Iterator
+from functools import cached_property
 from operator import is_
 from typing import Any, Self
 
@@ -116,28 +118,62 @@ def _replaced(record: Any, fields: dict[str, Any]) -> Any:
     return replace(record, **fields)
 
 
-def type_mismatch(one: Any, other: Any) -> tuple[Any, Any] | None:
-    """The first parts of two equal values that differ in type, such as 1 and True; else None."""
+def first_difference(one: Any, other: Any) -> tuple[Any, Any] | None:
+    """The first parts in which two values differ, whatever `__eq__` says; None if there are none.
+
+    Examples are 1 and True, and the values of a field that a dataclass does not compare.
+    """
     if one is other:
         return None
-    pairs: Iterable[tuple[Any, Any]]
-    if isinstance(one, frozenset):
-        own = {*map(id, _raw(one))}
-        fresh = [member for member in _raw(other) if id(member) not in own]
-        members = {member: member for member in _raw(one)} if fresh else {}
-        pairs = ((members[member], member) for member in fresh)
-    elif isinstance(one, Map):
-        entries = {entry[0]: entry for entry in other._entries.items()}
-        pairs = ((entry, entries[entry[0]]) for entry in one._entries.items())
-    elif type(one) is not type(other) or (type(one) is float and repr(one) != repr(other)):
-        return one, other  # 0.0 and -0.0 are told apart by str() and math.copysign()
-    elif type(one) in ATOMS or (isinstance(one, tuple) and all(map(is_, one, other))):
+    kind = _kind(one)
+    if kind is not _kind(other) or one != other:
+        return one, other
+    if kind in ATOMS:  # 0.0 and -0.0 are told apart by str() and math.copysign()
+        return (one, other) if kind is float and repr(one) != repr(other) else None
+    if kind is tuple and all(map(is_, one, other)):
         return None
-    elif isinstance(one, tuple):
-        pairs = zip(one, other, strict=True)
-    else:
-        pairs = ((getattr(one, name), getattr(other, name)) for name in field_names(one))
-    for mine, theirs in pairs:
-        if mine is not theirs and (found := type_mismatch(mine, theirs)):
+    for mine, theirs in _corresponding_parts(kind, one, other):
+        if mine is not theirs and (found := first_difference(mine, theirs)):
             return found
     return None
+
+
+def _kind(value: Any) -> type:
+    """The type of a value, where the checker's own sets and maps count as the ordinary ones."""
+    if isinstance(value, frozenset):
+        return frozenset
+    return Map if isinstance(value, Map) else type(value)
+
+
+def _corresponding_parts(kind: type, one: Any, other: Any) -> Iterable[tuple[Any, Any]]:
+    """Pair the parts of two equal values of one type."""
+    if kind is frozenset:
+        mine, theirs = frozenset(one), frozenset(other)
+        own = {*map(id, mine)}
+        fresh = [member for member in theirs if id(member) not in own]
+        members = {member: member for member in mine} if fresh else {}
+        return ((members[member], member) for member in fresh)
+    if kind is Map:
+        return _corresponding_parts(dict, one._entries, other._entries)
+    if kind is dict:
+        entries = {entry[0]: entry for entry in other.items()}
+        return ((entry, entries[entry[0]]) for entry in one.items())
+    if kind is tuple or kind is list:
+        return zip(one, other, strict=True)
+    return ((_contents(one), _contents(other)),)
+
+
+def _contents(value: Any) -> Any:
+    """All that an object holds, in plain containers: what `copy` needs to make it again."""
+    if isinstance(value, Struct):
+        return structs.astuple(value)
+    if isinstance(value, tuple) and not hasattr(value, "__dict__"):
+        return tuple(value)
+    try:
+        arguments, state = (*value.__reduce_ex__(2), None)[1:3]
+    except TypeError:  # it cannot be copied, so only its text can show a difference
+        return repr(value)
+    if type(state) is dict:  # it makes no difference whether a property has been computed yet
+        cached = (n for n in state if isinstance(getattr(type(value), n, None), cached_property))
+        state = {name: state[name] for name in state.keys() - {*cached}}
+    return arguments, state or None

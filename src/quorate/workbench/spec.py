@@ -46,7 +46,7 @@ from typing import (
 from quorate import kernel
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.workbench.equal_values import SortedSet, with_sets_as
+from quorate.workbench.equal_values import SortedSet, first_difference, with_sets_as
 
 __all__ = [
     "Fairness", "Map", "Property", "PropertyKind", "Spec", "States", "action", "always",
@@ -698,7 +698,9 @@ class Spec:
         if not isinstance(other, Spec):
             return False
         alike = isinstance(other, type(self)) or isinstance(self, type(other))
-        return alike and variables_of(self) == variables_of(other)
+        # Refinement, walks and the validation of logs keep only one of all equal states. So states
+        # are unequal if their values differ in any way, even if these values are equal.
+        return alike and first_difference(variables_of(self), variables_of(other)) is None
 
     def __hash__(self) -> int:
         return hash(tuple(variables_of(self).values()))
@@ -742,6 +744,11 @@ def _require_valid_members(spec: type[Spec]) -> None:
                 f"{spec.__name__}.{name} must be a tuple of names, got {names!r}: write "
                 f"({names!r},)"
             )
+    if spec.__eq__ is not Spec.__eq__:
+        raise UsageError(
+            f"{spec.__name__} must not define __eq__, because states that differ are never merged: "
+            "remove it"
+        )
     if not isinstance(spec.allows_deadlock, bool):
         raise UsageError(
             f"{spec.__name__}.allows_deadlock must be True or False, got {spec.allows_deadlock!r}"

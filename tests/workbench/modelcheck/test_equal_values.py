@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from decimal import Decimal
+from functools import cached_property
 from itertools import permutations
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.kernel import (
@@ -26,8 +29,10 @@ from quorate.kernel import (
 )
 from quorate.protocols import build_world, names, worlds_of
 from quorate.workbench import check, check_spec
+from quorate.workbench.equal_values import first_difference
 from quorate.workbench.modelcheck import world_model
-from quorate.workbench.spec import Spec, action
+from quorate.workbench.modelcheck.specs import budget
+from quorate.workbench.spec import Spec, action, refines
 
 
 class Colour(enum.Enum):
@@ -196,13 +201,138 @@ def test_a_specification_keeps_equal_values_of_different_types_apart(wrap: Any) 
     assert check_spec(Holder()).distinct == 4
 
 
-def test_a_specification_rejects_equal_members_of_different_types() -> None:
+@dataclass(frozen=True, order=True)
+class Vote:
+    ballot: int
+    value: str = field(compare=False)
+
+    @cached_property
+    def text(self) -> str:
+        return f"{self.ballot}: {self.value}"
+
+
+class Tagged:
+    """Compares by its number alone."""
+
+    __slots__ = ("number", "tag")
+
+    def __init__(self, number: int, tag: str) -> None:
+        self.number = number
+        self.tag = tag
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Tagged) and self.number == other.number
+
+    def __hash__(self) -> int:
+        return self.number
+
+
+class Caseless(str):
+    def __eq__(self, other: object) -> bool:
+        return self.lower() == str(other).lower()
+
+    def __hash__(self) -> int:
+        return hash(self.lower())
+
+
+TWINS = [
+    (1, True),
+    (Vote(1, "valid"), Vote(1, "forged")),
+    (Tagged(1, "valid"), Tagged(1, "forged")),
+    (Caseless("a"), Caseless("A")),
+    (Decimal("1.0"), Decimal("1.00")),
+]
+
+
+@pytest.mark.parametrize("has_tables", [True, False])
+@pytest.mark.parametrize(("one", "other"), TWINS, ids=lambda value: type(value).__name__)
+@pytest.mark.parametrize(
+    ("initial", "replaced"),
+    [
+        (lambda x: x, lambda held, x: x),
+        (lambda x: frozenset({x}), lambda held, x: frozenset({x})),
+        (lambda x: frozenset({x}), lambda held, x: (held - {*held}) | {x}),
+        (lambda x: Map({x: 0}), lambda held, x: held.drop([*held]).put(x, 0)),
+        (lambda x: Map({0: x}), lambda held, x: held.put(0, x)),
+    ],
+    ids=["variable", "new set", "changed set", "key", "item"],
+)
+def test_a_specification_never_merges_values_that_differ(
+    initial: Any, replaced: Any, one: Any, other: Any, has_tables: bool, monkeypatch: Any
+) -> None:
+    monkeypatch.setattr(budget.Budget, "is_suspended", not has_tables)
+
     class Holder(Spec):
-        members: frozenset[Any] = frozenset()
+        held: Any = initial(one)
 
-        @action(to=(1, True))
-        def hold(self, to: Any) -> Any:
-            return self.replace(members=frozenset({to}))
+        @action
+        def swap(self) -> Any:
+            return self.replace(held=replaced(self.held, other))
 
-    with pytest.raises(UsageError, match=r"members.*1 \(int\).*True \(bool\)"):
-        check_spec(Holder())
+    assert check_spec(Holder()).distinct == 2
+
+
+def test_a_cached_property_makes_no_difference() -> None:
+    used = Vote(1, "valid")
+    assert used.text == "1: valid"
+    assert first_difference(used, Vote(1, "valid")) is None
+    assert first_difference(used, Vote(1, "forged")) is not None
+
+
+def test_a_refinement_sees_a_field_that_is_not_compared() -> None:
+    class Honest(Spec):
+        vote: Vote = Vote(0, "")
+
+        @action
+        def accept(self) -> Any:
+            return self.replace(vote=Vote(1, "valid"))
+
+    class Forger(Spec):
+        has_voted: bool = False
+
+        @action
+        def accept(self) -> Any:
+            return self.replace(has_voted=True)
+
+        @refines(Honest())
+        def is_honest(self) -> Honest:
+            return Honest(vote=Vote(1, "forged")) if self.has_voted else Honest()
+
+    assert check_spec(Forger()).exit_code == 1
+
+
+def test_a_specification_must_not_define_equality() -> None:
+    with pytest.raises(UsageError, match=r"Lax.*__eq__"):
+        type("Lax", (Spec,), {"__eq__": lambda self, other: True})
+
+
+class LaxAsk(Ask, frozen=True):
+    def __eq__(self, other: object) -> bool:
+        return type(other) is LaxAsk
+
+    def __hash__(self) -> int:
+        return 0
+
+
+class LaxObserver(Observer, frozen=True):
+    outputs: int = 0
+
+    def see(self, node: NodeId, output: Any) -> LaxObserver:
+        return LaxObserver(self.me, 1)
+
+    def __eq__(self, other: object) -> bool:
+        return type(other) is LaxObserver
+
+    def __hash__(self) -> int:
+        return 0
+
+
+def test_a_message_whose_equality_ignores_a_field_is_rejected() -> None:
+    with pytest.raises(UsageError, match=r"LaxAsk\.number"):
+        check(desk_world(lambda *_: None, LaxAsk(1), LaxAsk(2)))
+
+
+def test_an_observer_whose_equality_ignores_a_field_is_rejected() -> None:
+    world = replace(build_world("two_phase_commit", "small"), observers=(LaxObserver("lax"),))
+    with pytest.raises(UsageError, match=r"LaxObserver\.outputs"):
+        check(world)

@@ -86,7 +86,7 @@ def check(
 
     Raises:
         UsageError: If an option or the world is invalid, if a handler or a property depends
-            on the order of a frozenset, if a field holds equal values of different types, such as
+            on the order of a frozenset, if a field holds values that are equal but differ, such as
             1 and True, or if `symmetry` is set and a step is not symmetric.
         ProtocolBug: If a handler is not deterministic, or changes a value in place.
 

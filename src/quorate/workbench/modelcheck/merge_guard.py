@@ -27,7 +27,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.kernel.ordering import field_names
-from quorate.workbench.equal_values import SortedSet, type_mismatch, with_sets_as
+from quorate.workbench.equal_values import SortedSet, first_difference, with_sets_as
 
 T = TypeVar("T")
 Step = tuple[Actor, tuple[Effect, ...]]
@@ -60,7 +60,7 @@ def _probe_class(order: int) -> type[_ProbeSet]:
 
 
 class MergeGuard:
-    """Raises UsageError for code that tells equal values apart, by their order or their types."""
+    """Raises UsageError for code that tells equal values apart, by their order or contents."""
 
     def __init__(self) -> None:
         self._first: dict[Any, Any] = {}
@@ -73,12 +73,12 @@ class MergeGuard:
         `sends_in_order`: whether the order of sends to different receivers matters. It does if the
         node may crash between two of them.
         """
-        self.check_types(step[0])
+        self.check_contents(step[0])
         for effect in map(unwrapped, step[1]):
             if type(effect) is Send:
-                self.check_types(effect.msg)
+                self.check_contents(effect.msg)
             elif type(effect) is Emit:
-                self.check_types(effect.output)
+                self.check_contents(effect.output)
         observable = partial(_observable, sends_in_order)
         for result in self._in_each_order(lambda a, e: observable(a.step(e)), actor, event):
             if result != observable(step):
@@ -96,16 +96,24 @@ class MergeGuard:
                 "sorted(…), or use all(…) or any(…)"
             )
 
-    def check_types(self, value: Any) -> None:
-        """Verify that a state, message or output has the same types as an earlier equal one."""
+    def check_contents(self, value: Any) -> None:
+        """Verify that a state, message or output is in all parts like any earlier equal one."""
+        # The search numbers values by `==`, and from then on uses only the first value that got a
+        # number. If Vote(1, "forged") equals Vote(1, "valid"), because votes are compared by their
+        # ballot, then no handler and no property would ever see the forged vote.
         first = self._first.setdefault(value, value)
-        for field in () if first is value else field_names(value):
-            if found := type_mismatch(getattr(first, field), getattr(value, field)):
-                one, other = (f"{part!r} ({type(part).__name__})" for part in found)
-                raise UsageError(
-                    f"equal values must have the same type, but {type(value).__name__}.{field} "
-                    f"holds {one} in one run and {other} in another: use only one of them"
-                )
+        if found := first_difference(first, value):
+            fields = field_names(value) if type(first) is type(value) else ()
+            place = type(value).__name__
+            for field in fields:
+                if part := first_difference(getattr(first, field), getattr(value, field)):
+                    place, found = f"{place}.{field}", part
+                    break
+            one, other = (f"{part!r} ({type(part).__name__})" for part in found)
+            raise UsageError(
+                f"equal values must not differ, but {place} holds {one} in one run and {other} in "
+                "another: use only one type, and let __eq__ compare all fields"
+            )
 
     def _in_each_order(self, function: Callable[..., Any], *values: Any) -> Iterator[Any]:
         """The results of a function for other orders of the sets in its arguments, if any."""

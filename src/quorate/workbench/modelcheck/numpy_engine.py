@@ -115,13 +115,16 @@ class NumpySearch(Search):
 
     def _canonical(self, rows: Words) -> Words:
         """The representatives of the rows' orbits. Raises ColumnOverflow."""
-        if self._canonicalizer is None:
+        if self._canonicalizer is None or not rows.shape[1]:
             return rows
         fields = self._successors.fields
+        # Most successors are reached by several steps, and finding those costs less than permuting.
+        numbers, distinct = RowSet(fields).add(rows)
+        rows = rows.take(distinct, axis=1)
         columns = [fields.get(rows, column) for column in range(len(self.views.columns))]
         columns = self._canonicalizer.canonical(columns)
         self._check_overflow()
-        packed: Words = fields.pack(columns)
+        packed: Words = fields.pack(columns).take(numbers, axis=1)
         return packed
 
     def _check_overflow(self) -> None:

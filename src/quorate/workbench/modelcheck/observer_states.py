@@ -43,7 +43,8 @@ class Observers:
     def _seeing(self, observer: Observer, emitted: Emitted) -> Observer:
         after = _after(observer, emitted)
         if self._guard is not None:
-            self._guard.check_types(after)
+            self._guard.check_contents(observer)
+            self._guard.check_contents(after)
             self._guard.check_answer(observer.me, after, _after, observer, emitted)
         return after
 

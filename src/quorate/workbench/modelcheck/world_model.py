@@ -57,7 +57,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
-from quorate.workbench.lint.introspection import has_user_roles
+from quorate.workbench.lint.introspection import has_user_roles, is_user_module
 from quorate.workbench.lint.world_warnings import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,
@@ -111,7 +111,8 @@ class Model:
         self.envelopes: list[Envelope] = []
         self.target: list[int] = []  # by envelope: the index of the process that receives it
         # The guard runs handlers again. For the catalogue, a test does that once and for all.
-        self.guard = MergeGuard() if has_user_roles(world) else None
+        has_user_observers = any(is_user_module(type(one).__module__) for one in world.observers)
+        self.guard = MergeGuard() if has_user_roles(world) or has_user_observers else None
         self.observers = Observers(world.observers, self.guard)
         self.hosts = {role: index for role, index in hosts.items() if index not in self.traitors}
         # By process: the messages that it may get from Byzantine ones.

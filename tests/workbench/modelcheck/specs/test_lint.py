@@ -65,6 +65,28 @@ def test_vacuous_properties_of_runs_are_reported() -> None:
     assert "'blind'" in [warning.split()[0] for warning in found.warnings]
 
 
+@pytest.mark.parametrize(
+    ("prop", "is_vacuous"),
+    [
+        (leads_to(lambda self: True, lambda self: self.n > 0), False),
+        (leads_to(lambda self: self.n > 9, lambda self: False), False),
+        (always(lambda self, k: k == 0 or self.n < 9, k=(0, 1)), False),
+        (leads_to(lambda self: self.n > 0, lambda self: True), True),
+        (leads_to(lambda self: False, lambda self: False), True),
+        (always(lambda self, k: k < 9, k=(0, 1)), True),
+    ],
+)
+def test_a_property_is_called_vacuous_only_as_a_whole(prop: Any, is_vacuous: bool) -> None:
+    warnings = check_spec(with_(p=prop)).warnings
+    assert any(warning.startswith("'p") for warning in warnings) == is_vacuous
+
+
+@pytest.mark.parametrize(("fair", "is_reported"), [("reset(0)", False), ("reset", True)])
+def test_a_fair_step_is_known_by_its_whole_name(fair: str, is_reported: bool) -> None:
+    spec = with_(fair=(fair,), next=lambda self: [("reset(0)", self.replace(n=0))])
+    assert any(repr(fair) in warning for warning in check_spec(spec).warnings) == is_reported
+
+
 def test_unknown_names_are_reported() -> None:
     class Typo(Count):
         fair = ("stpe", "up")

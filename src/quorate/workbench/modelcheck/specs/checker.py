@@ -15,9 +15,9 @@ from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
 from quorate.workbench.modelcheck.specs.result import Result
 from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecViews
-from quorate.workbench.modelcheck.specs.variables import TooManyEntries, Variables
+from quorate.workbench.modelcheck.specs.variables import MustBeKeptWhole, Variables
 from quorate.workbench.modelcheck.specs.verdicts import STEP_KINDS, Judge, needs_runs
-from quorate.workbench.spec import Spec, initial_states, properties_of
+from quorate.workbench.spec import Property, Spec, initial_states, properties_of
 
 
 def check_spec(
@@ -86,8 +86,8 @@ def check_spec(
         try:
             views = _views(spec, whole)
             result = _check(spec, views, limits, keep_going, symmetry, progress, graph_max)
-        except TooManyEntries as crowded:
-            whole |= {crowded.name}
+        except MustBeKeptWhole as restart:
+            whole |= {restart.name}
         else:
             return replace(result, seconds=time.perf_counter() - began)
 
@@ -122,7 +122,7 @@ def _check(
         depth=stats.depth,
         stop_reason=stats.stop_reason,
         growing=stats.growing,
-        warnings=() if stats.stop_reason else tuple(_warnings(search)),
+        warnings=() if stats.stop_reason else tuple(_warnings(search, properties)),
         seconds=0,
         verdicts=verdicts,
         cut=search.cut,
@@ -146,8 +146,13 @@ def _views(spec: Spec, whole: frozenset[str]) -> SpecViews:
     return SpecViews(inside, outside, Variables(kind, whole))
 
 
-def _warnings(search: SpecSearch) -> Iterator[str]:
-    taken = {label.name.partition("(")[0] for label in search.views.actions.labels}
+def _warnings(search: SpecSearch, properties: list[Property]) -> Iterator[str]:
+    taken = {label.name for label in search.views.actions.labels}
     undecided = (search.evaluator.everywhere.undecided | search.evaluator.resting.undecided).items()
-    vacuous = [prop.name for prop, table in undecided if table.reads_nothing]
-    return find_warnings(search.views.spec, taken, [*vacuous, *search.vacuous])
+    reads_nothing = {prop.name: table.reads_nothing for prop, table in undecided}
+    reads_nothing |= search.reads_nothing
+    # A property is vacuous only as a whole. `a == b or self.x[a] != self.x[b]` reads nothing for
+    # some of its arguments, and `TRUE ~> on` reads nothing in one of its two predicates.
+    useful = {prop.__wrapped__ for prop in properties if not reads_nothing.get(prop.name)}
+    vacuous = [prop.name for prop in properties if prop.__wrapped__ not in useful]
+    return find_warnings(search.views.spec, taken, vacuous)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import numpy as np
 
 from quorate.workbench.modelcheck.search import StateRef
-from quorate.workbench.modelcheck.specs.memo import Rows, predicate_table, require_answer
+from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, predicate_table, require_answer
 from quorate.workbench.modelcheck.specs.refinement import Refinement
 from quorate.workbench.modelcheck.specs.successors import Actions
 from quorate.workbench.modelcheck.specs.variables import Variables
@@ -88,6 +88,7 @@ class PropertyGroup:
             for prop in properties
             if prop.kind in kinds
         }
+        self.decided: list[tuple[MemoTable, StateRef]] = []
 
     def check(self, rows: Rows, locate: Locate) -> None:
         """Evaluate the undecided properties on some states."""
@@ -97,7 +98,7 @@ class PropertyGroup:
             if places.size:
                 found = self._evaluator.witnesses if seeks_witness else self._evaluator.violations
                 found[prop.name] = locate(int(places[0]))
-                del self.undecided[prop]
+                self.decided.append((self.undecided.pop(prop), found[prop.name]))
 
 
 class Deadlocks:

@@ -67,11 +67,11 @@ def find_warnings(
 ) -> Iterator[str]:
     """Warnings about a specification, after all of its states were seen.
 
-    `taken`: the names of the steps that happened, without arguments. `vacuous`: the names of
+    `taken`: the names of the steps that happened, with their arguments. `vacuous`: the names of
     properties that read no variable.
     """
     actions = {action.name: action.function for action in declared(spec, Action)}
-    for name in sorted(actions.keys() - {*taken}):
+    for name in sorted(actions.keys() - {step.partition("(")[0] for step in taken}):
         function = actions[name]
         why = "it is not enabled in any state"
         if returns_nothing(getattr(function, "__code__", None)) and not inspect.isgeneratorfunction(
@@ -83,7 +83,7 @@ def find_warnings(
         if name in actions:
             yield f"`fair` applies only to steps from `next`: give {name} @action(fair=True)"
         elif name not in taken:
-            near = difflib.get_close_matches(name, taken, 1, 0.5)
+            near = difflib.get_close_matches(name, sorted(taken), 1, 0.5)
             yield f"{name!r} is declared fair, but no step has that name" + "".join(
                 f"; did you mean {each}?" for each in near
             )

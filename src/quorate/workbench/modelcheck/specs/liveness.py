@@ -84,13 +84,14 @@ class SpecGraph:
 
     def violating(self, prop: Property) -> BadRuns:
         """The runs that violate a liveness property."""
+        asks = None if prop.source is None else self._search.where(prop.name, prop.source)
         fails = ~self._search.where(prop.name, prop.holds)
         if prop.kind is PropertyKind.EVENTUALLY_ALWAYS:
             return BadRuns(visits=fails)
         if prop.kind is PropertyKind.ALWAYS_EVENTUALLY:
             return BadRuns(stays=fails)
-        if prop.source is not None:
-            return BadRuns(self._search.where(prop.name, prop.source), fails)
+        if asks is not None:
+            return BadRuns(asks, fails)
         return BadRuns(np.arange(self._size) < len(self._search.initials), fails)
 
     def unfair_for(self, refinement: Refinement) -> Iterator[BadRuns]:

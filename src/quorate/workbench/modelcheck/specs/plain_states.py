@@ -52,6 +52,8 @@ def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]
 
 def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
     """The changes from a state that `plain_states` made to a successor of it."""
+    # Members and keys are compared by identity. One that was replaced by an equal one is written
+    # too, so that `Variables.entry` notices if the two differ, as 1 and True do.
     found = []
     was = before.__dict__
     now = after.__dict__
@@ -63,7 +65,8 @@ def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
         if name in variables.whole:
             found.append((base, variables.columns[base].number(new)))
         elif type(old) is SortedSet is type(new):  # the usual case, but faster
-            added = frozenset.difference(new, old)
+            own = {*map(id, old)}
+            added = [member for member in frozenset.__iter__(new) if id(member) not in own]
             found += [variables.write(name, member, True) for member in added]
             if len(old) + len(added) > len(new):
                 found += [
@@ -74,8 +77,9 @@ def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
             new_entries, new_base = variables.split(name, new)
             if new_base is not old_base:
                 found.append((base, variables.columns[base].number(new_base)))
+            own = {*map(id, old_entries)}
             for key, item in new_entries.items():
-                if old_entries.pop(key, ABSENT) is not item:
+                if old_entries.pop(key, ABSENT) is not item or id(key) not in own:
                     found.append(variables.write(name, key, item))
             if old_entries:
                 found += [(variables.entry(name, key), 0) for key in old_entries]

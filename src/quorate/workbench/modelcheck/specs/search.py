@@ -14,7 +14,7 @@ from quorate.workbench.modelcheck.search import UNEXPLORED, StateRef
 from quorate.workbench.modelcheck.specs.evaluator import NO_STATE, PropertyGroup
 from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, SpecRaised, predicate_table
 from quorate.workbench.modelcheck.specs.successors import Actions, Successors
-from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer
+from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer, columns_of, trimmed
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, Words
 from quorate.workbench.modelcheck.unbounded_growth import (
@@ -61,11 +61,14 @@ class SpecViews:
         """The states of a run through the orbits of these rows."""
         if self.canonicalizer is None:
             return rows
-        run = rows[:1]
-        for orbit in self.canonicalizer.orbits(rows)[1:]:
-            after = [found for _, found in self.actions.after(run[-1])]
-            orbits = self.canonicalizer.orbits(after)
-            run.append(after[orbits.index(orbit)])
+        run: list[Row] = []
+        for row, orbit in zip(rows, self.canonicalizer.orbits(rows), strict=True):
+            options = [*self._initials, *self.outside]
+            if run:
+                options = [found for _, found in self.actions.after(run[-1])]
+            if trimmed(row) not in map(trimmed, options):
+                row = options[self.canonicalizer.orbits(options).index(orbit)]
+            run.append(row)
         return run
 
     @property
@@ -122,8 +125,8 @@ class SpecSearch(NumpySearch):
         symmetry = self._canonicalizer is not None
         self._resting = _StoredStates(self.evaluator.resting, self._successors, symmetry)
         self._expanding = 0  # the first state of the chunk
-        self.vacuous: list[str] = []
-        """The properties about runs that read no variable."""
+        self.reads_nothing: dict[str, bool] = {}
+        """For each property of runs that was judged: whether no variable affects its verdict."""
 
     def _start(self) -> None:
         with self.recording_failure():
@@ -167,9 +170,7 @@ class SpecSearch(NumpySearch):
         return StateRef(self._expanding + int(moves.source[place]), row)
 
     def _pack(self, rows: list[Row]) -> Words:
-        width = max(map(len, rows))
-        padded = np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64)
-        words: Words = self._successors.fields.pack(list(padded.T))
+        words: Words = self._successors.fields.pack(columns_of(rows))
         return words
 
     @contextmanager
@@ -241,6 +242,11 @@ class SpecSearch(NumpySearch):
         canonicalizer = self.views.canonicalizer
         if canonicalizer is not None:
             canonicalizer.require_symmetric_actions(rows)
+            # A representative need not be reachable itself, if the initial states are not
+            # symmetric. So a finding counts only if the end of a real run shows it too.
+            for table, end in (*self.evaluator.everywhere.decided, *self.evaluator.resting.decided):
+                run = self.run_to(end)
+                canonicalizer.require_same_result(table, run[-1], self.views.run_through(run)[-1])
             if self._within is not None:
                 predicates.append(self._within)
             for start in range(0, len(self), BLOCK):
@@ -258,9 +264,10 @@ class SpecSearch(NumpySearch):
         return np.concatenate([table.of(self._successors.rows(part)) for part in parts])
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
-        """The states in which a predicate holds."""
+        """The states in which a predicate holds. Pass the goal of a property last."""
         table = predicate_table(self.views.variables, name, holds)
         found = self.answers(table) == 1
-        if table.reads_nothing:
-            self.vacuous.append(name)
+        # `on ~> TRUE` checks nothing, but `on ~> FALSE` and `TRUE ~> on` do.
+        is_trivial = self.reads_nothing.get(name, True) or bool(found.all())
+        self.reads_nothing[name] = table.reads_nothing and is_trivial
         return found

@@ -160,9 +160,14 @@ class Actions:
         """The successors of one state."""
         for _, ask in self._asks:
             for outcome in self.answers[ask(self.variables.tracked_state(row))]:
-                new = dict(enumerate(row)) | dict(self.writes[outcome])
-                columns = range(max(len(row), len(self.variables.columns)))
-                yield self.labels[self.label_of[outcome]], tuple(new.get(c, 0) for c in columns)
+                yield self.labels[self.label_of[outcome]], self.applied(row, outcome)
+
+    def applied(self, row: Row, outcome: int) -> Row:
+        """A state after the writes of an outcome."""
+        new = [*row, *[0] * (len(self.variables.columns) - len(row))]
+        for column, value in self.writes[outcome]:
+            new[column] = value
+        return tuple(new)
 
 
 class ActionGroup:

@@ -2,93 +2,128 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
-from itertools import permutations, product
+import enum
+import zlib
+from collections.abc import Collection, Hashable, Iterable, Sequence
+from itertools import chain, combinations, pairwise
+from math import factorial, prod
 from typing import Any
 
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.workbench.equal_values import map_parts
+from quorate.kernel.maps import Map
+from quorate.kernel.ordering import field_names
+from quorate.workbench.equal_values import ATOMS, map_parts
 from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows
 from quorate.workbench.modelcheck.specs.successors import Actions
-from quorate.workbench.modelcheck.specs.variables import Row
+from quorate.workbench.modelcheck.specs.variables import ABSENT, Row, Variables
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout
-
-Renaming = dict[Any, Any]
-Images = dict[int, tuple[int, list[int]]]
-"""For one renaming, by column: the column of its image, and the image of each of its values."""
+from quorate.workbench.modelcheck.symmetry.representatives import (
+    CellFunction,
+    Representatives,
+    Table,
+    columns_in,
+    table_of,
+)
 
 PERMUTATIONS_MAX = 5_040
 SAMPLE = 20
 """How many states symmetry is verified on, before the search and again at its end."""
 
 
-class Canonicalizer:
-    """Permutations of the values in some sets, acting on columns.
+class _Permutation:
+    """A renaming of symmetric values, acting on tables."""
 
-    The representative of an orbit is its first state in the order of numbers, column by column.
-    Further columns or values do not change that order.
-    """
+    def __init__(self, variables: Variables, renaming: dict[str, str]) -> None:
+        self.renaming = renaming
+        self._variables = variables
+        self._targets: list[int] = []  # by column: the column of its image
+        self._values = CellFunction(self._image_of_value)
+
+    def add_columns(self) -> None:
+        """Give each column that exists now a column for its image."""
+        variables = self._variables
+        for column in range(len(self._targets), len(variables.columns)):
+            name, key = variables.places[column]
+            is_entry = key is not ABSENT
+            target = variables.entry(name, renamed(key, self.renaming)) if is_entry else column
+            self._targets.append(target)
+
+    def image(self, table: Table) -> Table:
+        """The states after the renaming. `table` must have all columns, and their images."""
+        self.add_columns()
+        values: Table = self._values.of(table, self._variables.sizes())[:, :, 0]
+        return values.take(np.argsort(self._targets), axis=1)
+
+    def _image_of_value(self, column: int, number: int) -> int:
+        columns = self._variables.columns
+        value = renamed(columns[column].values[number], self.renaming)
+        return columns[self._targets[column]].number(value)
+
+
+class Canonicalizer:
+    """Permutations of the values in some groups, acting on the states of a specification."""
 
     def __init__(self, actions: Actions, sets: Sequence[Iterable[Hashable]]) -> None:
         self._actions = actions
         self._variables = actions.variables
-        if any(isinstance(some, str) for some in sets):
-            raise UsageError(
-                f"symmetric must be a tuple of groups, got {sets!r}: write symmetric = (('a', "
-                "'b'),)"
-            )
-        choices = [
-            [dict(zip(some, other, strict=True)) for other in permutations(some)]
-            for some in map(tuple, sets)
+        groups = _validated_groups(sets)
+        self._names = [*chain.from_iterable(groups)]
+        self._marks = {name: f"<{at}>" for at, group in enumerate(groups) for name in group}
+        self._swaps = {
+            (one, other): _Permutation(self._variables, {one: other, other: one})
+            for group in groups
+            for one, other in combinations(group, 2)
+        }
+        # The swaps of neighbours, by the place of the first in `_names`. They generate all others.
+        self._neighbours = {
+            place: self._swaps[pair]
+            for place, pair in enumerate(pairwise(self._names))
+            if pair in self._swaps
+        }
+        weights = CellFunction(self._weigh, len(self._names))
+        self._representatives = Representatives(
+            lambda table: weights.of(table, self._variables.sizes()),
+            {place: swap.image for place, swap in self._neighbours.items()},
+        )
+        self._rotations = [
+            _Permutation(self._variables, dict(zip(group, group[by:] + group[:by], strict=True)))
+            for group in groups
+            for by in range(1, len(group))
         ]
-        if any(not isinstance(value, str) for some in choices for value in some[0]):
-            raise UsageError(
-                "symmetric values must be str, because a number could also be a count or an "
-                f"index; got {sets!r}"
-            )
-        every = [{k: v for part in chosen for k, v in part.items()} for chosen in product(*choices)]
-        if len(every) > PERMUTATIONS_MAX:
-            raise UsageError(
-                f"symmetric must have at most {PERMUTATIONS_MAX:,} permutations, got "
-                f"{len(every):,}: use smaller groups"
-            )
-        self._renamings = every[1:]  # the first is the identity
-        self._groups = [tuple(some[0]) for some in choices]
-        self._images: list[Images] = [{} for _ in self._renamings]
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
         """The representatives of the orbits of some states."""
-        best = columns
-        for renaming, images in zip(self._renamings, self._images, strict=True):
-            image = self._image(columns, renaming, images)
-            zeros = np.zeros_like(columns[0])
-            best = [*best, *[zeros] * (len(image) - len(best))]
-            image += [zeros] * (len(best) - len(image))
-            less = np.zeros(zeros.size, bool)
-            equal = np.ones(zeros.size, bool)
-            for mine, other in zip(best, image, strict=True):
-                less |= equal & (other < mine)
-                equal &= other == mine
-            best = [np.where(less, other, mine) for mine, other in zip(best, image, strict=True)]
-        return best
+        return self._representatives.of(self._table(columns))
+
+    def orbits(self, rows: list[Row]) -> list[Row]:
+        """The representatives of the orbits of some rows, without zeros at the end."""
+        found = self.canonical(columns_of(rows)) if rows else []
+        return [trimmed(row) for row in zip(*(column.tolist() for column in found), strict=True)]
 
     def require_symmetric_actions(self, rows: list[Row]) -> None:
         """Raise UsageError unless the actions treat some states like their images."""
-        for row in rows:
-            own = self._after(row)
-            for renaming, images in self._selected(self._is_swap):
-                image = self._image([np.array([value]) for value in row], renaming, images)
-                if self._after(tuple(int(column[0]) for column in image)) != own:
+        # The search expands only representatives. If an action favours the value "a", then a state
+        # in which "b" plays the part of "a" has other successors, and nothing would explore those.
+        table = self._table(columns_of(rows))
+        states = [*map(trimmed, map(tuple, table.tolist()))]
+        images = {
+            swap: [*map(trimmed, map(tuple, swap.image(table).tolist()))]
+            for swap in self._swaps.values()
+        }
+        after = self._orbits_after([*dict.fromkeys(chain(states, *images.values()))])
+        for swap, swapped in images.items():
+            for row, image in zip(states, swapped, strict=True):
+                if after[row] != after[image]:
                     state = self._variables.state(self._variables.spec, row)
                     raise UsageError(
                         "actions must treat the values in `symmetric` alike, but the permutation "
-                        f"{renaming} changes the successors of {state}"
+                        f"{swap.renaming} changes the successors of {state}"
                     )
 
     def require_symmetric_predicates(
-        self, tables: Iterable[MemoTable], columns: list[Numbers]
+        self, tables: Collection[MemoTable], columns: list[Numbers]
     ) -> None:
         """Raise UsageError if a predicate distinguishes one of some states from an image of it.
 
@@ -96,87 +131,106 @@ class Canonicalizer:
         every state is tried with the rotations of each group, which put each value in each place.
         That finds a predicate that singles out one value. A sample is also tried with all swaps.
         """
-        self._compare_predicates(tables, columns, self._is_rotation)
         size = columns[0].size
-        sample = np.linspace(0, size - 1, min(SAMPLE, size), dtype=np.int64)
-        self._compare_predicates(tables, [each.take(sample) for each in columns], self._is_swap)
+        places = np.linspace(0, size - 1, min(SAMPLE, size), dtype=np.int64)
+        sample = [each.take(places) for each in columns]
+        for some, permutations in ((columns, self._rotations), (sample, self._swaps.values())):
+            expected = {table: table.of(self._packed(some)) for table in tables}
+            for permutation in permutations if expected else ():
+                images = self._packed(columns_in(permutation.image(self._table(some))))
+                for table, results in expected.items():
+                    if (table.of(images) != results).any():
+                        raise _asymmetry(table, f"the permutation {permutation.renaming}")
 
-    def _selected(self, select: Callable[[Renaming], bool]) -> list[tuple[Renaming, Images]]:
-        pairs = zip(self._renamings, self._images, strict=True)
-        return [(renaming, images) for renaming, images in pairs if select(renaming)]
+    def require_same_result(self, table: MemoTable, row: Row, image: Row) -> None:
+        """Raise UsageError if a predicate distinguishes a state from this image of it."""
+        one, other = table.of(self._packed(columns_of([row, image])))
+        if one != other:
+            raise _asymmetry(table, "a permutation")
 
-    def _is_swap(self, renaming: Renaming) -> bool:
-        return len([old for old, new in renaming.items() if old != new]) == 2
+    def _packed(self, columns: list[Numbers]) -> Rows:
+        fields = RowLayout(self._variables.sizes())
+        return Rows(fields.pack(columns[: len(fields.bits)]), fields)
 
-    def _is_rotation(self, renaming: Renaming) -> bool:
-        """Whether a renaming rotates one group, and leaves the others as they are."""
-        images = ((group, tuple(renaming[value] for value in group)) for group in self._groups)
-        (group, image), *others = [pair for pair in images if pair[0] != pair[1]]
-        start = group.index(image[0])
-        return not others and image == group[start:] + group[:start]
+    def _orbits_after(self, rows: list[Row]) -> dict[Row, set[Row]]:
+        """For each row, the representatives of its successors."""
+        packed = self._packed(columns_of(rows))
+        steps = [
+            (row, self._actions.applied(row, outcome))
+            for table in self._actions.tables
+            for row, result in zip(rows, table.of(packed).tolist(), strict=True)
+            for outcome in self._actions.answers[result]
+        ]
+        found: dict[Row, set[Row]] = {row: set() for row in rows}
+        for (row, _), orbit in zip(steps, self.orbits([after for _, after in steps]), strict=True):
+            found[row].add(orbit)
+        return found
 
-    def _compare_predicates(
-        self,
-        tables: Iterable[MemoTable],
-        columns: list[Numbers],
-        select: Callable[[Renaming], bool],
-    ) -> None:
-        said: list[Numbers] = []
-        for renaming, images in [({}, {}), *self._selected(select)]:
-            image = self._image(columns, renaming, images)
-            fields = RowLayout(self._variables.sizes())
-            rows = Rows(fields.pack(image), fields)
-            found = [table.of(rows) for table in tables]
-            said = said or found
-            for table, before, now in zip(tables, said, found, strict=True):
-                if (before != now).any():
-                    raise UsageError(
-                        f"{table.name!r} must treat the values in `symmetric` alike, but the "
-                        f"permutation {renaming} changes its result: check without symmetry"
-                    )
+    def _table(self, columns: list[Numbers]) -> Table:
+        """Some states, with a column for each image of each column."""
+        width = 0
+        while width < len(self._variables.columns):
+            width = len(self._variables.columns)
+            for swap in self._neighbours.values():
+                swap.add_columns()
+        return table_of(columns, width)
 
-    def orbits(self, rows: list[Row]) -> list[Row]:
-        """The representatives of the orbits of some rows, without zeros at the end."""
-        width = max(map(len, rows), default=0)
-        padded = np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64)
-        found = zip(*(column.tolist() for column in self.canonical(list(padded.T))), strict=True)
-        return [trimmed(row) for row in found]
+    def _weigh(self, column: int, number: int) -> list[int]:
+        """What a value of a column adds to the signature of each symmetric value."""
+        value = self._variables.columns[column].values[number]
+        if value is ABSENT:  # or else signatures would change whenever a column is added
+            return [0] * len(self._names)
+        cell = (*self._variables.places[column], value)
+        anonymous = _pattern(cell, self._marks)
+        patterns = (_pattern(cell, self._marks | {name: "<this>"}) for name in self._names)
+        return [0 if each == anonymous else zlib.crc32(each.encode()) >> 1 for each in patterns]
 
-    def _after(self, row: Row) -> set[Row]:
-        after = [found for _, found in self._actions.after(row)]
-        return set(self.orbits(after)) if after else set()
 
-    def _image(
-        self,
-        columns: list[Numbers],
-        renaming: Renaming,
-        images: Images,
-    ) -> list[Numbers]:
-        """The columns of the states after a renaming."""
-        found: dict[int, Numbers] = {}
-        for column, (name, key) in enumerate(self._places()):
-            if column == len(columns):
-                break
-            if column not in images:
-                base = self._variables.bases[name]
-                target = (
-                    base if key is None else self._variables.entry(name, renamed(key, renaming))
-                )
-                images[column] = target, []
-            target, table = images[column]
-            for value in self._variables.columns[column].values[len(table) :]:
-                table.append(self._variables.columns[target].number(renamed(value, renaming)))
-            found[target] = np.array(table, np.int64).take(columns[column])
-        zeros = np.zeros_like(columns[0])
-        return [found.get(column, zeros) for column in range(max(max(found) + 1, len(columns)))]
+def _validated_groups(sets: Sequence[Iterable[Hashable]]) -> list[tuple[str, ...]]:
+    if any(isinstance(some, str) for some in sets):
+        raise UsageError(
+            f"symmetric must be a tuple of groups, got {sets!r}: write symmetric = (('a', 'b'),)"
+        )
+    groups: list[Any] = [tuple(some) for some in sets]
+    names = [*chain.from_iterable(groups)]
+    if not all(isinstance(name, str) for name in names):
+        raise UsageError(
+            "symmetric values must be str, because a number could also be a count or an "
+            f"index; got {sets!r}"
+        )
+    if len({*names}) < len(names):
+        raise UsageError(f"symmetric must name each value only once, got {sets!r}")
+    permutations = prod(factorial(len(group)) for group in groups)
+    if permutations > PERMUTATIONS_MAX:
+        raise UsageError(
+            f"symmetric must have at most {PERMUTATIONS_MAX:,} permutations, got "
+            f"{permutations:,}: use smaller groups"
+        )
+    return groups
 
-    def _places(self) -> Iterator[tuple[str, Any]]:
-        """For each column: its variable, and its key if it is an entry."""
-        places: dict[int, tuple[str, Any]] = {}
-        for name, base in self._variables.bases.items():
-            places[base] = name, None
-            places |= {c: (name, key) for key, c in self._variables.entries[name].items()}
-        return (places[column] for column in sorted(places))
+
+def _asymmetry(table: MemoTable, permutation: str) -> UsageError:
+    return UsageError(
+        f"{table.name!r} must treat the values in `symmetric` alike, but {permutation} changes its "
+        "result: check without symmetry"
+    )
+
+
+def _pattern(value: Any, marks: dict[str, str]) -> str:
+    """A value as a text in which marks stand for some strings. The order of sets does not show."""
+    if type(value) in ATOMS or isinstance(value, enum.Enum):
+        return marks[value] if type(value) is str and value in marks else repr(value)
+    if isinstance(value, frozenset | Map):
+        members = value.items() if isinstance(value, Map) else value
+        return f"{{{','.join(sorted(_pattern(member, marks) for member in members))}}}"
+    parts = value if isinstance(value, tuple) else (getattr(value, n) for n in field_names(value))
+    return f"{type(value).__name__}({','.join(_pattern(part, marks) for part in parts)})"
+
+
+def columns_of(rows: list[Row]) -> list[Numbers]:
+    """Rows as columns. A row that was made before some columns existed has zeros there."""
+    width = max(1, *map(len, rows))
+    return [*np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64).T]
 
 
 def renamed(value: Any, renaming: dict[Any, Any]) -> Any:

@@ -1,7 +1,7 @@
 """The variables of a specification as columns of small numbers, and states that note what is read.
 
 Each variable has a column. Each key of a Map and each member of a frozenset has its own column too,
-unless the variable has so many that it is kept whole.
+unless the variable is kept whole: because it has too many, or equal ones that differ.
 """
 
 from __future__ import annotations
@@ -14,7 +14,13 @@ from typing import Any, TypeVar
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 from quorate.kernel.ordering import in_order, sort_key
-from quorate.workbench.equal_values import ATOMS, SortedSet, map_parts, type_mismatch, with_sets_as
+from quorate.workbench.equal_values import (
+    ATOMS,
+    SortedSet,
+    first_difference,
+    map_parts,
+    with_sets_as,
+)
 from quorate.workbench.modelcheck.specs.budget import Reserve
 from quorate.workbench.spec import Spec, variables_of
 
@@ -29,7 +35,7 @@ ENTRIES_MAX = 512
 """The most columns for one variable. Each of them takes time and memory in every state."""
 
 
-class TooManyEntries(BaseException):
+class MustBeKeptWhole(BaseException):
     """The search must start again, with the variable `name` kept whole.
 
     This passes through the functions of the specification, which must not catch it.
@@ -45,7 +51,9 @@ class Values:
     def __init__(self, *values: Any) -> None:
         self.values: list[Any] = []
         self._numbers: dict[Any, int] = {}
-        # By number: later values that Python considers equal to that one, as True is to 1.
+        # By number: later values that Python considers equal to that one, but that differ from it.
+        # True equals 1, and Vote(1, "forged") equals Vote(1, "valid") if votes are compared by
+        # their ballot. With one number for both, no property would ever see the second value.
         self._twins: dict[int, list[int]] = {}
         for value in values:
             self.number(value)
@@ -62,20 +70,20 @@ class Values:
             self.values.append(with_sets_as(SortedSet, value))
             return first
         known = self.values[first]
-        if known is value or _have_same_types(known, value):
+        if known is value or _are_identical(known, value):
             return first
         twins = self._twins.setdefault(first, [])
         for twin in twins:
-            if _have_same_types(self.values[twin], value):
+            if _are_identical(self.values[twin], value):
                 return twin
         twins.append(len(self.values))
         self.values.append(with_sets_as(SortedSet, value))
         return twins[-1]
 
 
-def _have_same_types(one: Any, other: Any) -> bool:
-    """Whether equal values are the same in a state. True and 1 are not, even inside others."""
-    found = type_mismatch(one, other)
+def _are_identical(one: Any, other: Any) -> bool:
+    """Whether two equal values are the same in all their parts. True and 1 are not."""
+    found = first_difference(one, other)
     if found is not None:
         _require_distinct_types(*found)
     return found is None
@@ -101,9 +109,10 @@ class Variables:
         self.whole = whole
         self.reserve = Reserve()
         self.columns: list[Values] = []
-        self.bases = {name: self._add() for name in spec.__variables__}
+        self.places: list[tuple[str, Any]] = []
+        """By column: its variable, and its key. The variable's own column has the key ABSENT."""
+        self.bases = {name: self._add(name, ABSENT) for name in spec.__variables__}
         self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.__variables__}
-        self._keys: dict[int, Hashable] = {}  # by column
         self._sort_keys: dict[int, Any] = {}  # by column
         own = {"__new__": lambda _, /, **values: spec(**values)}
         self._kind: Any = type(spec.__name__, (spec,), own)
@@ -113,36 +122,32 @@ class Variables:
             setattr(self._kind, name, value)
         self.plain_kind = _plain_kind(spec)
 
-    def _add(self, *values: Any) -> int:
-        self.columns.append(Values(*values))
+    def _add(self, name: str, key: Any) -> int:
+        self.columns.append(Values() if key is ABSENT else Values(ABSENT))
+        self.places.append((name, key))
         return len(self.columns) - 1
 
     def entry(self, name: str, key: Hashable) -> int:
-        """The column of a key or member. Raises TooManyEntries."""
+        """The column of a key or member. Raises MustBeKeptWhole."""
         known = self.entries[name].get(key)
         if known is None:
             if len(self.entries[name]) >= ENTRIES_MAX:
-                raise TooManyEntries(name)
+                raise MustBeKeptWhole(name)
             key = untracked(key)
-            known = self._add(ABSENT)
-            self._keys[known] = key
+            known = self._add(name, key)
             self._sort_keys[known] = sort_key(key)
             # Entries are kept by ascending key, which is the order of a Map and of a SortedSet.
             entries = [*self.entries[name].items(), (key, known)]
             self.entries[name] = dict(sorted(entries, key=lambda each: self._sort_keys[each[1]]))
-        elif isinstance(key, tuple):
-            _require_distinct_types(self._keys[known], key)
+        elif not _are_identical(self.places[known][1], key):
+            # A column records only whether its key is present. If the keys 1 and True shared one,
+            # the sets {1} and {True} would be the same state. As whole values they are twins.
+            raise MustBeKeptWhole(name)
         return known
 
     def write(self, name: str, key: Hashable, item: Any) -> tuple[int, int]:
         """The column of an entry, and the number of an untracked value there."""
         column = self.entry(name, key)
-        if item is not ABSENT and (found := type_mismatch(self._keys[column], key)):
-            one, other = (f"{part!r} ({type(part).__name__})" for part in found)
-            raise UsageError(
-                f"equal keys or members must have the same type, but {name} has both {one} and "
-                f"{other}: use only one of them"
-            )
         return column, 0 if item is ABSENT else self.columns[column].number(item)
 
     def split(self, name: str, value: Any) -> tuple[dict[Hashable, Any], Any]:
@@ -197,7 +202,7 @@ class Variables:
                 entries, rest = self.split(name, untracked(value))
                 base = self.bases[name]
                 found[base] = self.columns[base].number(rest)
-                entries = dict.fromkeys(reading.entries(name), ABSENT) | entries
+                entries |= {key: ABSENT for key in reading.entries(name) if key not in entries}
             found.update(self.write(name, *untracked(entry)) for entry in entries.items())
         return tuple(found.items())
 
@@ -258,6 +263,10 @@ class TrackedEntries:
         return self._read_set is reading and self._name == name
 
     def _with(self, changed: dict[Hashable, Any]) -> Any:
+        if not self.changed.keys().isdisjoint(changed):
+            # The dict below keeps only one of two equal keys, so `entry` must compare them now.
+            for key in (*self.changed, *changed):
+                self._read_set.variables.entry(self._name, key)
         return type(self)(self._read_set, self._name, {**self.changed, **changed})
 
     def _at(self, key: Hashable) -> Any:

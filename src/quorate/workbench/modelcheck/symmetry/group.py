@@ -19,7 +19,6 @@ Source     Clarke, Enders, Filkorn and Jha, Exploiting Symmetry in Temporal Logi
 from __future__ import annotations
 
 import hashlib
-import math
 from collections.abc import Callable, Iterator, Sequence
 from itertools import product
 
@@ -149,10 +148,6 @@ class Symmetry:
             found = self._known[element] = Permutation(self._model, Renaming(renamed, self._lists))
         return found
 
-    def elements(self) -> Iterator[Element]:
-        """The whole group."""
-        yield from product(*(_arrangements([[b] for b in range(len(g))]) for g in self.groups))
-
     def weights(self, component: Component) -> tuple[int, ...]:
         """What a component adds to the signature of each block in `blocks`: 64 bits each."""
         found = self._weights.get(component)
@@ -248,11 +243,6 @@ class Symmetry:
                 )
         if permutation.observers(0) != 0:
             raise UsageError(f"{permutation}: the observers differ once renamed; {SYMMETRY_ADVICE}")
-
-
-def order_of(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> int:
-    """How many permutations there are."""
-    return math.prod(math.factorial(len(group)) for group in groups)
 
 
 def compose(second: Element, first: Element) -> Element:
