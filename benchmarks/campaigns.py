@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
-Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [simulated] [guards] [jobs]
-       [postgres_seeds] [liars]
+Usage: python -m benchmarks.campaigns [seeds] [walks] [traitors] [ablation] [simulated] [guards]
+       [jobs] [postgres_seeds] [liars]
 
 The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
@@ -18,10 +18,14 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.machine import describe_machine
+from benchmarks.walks import correct_protocols, mutants
 from quorate.protocols import names
+from quorate.workbench.sim import executor_for
 
 RESULTS = Path(__file__).parent / "results"
 PROTOCOL_SEEDS = 2_000
+WALKS = int(os.environ.get("QUORATE_WALKS", "10000"))
+MUTANT_S = float(os.environ.get("QUORATE_MUTANT_SECONDS", "10"))
 TRAITOR_SEEDS = 5_000
 SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
@@ -54,6 +58,12 @@ def seeds() -> dict[str, Any]:
     return {"machine": describe_machine(), "rows": rows}
 
 
+def walks() -> dict[str, Any]:
+    """Walks of each protocol."""
+    with executor_for(os.cpu_count() or 1) as executor:
+        return correct_protocols(WALKS, executor)
+
+
 def traitors() -> dict[str, Any]:
     """Seeds of PBFT, each with one replica that has a twin, or that changes messages."""
     rows = []
@@ -70,9 +80,9 @@ def traitors() -> dict[str, Any]:
 
 
 def ablation() -> dict[str, Any]:
-    """How many of 1,000 seeds it takes to find each mutant."""
-    command, data = simulate("--all", "--mutants")
-    return {"command": command, "machine": describe_machine(), "rows": data}
+    """How much processor time it takes to find each mutant, without walks and with them."""
+    with executor_for(os.cpu_count() or 1) as executor:
+        return mutants(MUTANT_S, executor)
 
 
 def simulated() -> dict[str, Any]:
@@ -182,6 +192,7 @@ def beside_each_other(commands: list[list[str]]) -> list[str]:
 if __name__ == "__main__":
     made = {
         "seeds": seeds,
+        "walks": walks,
         "simulated": simulated,
         "guards": guards,
         "jobs": jobs,

@@ -14,7 +14,6 @@ import msgspec
 from docsite import ROOT
 from docsite.markup import block, fill, printed, table
 from quorate.protocols import find
-from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
 
 STUDIES = "quorate.workbench.studies"
 RESULTS = ROOT / "benchmarks" / "results"
@@ -645,7 +644,8 @@ def _jobs() -> Parts:
 
 
 def _campaigns() -> Parts:
-    found = {name: load_result(name) for name in ("seeds", "traitors", "ablation")}
+    found = {name: load_result(name) for name in ("seeds", "walks", "traitors", "ablation")}
+    columns = ("protocol", "world", "walks", "steps")
 
     def violations(name: str, subject: str) -> str:
         return table(
@@ -660,22 +660,41 @@ def _campaigns() -> Parts:
         "machine": found["seeds"]["machine"],
         "seeds": violations("seeds", "protocol"),
         "traitors": violations("traitors", "adversary"),
-        "ablation": found["ablation"]["command"],
-        "guards": table(
-            ("protocol", "guard removed", "seeds, random", "seeds, pct", "steps"),
-            _ablation_rows(found["ablation"]["rows"]),
+        "walks": table(
+            (*columns, "violations"),
+            [(*map(each.get, columns), len(each["failures"])) for each in found["walks"]["rows"]],
         ),
+        **_ablation(found["ablation"]),
     }
 
 
-def _ablation_rows(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
-    rows: list[tuple[object, ...]] = []
-    for names, searches in by_mutant(msgspec.convert(found, list[SearchResult])).items():
-        seeds = [searches[how].seed for how in ("random", "pct")]
-        small = min((h.shrunk for h in searches.values() if h.shrunk is not None), default="–")
-        cells = ["–" if seed is None else seed + 1 for seed in seeds]
-        rows.append((*names, *cells, small))
-    return rows
+def _ablation(result: dict[str, Any]) -> Parts:
+    searches = ("timed_s", "with_walks_s")
+    halves = {
+        name: [row for row in result["rows"] if row["held_out"] == held_out]
+        for name, held_out in (("tuning", False), ("held out", True))
+    }
+    return {
+        "limit": f"{result['limit_s']:g} s",
+        "halves": table(
+            ("half", "mutants", "missed by timed runs", "missed with walks"),
+            [
+                (name, len(rows), *(sum(row[how] is None for row in rows) for how in searches))
+                for name, rows in halves.items()
+            ],
+        ),
+        "guards": table(
+            ("protocol", "guard removed", "half", "timed runs", "with walks"),
+            [
+                (
+                    *(row["protocol"], row["mutant"], name),
+                    *("–" if row[how] is None else f"{row[how]:.2f} s" for how in searches),
+                )
+                for name, rows in halves.items()
+                for row in rows
+            ],
+        ),
+    }
 
 
 def _cost() -> Parts:

@@ -14,7 +14,7 @@ Vector = tuple[int, ...]
 """A vector timestamp: an entry for each node, in their order."""
 
 
-class Step(msgspec.Struct, frozen=True, cache_hash=True):
+class Step(msgspec.Struct, frozen=True, order=True, cache_hash=True):
     """Step number `number` of a node, counted from 1."""
 
     node: NodeId

@@ -112,12 +112,9 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     assert "delivers_again" in out
     assert "found by seeds." in out
     assert all(len(line) <= 80 for line in out.splitlines())
-    code, out, _ = quorate(
-        "simulate", "paxos", "--mutants", "--seeds", 1, "--scheduler", "pct", "--json"
-    )
+    code, out, _ = quorate("simulate", "paxos", "--mutants", "--seeds", 1, "--json")
     assert code == 2
     rows = msgspec.json.decode(out)
-    assert {row["scheduler"] for row in rows} == {"pct"}
     assert any(row["seed"] is None and row["command"] is None for row in rows)
     code, out, _ = quorate("simulate", "paxos", "--mutants", "--seeds", 1)
     assert code == 2
@@ -133,7 +130,6 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
         ("--all", "--seed", 1),
         ("--all", "--mutants", "--set", "rounds=1"),
         ("paxos", "--mutants", "--calm"),
-        ("paxos", "--scheduler", "no"),
         ("nothing", "--mutants"),
         ("paxos", "--dask", "tcp://127.0.0.1:9"),
     ],

@@ -10,7 +10,6 @@ from __future__ import annotations
 import random
 from collections import Counter
 from collections.abc import Callable, Iterator
-from itertools import product
 from typing import Any
 
 import msgspec
@@ -32,7 +31,8 @@ from quorate.kernel import (
 from quorate.workbench import check, check_spec, simulate_spec
 from quorate.workbench import spec as language
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.fault_options import Scheduler
+from quorate.workbench.sim.walk import Allowance
+from quorate.workbench.sim.walk_schedulers import take_walk
 from quorate.workbench.spec import Spec, action
 from support.workbench.modelcheck.naive import Naive
 
@@ -190,11 +190,12 @@ def compare_protocols(seeds: range) -> Counter[str]:
             tuple(output for node in state.nodes for output in node.outputs)
             for state in naive.levels()
         }
-        for run_seed, scheduler in product(range(4), Scheduler):
-            faults = Faults.swarm(run_seed, world, True, scheduler=scheduler, topology="full")
+        for run_seed in range(4):
+            faults = Faults.swarm(run_seed, world, True, topology="full")
             faults = msgspec.structs.replace(faults, link_buffer=0, unsafe_ms=5_000)
             simulated = observed(world, lambda w: simulate(w, seed=run_seed, faults=faults))  # noqa: B023
-            assert simulated <= expected, (seed, run_seed, scheduler)
+            walked = observed(world, lambda w: take_walk(w, run_seed, Allowance(w.crashes)))  # noqa: B023
+            assert simulated | walked <= expected, (seed, run_seed)
         options: list[dict[str, Any]] = [{}, {"engine": "plain"}, {"reduce": True}]
         options += [{"symmetry": True}] if world.symmetry else []
         try:

@@ -12,7 +12,6 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import Mutant, find_mutants, swapped
 from quorate.workbench.mutants.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
-from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.studies.mutant_search import Search, search
 
 pytestmark = pytest.mark.slow
@@ -146,7 +145,7 @@ SEEDS = 1_000
 )
 @pytest.mark.parametrize("mutant", FOUND, ids=name_of)
 def test_a_thousand_seeds_find_every_mutant(mutant: Mutant) -> None:
-    assert any(search(each).seed is not None for each in hunts(mutant, shrinks=False))
+    assert search(Search(mutant.protocol, mutant.name, SEEDS, shrinks=False)).seed is not None
 
 
 SHOWN = [mutant for mutant in FOUND if kind_broken(mutant) is not Kind.SOMETIMES]
@@ -165,14 +164,9 @@ SHOWN = [mutant for mutant in FOUND if kind_broken(mutant) is not Kind.SOMETIMES
 @pytest.mark.parametrize("mutant", SHOWN, ids=name_of)
 def test_shrunk_traces_are_short(mutant: Mutant) -> None:
     most = LONGER.get((mutant.protocol, mutant.name), STEPS_MAX)
-    found = (search(each).shrunk for each in hunts(mutant, shrinks=True))
-    assert any(steps is not None and steps <= most for steps in found)
-
-
-def hunts(mutant: Mutant, shrinks: bool) -> list[Search]:
-    """The same faults for all mutants, and the order of messages drawn in one way, then another."""
-    names = mutant.protocol, mutant.name
-    return [Search(*names, scheduler, SEEDS, shrinks) for scheduler in Scheduler]
+    steps = search(Search(mutant.protocol, mutant.name, SEEDS)).shrunk
+    assert steps is not None
+    assert steps <= most
 
 
 def test_the_checker_finds_the_remaining_mutants() -> None:

@@ -12,11 +12,9 @@ import pytest
 
 from quorate.workbench.sim import (
     Campaign,
-    Scheduler,
     Task,
     campaign,
     executor_for,
-    replay,
     simulate,
 )
 from quorate.workbench.sim.campaigns import run_seeds
@@ -186,18 +184,3 @@ def test_worker_processes_end_with_their_killed_parent() -> None:
         output, _ = parent.communicate(timeout=30)  # which the workers have open, too
     assert parent.returncode == -9
     assert int(output) != parent.pid
-
-
-@pytest.mark.nightly
-@pytest.mark.slow
-def test_priorities_depend_on_the_seed_and_end_with_the_faults() -> None:
-    task = Task(protocol="multi_paxos", fault_settings={"scheduler": "pct", "unsafe_ms": 3_000})
-    assert task.faults(1).scheduler is Scheduler.PCT
-    assert {task.faults(seed).topology for seed in range(30)} == {"full"}
-    runs = [task.traced(seed)[0] for seed in range(12)]
-    assert [run.violated for run in runs] == [None] * 12
-    assert [run.trace_hash for run in runs] == [task.traced(n)[0].trace_hash for n in range(12)]
-    again = replay(task.build(), task.traced(3)[1])
-    assert (again.verdict, again.difference) == ("holds", None)
-    plain = msgspec.structs.replace(task, fault_settings={"unsafe_ms": 3_000})
-    assert plain.traced(3)[0].trace_hash != runs[3].trace_hash

@@ -36,7 +36,6 @@ def test_settings_may_be_text() -> None:
         ({"timing": "synchronous", "pause_rate": 1}, "^pause_rate .*timing=synchronous"),
         ({"timing": "synchronous", "strobe_ms": 2}, "^strobe_ms .*2000.* 2$"),
         ({"strobe_ms": 9, "skew_ms": 1}, "skew_ms .*strobe_ms"),
-        ({"scheduler": "pct", "topology": "ring"}, "scheduler=pct .*topology=ring"),
     ],
 )
 def test_an_invalid_setting_is_refused(settings: dict[str, Any], text: str) -> None:
@@ -66,7 +65,7 @@ def test_fixed_settings_are_not_drawn() -> None:
 
 @pytest.mark.parametrize(
     "settings",
-    [{"timing": "synchronous"}, {"topology": "full"}, {"strobe_ms": "50"}, {"scheduler": "pct"}],
+    [{"timing": "synchronous"}, {"topology": "full"}, {"strobe_ms": "50"}],
     ids=str,
 )
 @pytest.mark.parametrize("protocol", ["paxos", "signed_generals"])

@@ -1,4 +1,4 @@
-"""A FIFO link keeps its own order and no more, with every scheduler and in a shrunk trace."""
+"""A FIFO link keeps its own order and no more, under every fault and in a shrunk trace."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ import pytest
 
 from quorate.kernel import Actor, Context, Header, Message, Network, NodeId, World, always
 from quorate.workbench.sim import Faults, Task, simulate
-from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.sim.shrinker import shrink_in
 
 
@@ -69,7 +68,6 @@ def in_order(receiver: Receiver) -> bool:
     "settings",
     [
         {},
-        {"scheduler": "pct"},
         {"timing": "asynchronous", "duplicate": 0.3, "drop": 0.1},
         {"delay": 0.5, "slow_nodes": 2, "pause_rate": 50},
         {"topology": "line", "slow_nodes": 2},
@@ -84,12 +82,9 @@ def test_a_link_keeps_its_order(settings: dict[str, Any], unsafe_ms: int) -> Non
         assert violated(in_order, msgspec.structs.replace(faults, fifo=False))
 
 
-@pytest.mark.parametrize("scheduler", Scheduler)
-def test_messages_on_different_links_race(scheduler: Scheduler) -> None:
+def test_messages_on_different_links_race() -> None:
     world = fifo(lambda receiver: not receiver.overtaken)
-    drawn = (
-        Faults.swarm(seed, world, True, scheduler=scheduler, slow_nodes=0) for seed in range(15)
-    )
+    drawn = (Faults.swarm(seed, world, True, slow_nodes=0) for seed in range(15))
     assert any(simulate(world, seed=0, faults=faults).violated for faults in drawn)
 
 

@@ -55,12 +55,3 @@ def test_many_more_seeds_hold(task: Task, seeds: Callable[[int], int]) -> None:
         result = campaign(task, first=1_000, count=seeds(MANY), executor=executor)
     assert [task.command(run.seed) for run in result.failures] == []
     assert result.bounded == 0
-
-
-@pytest.mark.nightly
-@pytest.mark.parametrize("name", names())
-def test_seeds_hold_with_random_priorities(name: str, seeds: Callable[[int], int]) -> None:
-    task = Task(protocol=name, fault_settings={**SHORT, "scheduler": "pct"})
-    result = campaign(task, first=0, count=seeds(SOME))
-    assert [task.command(run.seed) for run in result.failures] == []
-    assert result.bounded == 0

@@ -124,7 +124,7 @@ def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
 
 
 def _sums(results: Sequence[tuple[Task, Campaign]]) -> dict[str, Any]:
-    names = ("asked", "seeds", "steps", "deliveries", "bounded", "seconds", "cpu_seconds")
+    names = ("asked", "seeds", "steps", "deliveries", "walks", "bounded", "seconds", "cpu_seconds")
     sums: dict[str, Any] = {
         name: sum(getattr(result, name) for _, result in results) for name in names
     }
@@ -143,9 +143,10 @@ def _table(task: Task, result: Campaign) -> None:
     world = task.build()
     failing = f", network {world.network.value}, crashes {world.crashes}" if task.is_own else ""
     cut = f"after {task.steps_max:,} steps, before a verdict"
+    walks = f"{result.walks:,} walks, " if result.walks else ""
     terminal.say(
         f"{task.protocol}, {what}{failing}: {result.seeds} seeds, {result.steps:,} steps, "
-        f"{result.deliveries:,} deliveries, {result.seconds:.1f} s"
+        f"{result.deliveries:,} deliveries, {walks}{result.seconds:.1f} s"
         + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
     )
     print()

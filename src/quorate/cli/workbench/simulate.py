@@ -23,7 +23,7 @@ from quorate.protocols import names, settings_of, unknown
 from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import with_mutants, world_maker
-from quorate.workbench.sim import Faults, Scheduler, Task, executor_for
+from quorate.workbench.sim import Faults, Task, executor_for
 from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
@@ -42,10 +42,6 @@ Seeds = Annotated[int | None, Option(min=1, help=f"Run seeds 0 to N-1. [default:
 Calm = Annotated[bool, Option("--calm", help="Inject only the faults given with --set.")]
 Jobs = Annotated[int, Option(min=1, help="The number of worker processes.")]
 Dask = Annotated[str | None, Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")]
-SchedulerName = Annotated[
-    Scheduler | None,
-    Option(help="How the order of messages is chosen. [default: random]"),
-]
 Mutants = Annotated[
     bool,
     Option("--mutants", help=f"Count how many of {MUTANT_SEEDS:,} seeds detect each mutant."),
@@ -86,7 +82,6 @@ def simulate_command(
     seeds: Seeds = None,
     settings: display.Settings = [],  # noqa: B006 - the parser copies it
     calm: Calm = False,
-    scheduler: SchedulerName = None,
     jobs: Jobs = 1,
     dask: Dask = None,
     mutant: display.MutantName = None,
@@ -99,6 +94,9 @@ def simulate_command(
     json: terminal.Json = False,
 ) -> int:
     """Simulate a protocol in virtual time under seeded faults, then heal and check liveness.
+
+    Each seed also takes a few walks: short runs without time, which find deep violations of
+    invariants. With --calm or a fault setting, there are only timed runs.
 
     --set accepts both fault settings and settings of the world. PROTOCOL may be a built-in protocol
     or your own FILE.py.
@@ -122,7 +120,6 @@ def simulate_command(
             {
                 "--world": world != "main",
                 "--calm": calm,
-                "--scheduler": scheduler,
                 "--jobs": jobs > 1,
                 "--dask": dask,
                 "--adversary": adversaries,
@@ -146,10 +143,9 @@ def simulate_command(
             "--mutant, --world, --seed, --scenario or --adversary"
         )
     if mutants:
-        return _mutants(protocol, seeds, scheduler, executor_for(jobs, dask, watch), json)
+        return _mutants(protocol, seeds, executor_for(jobs, dask, watch), json)
     if scenario == LIST and protocol is not None:
         return list_scenarios(protocol, json)
-    given |= {"scheduler": scheduler.value} if scheduler else {}
     some = names() if protocol is None else (protocol,)
     tasks = [
         _task(name, world, mutant, _parse_adversaries(adversaries), given, calm) for name in some
@@ -187,12 +183,11 @@ def _walks(
 def _mutants(
     protocol: str | None,
     seeds: int | None,
-    scheduler: Scheduler | None,
     executor: AbstractContextManager[Executor | None],
     json: bool,
 ) -> int:
     some = names() if protocol is None else (with_mutants(protocol),)
-    work = searches(some, seeds or MUTANT_SEEDS, [scheduler] if scheduler else list(Scheduler))
+    work = searches(some, seeds or MUTANT_SEEDS)
     with executor as running:
         return find_all(work, running, json)
 
@@ -266,9 +261,12 @@ def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, jso
         verdict = f"violates {run.violated}" if run.violated else "holds"
         if run.bounded:
             verdict = f"is undecided after {run.steps:,} steps"
+        extent = f"{run.virtual_ms / 1000:.1f} virtual seconds"
+        if run.walks:
+            extent = "in a walk" if run.violated else f"{extent}, {run.walks} walks"
         terminal.say(
             f"Seed {seed} {verdict}: {run.steps:,} steps, {run.deliveries:,} deliveries, "
-            f"{run.virtual_ms / 1000:.1f} virtual seconds, trace {run.trace_hash}"
+            f"{extent}, trace {run.trace_hash}"
         )
         if run.violated:
             print(f"Run it again: {task.command(seed)}")

@@ -1,7 +1,7 @@
 """The simulator: runs any world in virtual time, with faults drawn from a seed."""
 
 from quorate.workbench.sim.campaigns import Campaign, Task, campaign
-from quorate.workbench.sim.fault_options import Scheduler, Timing, WhenFull
+from quorate.workbench.sim.fault_options import Timing, WhenFull
 from quorate.workbench.sim.fault_summary import faults_in
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.manual_run import Sandbox
@@ -17,7 +17,6 @@ __all__ = [
     "Replay",
     "Run",
     "Sandbox",
-    "Scheduler",
     "Shape",
     "Shrunk",
     "Task",

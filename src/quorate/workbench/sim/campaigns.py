@@ -21,8 +21,14 @@ from quorate.workbench.sim.fault_options import compatible_with, format_setting
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.single_run import STEPS_MAX, Run, simulate
+from quorate.workbench.sim.walk import Allowance, is_walkable
+from quorate.workbench.sim.walk_schedulers import take_walk
 
 CHUNK = 10
+WALKS_MIN, WALKS_MAX = 2, 20
+STEPS_PER_WALK = 300
+"""A seed has one walk for so many steps of its timed run, which take about as long as the walk."""
+CATALOGUE_CRASHES = 3
 UNDECIDED_MAX = 3
 """A campaign ends once at least this many runs, and over half of them all, were cut off."""
 
@@ -30,7 +36,11 @@ UNDECIDED_MAX = 3
 class Task(msgspec.Struct, frozen=True, kw_only=True):
     """What a campaign runs for each seed.
 
-    It names its world, because a world cannot be sent to another process.
+    A seed is a run in virtual time, followed by a few walks: short runs without time, which reach
+    deep violations of invariants. Fault settings describe timed runs, so a task has walks only if
+    it is a swarm without `fault_settings`. A synchronous world has none, unless it runs in rounds.
+
+    A task names its world, because a world cannot be sent to another process.
 
     Attributes:
         protocol: The name of a protocol of the catalogue, or the path of a Python file.
@@ -41,6 +51,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         fault_settings: Settings of `Faults` that are the same for every seed.
         swarm: Whether each seed draws the other settings; otherwise they keep their defaults.
         steps_max: The number of steps after which a run is cut off.
+        walks: If False, a seed is only its timed run.
     """
 
     protocol: str
@@ -51,6 +62,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     fault_settings: dict[str, Any] = {}
     swarm: bool = True
     steps_max: int = STEPS_MAX
+    walks: bool = True
 
     def command(self, seed: int) -> str:
         """Spell out the command that runs one seed again.
@@ -134,6 +146,24 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             compatible["fifo"] = True
         return drawn.with_settings(compatible | self.fault_settings)
 
+    def allowance(self, world: World) -> Allowance:
+        """Choose the faults of walks.
+
+        As in timed runs, a user's world gets only the crashes that it declares. The catalogue's
+        protocols tolerate late messages from a node to itself, and any number of crashes, except
+        for those on reliable FIFO links, which are built for a given number of failures.
+
+        Args:
+            world: The result of `build`.
+
+        Returns:
+            The faults that a walk may cause besides those of the network.
+        """
+        if self.is_own:
+            return Allowance(world.crashes)
+        least = 0 if world.network is Network.FIFO else CATALOGUE_CRASHES
+        return Allowance(max(world.crashes, least), delays_local=True)
+
     @property
     def is_own(self) -> bool:
         """Whether the protocol is a user's file.
@@ -142,6 +172,21 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         limits are for the checker alone.
         """
         return self.protocol.endswith(".py")
+
+    def run(self, seed: int, world: World, header: Header | None = None) -> Run:
+        """Run one seed: in virtual time, and then, if all properties hold, its walks.
+
+        Args:
+            seed: The seed.
+            world: The result of `build`.
+            header: If given, the run is recorded as a trace with this header.
+
+        Returns:
+            The first walk that violates a property, or else the timed run.
+        """
+        faults = self.faults(seed, world)
+        timed = simulate(world, seed=seed, faults=faults, header=header, steps_max=self.steps_max)
+        return followed_by_walks(self, world, timed, header)
 
     def traced(self, seed: int) -> tuple[Run, Trace]:
         """Run one seed, and record it.
@@ -153,13 +198,33 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
             The run and its trace.
         """
         world = self.build()
-        faults = self.faults(seed, world)
         with watch_shared_state(world), _naming_command(self, seed):
-            run = simulate(
-                world, seed=seed, faults=faults, header=self.header(), steps_max=self.steps_max
-            )
+            run = self.run(seed, world, self.header())
         assert run.trace is not None  # because it has a header
         return run, run.trace
+
+
+def followed_by_walks(task: Task, world: World, timed: Run, header: Header | None = None) -> Run:
+    """Take the walks of a timed run's seed. Returns the first that fails, or else the timed run."""
+    has_walks = task.walks and task.swarm and not task.fault_settings and is_walkable(world)
+    if timed.verdict != "holds" or not has_walks:
+        return timed
+    count = min(max(timed.steps // STEPS_PER_WALK, WALKS_MIN), WALKS_MAX)
+    for number in range(count):
+        walk = take_walk(world, timed.seed * WALKS_MAX + number, task.allowance(world))
+        if walk.violated:
+            trace = header and walk.trace(msgspec.structs.replace(header, seed=timed.seed))
+            return msgspec.structs.replace(
+                timed,
+                violated=walk.violated,
+                steps=len(walk.steps),
+                deliveries=walk.deliveries,
+                virtual_ms=0,
+                trace_hash=trace and trace.hash(),
+                trace=trace,
+                walks=number + 1,
+            )
+    return msgspec.structs.replace(timed, walks=count)
 
 
 class Campaign(msgspec.Struct, frozen=True, kw_only=True):
@@ -173,6 +238,8 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
         reached: The names of the Sometimes properties that held in some run.
         steps: The steps of all runs.
         deliveries: The messages that arrived in all runs.
+        walks: How many walks were taken. Those without a violation are not counted in `steps` and
+            `deliveries`.
         seconds: The real time that it took.
         cpu_seconds: The processor time of all processes.
         noted: What the runs exercised, from which warnings about unused handlers are derived.
@@ -186,6 +253,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
     reached: tuple[str, ...]
     steps: int
     deliveries: int
+    walks: int
     seconds: float
     cpu_seconds: float
     noted: frozenset[Noted] = frozenset()
@@ -213,9 +281,8 @@ def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
     runs = []
     with watch_shared_state(world):
         for seed in seeds:
-            faults = task.faults(seed, world)
             with _naming_command(task, seed):
-                runs.append(simulate(world, seed=seed, faults=faults, steps_max=task.steps_max))
+                runs.append(task.run(seed, world))
     return Batch(tuple(runs), time.process_time() - began, frozenset(noted))
 
 
@@ -301,6 +368,7 @@ def campaign(
         reached=tuple(sorted({name for run in runs for name in run.reached})),
         steps=sum(run.steps for run in runs),
         deliveries=sum(run.deliveries for run in runs),
+        walks=sum(run.walks for run in runs),
         seconds=time.perf_counter() - began,
         cpu_seconds=cpu_seconds,
         noted=frozenset(noted),

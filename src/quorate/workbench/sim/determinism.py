@@ -125,7 +125,7 @@ def _steps(task: Task, seed: int) -> Steps:
 
 
 def _records(task: Task, seed: int) -> list[Record]:
-    short = msgspec.structs.replace(task, steps_max=STEPS_MAX)
+    short = msgspec.structs.replace(task, steps_max=STEPS_MAX, walks=False)
     traces = [short.traced(each)[1] for each in range(seed, seed + SEEDS)]
     return [each for trace in traces for each in trace.records]
 

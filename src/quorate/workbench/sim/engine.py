@@ -55,13 +55,11 @@ from quorate.workbench.sim.event_queue import (
 )
 from quorate.workbench.sim.fast_path import calm_steps
 from quorate.workbench.sim.fault_budget import FaultBudget
-from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.nemesis import Nemesis
 from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import ENDLESS, SimNode
-from quorate.workbench.sim.pct import PctLinks
 from quorate.workbench.sim.quiescence import changes_nothing
 from quorate.workbench.sim.recorder import TraceRecorder
 from quorate.workbench.sim.store_and_forward import ForwardingLinks
@@ -99,7 +97,7 @@ class Simulation:
         self._disk_draw = random.Random(f"{seed}/disk")
         self._schedule_draw = random.Random(f"{seed}/schedule")
         self.draw = random.Random(f"{seed}/network").random
-        self.links = _links_for(faults)(self, self.draw)
+        self.links = (Links if faults.topology == FULL else ForwardingLinks)(self, self.draw)
         self._set_network(faults)
         self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
         # Without crashes or slow disks, a step needs no record of what it wrote.
@@ -460,10 +458,3 @@ class Simulation:
             node.awake = True
             self.monitor.due = True  # the state may be new even if this step changes nothing
             self.take(node, Start(recovered=True))
-
-
-def _links_for(faults: Faults) -> type[Links]:
-    """The class of links for a run."""
-    if faults.topology != FULL:
-        return ForwardingLinks
-    return PctLinks if faults.scheduler is Scheduler.PCT else Links

@@ -24,13 +24,6 @@ class WhenFull(enum.Enum):
     DROP = "drop"  # it is lost, but its sender can go on and send it again
 
 
-class Scheduler(enum.Enum):
-    """How the order of messages is drawn."""
-
-    RANDOM = "random"  # each message has its own random delay
-    PCT = "pct"  # chains of messages have priorities, which change at a few points
-
-
 def compatible_with(settings: dict[str, Any], synchronous: bool = False) -> dict[str, Any]:
     """Values for settings that would contradict the given ones if they were drawn.
 
@@ -38,8 +31,6 @@ def compatible_with(settings: dict[str, Any], synchronous: bool = False) -> dict
     """
     given = {name: format_setting(value) for name, value in settings.items()}
     compatible: dict[str, Any] = {}
-    if given.get("scheduler") == Scheduler.PCT.value:
-        compatible |= {"topology": FULL, "link_buffer": 0}
     if given.get("topology") == FULL:
         compatible |= {"link_buffer": 0}
     if given.get("timing") == Timing.SYNCHRONOUS.value:

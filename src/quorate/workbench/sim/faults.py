@@ -11,12 +11,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import World
 from quorate.kernel.parameters import typed
-from quorate.workbench.sim.fault_options import (
-    Scheduler,
-    Timing,
-    WhenFull,
-    format_setting,
-)
+from quorate.workbench.sim.fault_options import Timing, WhenFull, format_setting
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.swarm import draw_settings
 from quorate.workbench.sim.topology import FULL, GRAPHS, is_topology
@@ -26,7 +21,6 @@ RANGES = ("delay_us", "lag_us", "full_ms", "down_ms", "pause_ms", "partition_ms"
 
 
 ENUMS: dict[str, type[enum.Enum]] = {
-    "scheduler": Scheduler,
     "timing": Timing,
     "link_full": WhenFull,
     "partition_shapes": Shape,
@@ -42,11 +36,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     Attributes:
         drop: The probability that a message is dropped.
         duplicate: The probability that a message arrives twice.
-        fifo: Whether each link delivers in the order of sending, as TCP does, with any scheduler.
-            Messages on different links still overtake each other. None: only in a world of your
-            own actors whose network is FIFO.
-        scheduler: How the order of messages is drawn.
-        depth: For the scheduler "pct": how often a priority changes, plus one.
+        fifo: Whether each link delivers in the order of sending, as TCP does. Messages on
+            different links still overtake each other. None: only in a world of your own actors
+            whose network is FIFO.
         timing: What nodes may assume about message delays.
         delay_us: The range of the usual delay of a message.
         gst_ms: The global stabilisation time, for the timing "partial".
@@ -99,8 +91,6 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     drop: float = 0.0
     duplicate: float = 0.0
     fifo: bool | None = None
-    scheduler: Scheduler = Scheduler.RANDOM
-    depth: int = 3
     timing: Timing = Timing.UNIFORM
     delay_us: tuple[int, int] = (500, 2_000)
     gst_ms: int = 10_000
@@ -184,8 +174,6 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
                     f"({self.delay_us[1] + self.disk_us} µs, including disk_us), got "
                     f"{self.strobe_ms}"
                 )
-        if self.scheduler is Scheduler.PCT and self.topology != FULL:
-            raise UsageError(f"scheduler=pct requires topology=full, got topology={self.topology}")
         if self.link_buffer and self.topology == FULL:
             raise UsageError(
                 "link_buffer requires a topology other than full, such as topology=ring"

@@ -58,8 +58,7 @@ class Links:
     def _in_order(self, target: SimNode, event: Event, delay_us: int) -> int:
         """The delay of a message with the lag of its receiver, and without overtaking if FIFO.
 
-        Every scheduler passes its delays through this method. As in the checker, a link leads from
-        one role to another.
+        As in the checker, a link leads from one role to another.
         """
         delay_us += target.lag_us
         if not self._simulation.fifo:

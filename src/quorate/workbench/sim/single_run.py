@@ -30,6 +30,8 @@ class Run(msgspec.Struct, frozen=True, kw_only=True):
         virtual_ms: The virtual time at its end.
         trace_hash: The hash of `trace`, which is equal for equal runs.
         trace: Every step, if the run was given a header.
+        walks: How many walks followed the timed run. If the last of them violates a property, the
+            other attributes describe that walk.
     """
 
     seed: int
@@ -41,6 +43,7 @@ class Run(msgspec.Struct, frozen=True, kw_only=True):
     virtual_ms: int
     trace_hash: str | None = None
     trace: Trace | None = None
+    walks: int = 0
 
     @property
     def verdict(self) -> str:

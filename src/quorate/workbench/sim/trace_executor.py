@@ -190,7 +190,13 @@ class Execution:
     def _apply(self, process: ExecutedNode, effects: tuple[Effect, ...]) -> None:
         for role, effect in by_role(process.initial.me, effects):
             if isinstance(effect, Send):
-                self.sent.add((role, effect.to, effect.msg))
+                try:
+                    self.sent.add((role, effect.to, effect.msg))
+                except TypeError as error:
+                    raise UsageError(
+                        f"messages must be immutable, but {role} sent {effect.msg!r} ({error}): "
+                        "use tuple, frozenset or Map"
+                    ) from error
                 if effect.to in self.hosts:
                     self.waiting[role, effect.to, effect.msg] = None
             elif isinstance(effect, Emit):

@@ -18,12 +18,10 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.kernel import Kind, World
-from quorate.workbench.mutants import find_mutants
+from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim.campaigns import Task
-from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.shrinker import shrink
-from quorate.workbench.sim.single_run import simulate
 
 
 class Search(msgspec.Struct, frozen=True):
@@ -32,7 +30,6 @@ class Search(msgspec.Struct, frozen=True):
 
     protocol: str
     mutant: str
-    scheduler: Scheduler
     seeds: int
     shrinks: bool = True
 
@@ -48,7 +45,6 @@ class SearchResult(msgspec.Struct, frozen=True, kw_only=True):
     mutant: str
     summary: str
     breaks: str
-    scheduler: str
     seeds: int
     seed: int | None
     steps: int | None
@@ -57,36 +53,39 @@ class SearchResult(msgspec.Struct, frozen=True, kw_only=True):
     cpu_seconds: float
 
 
-def searches(
-    protocols: Iterable[str], seeds: int, schedulers: Sequence[Scheduler] = tuple(Scheduler)
-) -> list[Search]:
-    """Every mutant of some protocols, under each scheduler."""
+def searches(protocols: Iterable[str], seeds: int) -> list[Search]:
+    """Every mutant of some protocols."""
     return [
-        Search(protocol, mutant.name, scheduler, seeds)
+        Search(protocol, mutant.name, seeds)
         for protocol in protocols
         for mutant in find_mutants(protocol)
-        for scheduler in schedulers
     ]
+
+
+def trial_of(protocol: str, name: str) -> tuple[Task, World]:
+    """The task of a mutant, and its world with only the property that the mutant must break."""
+    mutant = _mutant(protocol, name)
+    task = Task(protocol=protocol, mutant=name, settings=dict(mutant.at_large))
+    world = task.build()
+    broken = tuple(prop for prop in world.properties if prop.name == mutant.breaks)
+    return task, msgspec.structs.replace(world, properties=broken)
+
+
+def _mutant(protocol: str, name: str) -> Mutant:
+    return next(mutant for mutant in find_mutants(protocol) if mutant.name == name)
 
 
 def search(wanted: Search) -> SearchResult:
     """Simulate a mutant until a seed finds it, and shrink that run if asked to."""
     began = time.process_time()
-    mutant = next(m for m in find_mutants(wanted.protocol) if m.name == wanted.mutant)
-    task = Task(
-        protocol=wanted.protocol,
-        mutant=wanted.mutant,
-        settings=dict(mutant.at_large),
-        fault_settings={"scheduler": wanted.scheduler.value},
-    )
-    world = task.build()
-    (prop,) = (prop for prop in world.properties if prop.name == mutant.breaks)
-    world = msgspec.structs.replace(world, properties=(prop,))
+    mutant = _mutant(wanted.protocol, wanted.mutant)
+    task, world = trial_of(wanted.protocol, wanted.mutant)
+    (prop,) = world.properties
     seed = _first(task, world, wanted.seeds)
     steps = None
     shrunk = None
     if seed is not None and wanted.shrinks and prop.kind is not Kind.SOMETIMES:
-        run = simulate(world, seed=seed, faults=task.faults(seed, world), header=task.header())
+        run = task.run(seed, world, task.header())
         assert run.trace is not None
         steps = len(run.trace.records)
         shrunk = shrink(run.trace).after
@@ -95,7 +94,6 @@ def search(wanted: Search) -> SearchResult:
         mutant=mutant.name,
         summary=mutant.summary,
         breaks=mutant.breaks,
-        scheduler=wanted.scheduler.value,
         seeds=wanted.seeds,
         seed=seed,
         steps=steps,
@@ -105,20 +103,10 @@ def search(wanted: Search) -> SearchResult:
     )
 
 
-def by_mutant(
-    found: Iterable[SearchResult],
-) -> dict[tuple[str, str], dict[str, SearchResult]]:
-    """Results by protocol and mutant, and then by scheduler."""
-    groups: dict[tuple[str, str], dict[str, SearchResult]] = {}
-    for each in found:
-        groups.setdefault((each.protocol, each.mutant), {})[each.scheduler] = each
-    return groups
-
-
 def _first(task: Task, world: World, seeds: int) -> int | None:
     (prop,) = world.properties
     for seed in range(seeds):
-        run = simulate(world, seed=seed, faults=task.faults(seed, world))
+        run = task.run(seed, world)
         if run.violated == prop.name:
             return seed
         if prop.name in run.reached:
@@ -143,35 +131,18 @@ def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> i
 
 
 def show(found: Sequence[SearchResult]) -> None:
-    """Print the number of seeds that each mutant took, by scheduler."""
-    schedulers = list(dict.fromkeys(each.scheduler for each in found))
-    groups = by_mutant(found)
-    rows = []
-    for (protocol, mutant), results in groups.items():
-        cells = [_seeds_needed(results.get(scheduler)) for scheduler in schedulers]
-        best = min(
-            (each for each in results.values() if each.shrunk is not None),
-            key=lambda each: each.shrunk or 0,
-            default=None,
+    """Print the number of seeds that each mutant took."""
+    rows = [
+        (
+            f"{each.protocol} {each.mutant}",
+            f"> {each.seeds:,}" if each.seed is None else f"{each.seed + 1:,}",
+            "–" if each.shrunk is None else f"{each.steps:,} → {each.shrunk}",
         )
-        small = f"{best.steps:,} → {best.shrunk}" if best else "–"
-        rows.append((f"{protocol} {mutant}", *cells, small))
-    headings = ("mutant", *(f"seeds, {name}" for name in schedulers), "steps")
-    terminal.table(headings, rows)
-    missed = [
-        name
-        for name, results in groups.items()
-        if all(each.seed is None for each in results.values())
+        for each in found
     ]
-    print(f"{len(groups) - len(missed)} of {len(groups)} found by seeds.")
+    terminal.table(("mutant", "seeds", "steps"), rows)
+    missed = [f"{each.protocol} {each.mutant}" for each in found if each.seed is None]
+    print(f"{len(found) - len(missed)} of {len(found)} found by seeds.")
     if missed:
-        names = ", ".join(f"{protocol} {mutant}" for protocol, mutant in missed)
+        names = ", ".join(missed)
         terminal.say(f"Only the model checker finds: {names} (quorate check PROTOCOL --mutants).")
-
-
-def _seeds_needed(each: SearchResult | None) -> str:
-    if each is None:
-        return ""
-    if each.seed is None:
-        return f"> {each.seeds:,}"
-    return f"{each.seed + 1:,}"

@@ -180,7 +180,7 @@ class SpaceTime(msgspec.Struct, frozen=True):
     @property
     def timed(self) -> bool:
         """Whether `at_us` is a time, not the number of the step."""
-        return self.header.executor not in ("check", "shrink")
+        return self.header.executor not in ("check", "shrink", "walk")
 
     def cause(self, step: Step) -> int | None:
         """The step that sent the message received by this one, if there is one."""

@@ -1,0 +1,84 @@
+"""Measures walks: that they report nothing in correct protocols, and how soon they find mutants."""
+
+from __future__ import annotations
+
+import time
+import zlib
+from collections.abc import Iterator
+from concurrent.futures import Executor
+from functools import partial
+from typing import Any
+
+from benchmarks.machine import describe_machine
+from quorate.kernel import Kind
+from quorate.protocols import all_protocols, build_world, names
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim import Task, simulate
+from quorate.workbench.sim.campaigns import followed_by_walks
+from quorate.workbench.sim.parallel import spread
+from quorate.workbench.sim.walk import is_walkable
+from quorate.workbench.sim.walk_schedulers import take_walk
+from quorate.workbench.studies.mutant_search import trial_of
+
+
+def correct_protocols(walks: int, executor: Executor | None) -> dict[str, Any]:
+    """Take so many walks of each protocol that allows walks."""
+    rows = list(spread(partial(_walk_protocol, walks), [*walkable_tasks()], executor))
+    return {"machine": describe_machine(), "rows": rows}
+
+
+def walkable_tasks() -> Iterator[Task]:
+    """Each protocol in its world "main", or in "small" if only that one allows walks."""
+    for protocol in all_protocols():
+        worlds = (name for name in ("main", "small") if name in protocol.worlds)
+        walkable = [name for name in worlds if is_walkable(build_world(protocol.name, name))]
+        yield from (Task(protocol=protocol.name, world=name) for name in walkable[:1])
+
+
+def _walk_protocol(walks: int, task: Task) -> dict[str, Any]:
+    world = task.build()
+    steps, failures = 0, []
+    for seed in range(walks):
+        walk = take_walk(world, seed, task.allowance(world))
+        steps += len(walk.steps)
+        if walk.violated:
+            failures.append({"walk": seed, "violated": walk.violated})
+    named = {"protocol": task.protocol, "world": task.world}
+    return {**named, "walks": walks, "steps": steps, "failures": failures}
+
+
+def mutants(limit_s: float, executor: Executor | None) -> dict[str, Any]:
+    """The processor time until each mutant's first violation, without walks and with them."""
+    work = [(protocol, each.name) for protocol in names() for each in find_mutants(protocol)]
+    rows = [row for row in spread(partial(_time_mutant, limit_s), work, executor) if row]
+    return {"machine": describe_machine(), "limit_s": limit_s, "rows": rows}
+
+
+def is_held_out(protocol: str, mutant: str) -> bool:
+    """Whether a mutant is in the half that must not be used to tune the schedulers."""
+    return zlib.crc32(f"{protocol}:{mutant}".encode()) % 2 == 1
+
+
+def _time_mutant(limit_s: float, named: tuple[str, str]) -> dict[str, Any] | None:
+    """Both searches have the same timed runs, so each of these is run once and counted twice."""
+    task, world = trial_of(*named)
+    (prop,) = world.properties
+    if prop.kind is Kind.SOMETIMES:
+        return None  # no single run can violate it
+    timed_s = walks_s = 0.0
+    found_s: dict[str, float | None] = {"timed_s": None, "with_walks_s": None}
+    seed = 0
+    while found_s["timed_s"] is None and timed_s < limit_s:
+        began = time.process_time()
+        run = simulate(world, seed=seed, faults=task.faults(seed, world))
+        timed_s += time.process_time() - began
+        if run.violated == prop.name and timed_s <= limit_s:
+            found_s["timed_s"] = round(timed_s, 3)
+        if found_s["with_walks_s"] is None and timed_s + walks_s < limit_s:
+            began = time.process_time()
+            run = followed_by_walks(task, world, run)
+            walks_s += time.process_time() - began
+            if run.violated == prop.name and timed_s + walks_s <= limit_s:
+                found_s["with_walks_s"] = round(timed_s + walks_s, 3)
+        seed += 1
+    return {"protocol": named[0], "mutant": named[1], "held_out": is_held_out(*named), **found_s}

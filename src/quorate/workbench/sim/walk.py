@@ -1,0 +1,324 @@
+"""A walk: a short run without virtual time, in which a scheduler chooses each event.
+
+A deep bug needs several rounds in a row that each stop at one particular step, such as "elected,
+but nothing sent yet". In a timed run, that window lasts a millisecond, and faults come at random
+times. A walk can stop after any step. It judges only invariants, and errors in handlers.
+
+A violation must be a real one, so a walk does only what the checker's model of the world allows:
+
+Links    A message may wait for any number of steps, which also stands for its loss. Only a SET
+         network duplicates messages, and a FIFO link delivers only its oldest one.
+Itself   Like a real node, a node handles its choices and its messages to itself at once, unless
+         `Allowance` lets those messages be late.
+Timers   A timer may expire at any moment, unless the world has clocks. Then it is never early.
+Clocks   Time passes in the ticks of `World.clocks`, at one of the rates that the drift allows.
+Crashes  Only correct nodes of `World.crashable` crash, within a budget. They restart at once.
+Rounds   On the network ROUNDS, all messages arrive before any timer expires, and nobody crashes.
+Lies     A Byzantine node may send any message of `World.byzantine` at any moment.
+"""
+
+from __future__ import annotations
+
+import enum
+import random
+from collections import deque
+from collections.abc import Hashable
+from typing import NamedTuple
+
+import msgspec
+
+from quorate.kernel import (
+    At,
+    Choice,
+    Crash,
+    Emit,
+    Event,
+    Header,
+    Kind,
+    Network,
+    NodeId,
+    Receive,
+    Request,
+    Send,
+    SetTimer,
+    Start,
+    Timed,
+    Timeout,
+    Timer,
+    Trace,
+    World,
+    address,
+    by_role,
+    core,
+    roles_of,
+)
+from quorate.workbench.adversary.arbitrary_sender import Traitor
+from quorate.workbench.adversary.strategy import is_faithful
+from quorate.workbench.sim.editable_trace import is_timed
+from quorate.workbench.sim.quiescence import Envelope
+from quorate.workbench.sim.trace_executor import ExecutedStep, Execution
+
+IDLE_MAX = 25
+"""A walk ends after this many moves in a row that change no node."""
+DUPLICATING = 0.3
+"""The share of walks on a SET network in which a delivered message may arrive again."""
+
+
+class Progress(enum.IntEnum):
+    """What a move has achieved."""
+
+    NONE = 0
+    CHANGE = 1  # the node has another state
+    OUTPUT = 2  # the node has emitted an output that is new
+
+
+class Link(NamedTuple):
+    """A queue of messages. Unless the network is FIFO, each distinct message has its own."""
+
+    sender: NodeId
+    receiver: NodeId
+    message: Hashable
+
+
+class Armed(NamedTuple):
+    """A timer that one of the roles of a node has set."""
+
+    node: NodeId
+    role: NodeId
+    timer: Timer
+
+
+class Allowance(NamedTuple):
+    """The faults that a walk may cause besides those of the network.
+
+    `delays_local`: whether a node's messages to itself may be late, as in the checker.
+    """
+
+    crashes: int
+    delays_local: bool = False
+
+
+def is_walkable(world: World) -> bool:
+    """Whether the world's model says in which orders events may come, without virtual time.
+
+    In a synchronous world, a timeout proves that a node has failed, and a walk would report each
+    such conclusion as a bug, unless the world runs in rounds. Actors that read a clock need
+    `World.clocks` to say what it may show.
+    """
+    relies_on_delays = world.synchronous and world.network is not Network.ROUNDS
+    return not relies_on_delays and (world.clocks is not None or not is_timed(world))
+
+
+class Walk:
+    """The state of one walk, and the moves that a scheduler can make.
+
+    Attributes:
+        draw: The source of all random choices.
+        nodes: The names of the correct nodes, and of those that follow a strategy.
+        node_of: The node of each role.
+        clients: The nodes that have emitted a `Request`, or that cannot crash while others can.
+        lies: For each node, the timers at which a Byzantine node sends it a message.
+        links: The messages that can be delivered, oldest first.
+        sent: The links that have got a message since a scheduler last cleared this.
+        steps: Everything that has happened.
+    """
+
+    def __init__(
+        self, world: World, draw: random.Random, allowance: Allowance, length: int
+    ) -> None:
+        invariants = tuple(prop for prop in world.properties if prop.kind is Kind.ALWAYS)
+        self._execution = Execution(msgspec.structs.replace(world, properties=invariants))
+        self._processes = self._execution.processes
+        self._is_fifo = world.network in (Network.FIFO, Network.ROUNDS)
+        self._duplicates = world.network is Network.SET and draw.random() < DUPLICATING
+        self._length = len(world.processes) + length
+        self._crashes_left = allowance.crashes
+        self._delays_local = allowance.delays_local and draw.random() < 0.5
+        self._idle = 0
+        self._outputs: set[Hashable] = set()
+        self._clocks = _Clocks(world, draw)
+        self.draw = draw
+        self.node_of = {role: host.initial.me for role, host in self._execution.hosts.items()}
+        traitors = {self.node_of[name] for name in world.byzantine}
+        self.nodes = [node for node in self._processes if node not in traitors]
+        self._crashable = [
+            each.me
+            for each in world.processes
+            if world.may_crash(each) and is_faithful(self._processes[each.me].initial)
+        ]
+        exempt = [node for node in self.nodes if node not in self._crashable]
+        self.clients = exempt if self._crashable else []
+        self.lies = self._lies()
+        self.links: dict[Link, deque[Envelope]] = {}
+        self.sent: dict[Link, None] = {}
+        self.steps: list[ExecutedStep] = []
+        for node in self._processes:
+            self._handle(node, Start())
+        self._execution.monitor.check_all()
+
+    def _lies(self) -> dict[NodeId, list[Armed]]:
+        lies: dict[NodeId, list[Armed]] = {node: [] for node in self.nodes}
+        for node, process in self._processes.items():
+            for role in roles_of(process.initial):
+                for number, (to, _) in enumerate(role.universe if type(role) is Traitor else ()):
+                    lies.get(self.node_of[to], []).append(Armed(node, role.me, str(number)))
+        return lies
+
+    @property
+    def violated(self) -> str | None:
+        """The name of the first invariant that was violated, if any."""
+        return self._execution.monitor.violated
+
+    @property
+    def deliveries(self) -> int:
+        """How many messages have arrived."""
+        return sum(type(core(step.event)) is Receive for step in self.steps)
+
+    @property
+    def is_running(self) -> bool:
+        """Whether the scheduler should make another move."""
+        return len(self.steps) < self._length and self._idle < IDLE_MAX and not self.violated
+
+    @property
+    def crashable(self) -> list[NodeId]:
+        """The nodes that may crash now."""
+        return self._crashable if self._crashes_left else []
+
+    @property
+    def may_tick(self) -> bool:
+        """Whether the world has clocks, and time has not ended yet."""
+        return self._clocks.ticks < self._clocks.ticks_max
+
+    def timers(self, node: NodeId) -> list[Armed]:
+        """The timers of a node that can expire before time ends."""
+        armed = [Armed(node, *key) for key in self._processes[node].timers]
+        return [each for each in armed if self._clocks.due_tick(each) <= self._clocks.ticks_max]
+
+    def is_immediate(self, armed: Armed) -> bool:
+        """Whether a timer may have a length of 0, as those that submit requests often do."""
+        return not self._processes[armed.node].timers[armed.role, armed.timer][0]
+
+    def trace(self, header: Header) -> Trace:
+        """The steps so far, for replaying, shrinking and explaining."""
+        records = tuple(step.record(number, None) for number, step in enumerate(self.steps))
+        named = msgspec.structs.replace(header, executor="walk", violated=self.violated)
+        return Trace(named, records)
+
+    # The moves.
+
+    def deliver(self, link: Link) -> Progress:
+        """Deliver the oldest message of a link."""
+        queue = self.links[link]
+        envelope = queue[0]
+        if not self._duplicates:
+            queue.popleft()
+        if not queue:
+            del self.links[link]
+        self.sent.pop(link, None)
+        return self._handle(self.node_of[link.receiver], self._execution.arrival(envelope)[1])
+
+    def expire(self, armed: Armed) -> Progress:
+        """Let a timer expire. If the world has clocks, time first passes until the timer is due."""
+        self._clocks.ticks = max(self._clocks.ticks, self._clocks.due_tick(armed))
+        initial = self._processes[armed.node].initial
+        return self._handle(armed.node, address(initial, armed.role, Timeout(armed.timer)))
+
+    def lie(self, armed: Armed) -> Progress:
+        """Let a Byzantine node send one of `lies`, and deliver it."""
+        if not self.is_running:
+            return Progress.NONE
+        self.expire(armed)
+        link, _ = self.sent.popitem()
+        progress = self.deliver(link)
+        self.links.pop(link, None)  # a duplicate would be the same as another lie
+        return progress
+
+    def crash(self, node: NodeId) -> None:
+        """Crash one of `crashable`, with the loss of some unforced writes, and restart it."""
+        self._crashes_left -= 1
+        crash = Crash(forgets=self.draw.randint(0, self._processes[node].losable()))
+        self.steps.append(self._execution.happen(node, crash))
+        self._handle(node, Start(recovered=True))
+
+    def tick(self) -> None:
+        """Let time pass, if `may_tick`."""
+        self._clocks.ticks += 1
+
+    def wait(self) -> None:
+        """Count a move in which the scheduler found nothing to do, so that the walk ends."""
+        self._idle += 1
+
+    def _handle(self, node: NodeId, event: Event) -> Progress:
+        """Let a node handle an event, and then its choices and its messages to itself."""
+        process = self._processes[node]
+        before, outputs = process.actor, len(self._outputs)
+        local = deque([event])
+        # A node may send to itself without end. The walk then stops, and timed runs report it.
+        while local and not self.violated and len(self.steps) <= 2 * self._length:
+            step = self._execution.happen(node, self._clocks.dated(node, local.popleft()))
+            self.steps.append(step)
+            self._route(step, local)
+            if process.choices:
+                (role, key), options = next(iter(process.choices.items()))
+                choice = Choice(key, self.draw.choice(options))
+                local.appendleft(address(process.initial, role, choice))
+        progress = Progress.CHANGE if process.actor != before else Progress.NONE
+        progress = Progress.OUTPUT if len(self._outputs) > outputs else progress
+        if node in self.nodes:  # a lie counts as one move, at its receiver
+            self._idle = 0 if progress else self._idle + 1
+        return progress
+
+    def _route(self, step: ExecutedStep, local: deque[Event]) -> None:
+        """Queue the messages of a step, and take note of its timers and outputs."""
+        for role, effect in by_role(step.node, step.left):
+            if type(effect) is Send:
+                envelope = (role, effect.to, effect.msg)
+                target = self.node_of.get(effect.to)
+                if target == step.node and not self._delays_local:
+                    local.append(self._execution.arrival(envelope)[1])
+                elif target in self.nodes:  # nothing that a Byzantine node receives matters
+                    link = Link(role, effect.to, None if self._is_fifo else effect.msg)
+                    self.links.setdefault(link, deque()).append(envelope)
+                    self.sent[link] = None
+            elif type(effect) is SetTimer:
+                self._clocks.arm(Armed(step.node, role, effect.timer), effect.after_ms[0])
+            elif type(effect) is Emit:
+                self._outputs.add((role, effect.output))
+                if isinstance(effect.output, Request) and step.node not in self.clients:
+                    self.clients.append(step.node)
+
+
+class _Clocks:
+    """The clocks of a walk. In a world without clocks, every timer is due at once.
+
+    The checker lets a timer expire early, although a real one never does. An acceptor that ends a
+    lease with a timer would then grant the lease twice, and a walk must not report that.
+    """
+
+    def __init__(self, world: World, draw: random.Random) -> None:
+        clocks = world.clocks
+        self.ticks = 0
+        self.ticks_max = clocks.ticks if clocks else 0
+        self._paces_ms = {
+            each.me: draw.choice(clocks.paces_ms) for each in world.processes if clocks
+        }
+        self._due_ticks: dict[Armed, int] = {}
+        self._readers = {
+            each.me
+            for each in world.processes
+            if any(isinstance(role, Timed) for role in roles_of(each))
+            and world.byzantine.keys().isdisjoint(role.me for role in roles_of(each))
+        }
+
+    def arm(self, armed: Armed, least_ms: int) -> None:
+        """Note the first tick at which a timer may expire."""
+        if self._paces_ms:
+            self._due_ticks[armed] = self.ticks - (-least_ms // self._paces_ms[armed.node])
+
+    def due_tick(self, armed: Armed) -> int:
+        """The first tick at which a timer may expire."""
+        return self._due_ticks.get(armed, 0)
+
+    def dated(self, node: NodeId, event: Event) -> Event:
+        """The event with the time on the node's clock, if the node reads one."""
+        return At(self.ticks * self._paces_ms[node], event) if node in self._readers else event
