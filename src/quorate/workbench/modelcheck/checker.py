@@ -230,10 +230,15 @@ def _reduced_search(
 def _liveness_obstacle(model: Model, reduced: bool) -> str | None:
     """Why Eventually properties cannot be checked; None if they can."""
     if isinstance(model, SymmetricModel):
+        # Fairness is per node, but a representative does not say which node is which. A cycle of
+        # representatives on which "some node" always moves can stand for a run that starves one
+        # node, or for a fair one.
         return "runs are not judged under symmetry: check without it"
     if model.timed:
         return "runs are not judged where nodes have clocks, because time ends"
     if reduced:
+        # The reduced graph lacks the cycles of invisible transitions, so a node that spins forever
+        # without sending would go unnoticed.
         return "runs are not judged with reduction: check without it"
     if not any(prop.kind is Kind.EVENTUALLY for prop in model.world.properties):
         return "there is no such property"

@@ -111,6 +111,10 @@ class _Predicate:
         asked = _TrackingView(emitted, self.prop.name)
         holds = self.prop.holds_in(cast("View", asked))
         _require_any_order(self._model, self.prop, View(asked.actors, emitted), holds)
+        # Results are reused for all states with the same outputs of the kinds that the predicate
+        # has asked for so far. A predicate may ask for another kind only in some states, such as
+        # for `Prepared` once there is a `Decided`. The old keys would then merge states that the
+        # predicate can tell apart.
         if not asked.kinds <= self._kinds:
             self._kinds |= asked.kinds
             self._forget()
@@ -182,6 +186,9 @@ class Evaluator:
         self, group: _PropertyGroup, state: Any, locals: Locals, observers: int
     ) -> None:
         outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
+        # A state is skipped if one with the same outputs has been judged. That is sound because
+        # these predicates cannot read anything else: one that touches an actor raises an exception,
+        # and the search restarts with that predicate in `on_states`.
         if outputs not in group.outputs:
             group.outputs.add(outputs)
             self._record_failures(locals, state)

@@ -50,6 +50,10 @@ class Reduction:
 
     def is_invisible(self, process: int, local: int, after: int) -> bool:
         """Whether a change of local state is invisible to properties."""
+        # The search skips the states in which only such a change has happened. That loses no
+        # violation only if each property has the same value before and after the change. A property
+        # that reads actors may see any field, as "at most one leader" sees a node that leads
+        # briefly and sends nothing, so then no change of the local state is invisible.
         if self._reads_actors:
             return after == local
         outputs = self._model.outputs[process]
@@ -74,6 +78,11 @@ class Reduction:
 
         Call this after each search. If the answer is False, the next search knows better.
         """
+        # Dropping a message can hide the very local state in which that message matters, so the
+        # guess has to be confirmed. Take the first step of any run that delivers a dropped message
+        # with an effect. The steps before it need no dropped message, so the search has seen the
+        # receiver's local states up to there, and the message is not dead by what was seen. So if
+        # all dropped messages are still dead, no run has such a step.
         believed = self._dead
         self._dead = {}
         self._bits = [{} for _ in self._bits]
@@ -108,6 +117,8 @@ class Reduction:
             return False
         if not (model.crashes and model.crashable[process]):
             return True
+        # A crash while the message is handled must lead nowhere new either. Otherwise dropping the
+        # message would drop that crash too.
         crashes = {move[:4] for move in model.crash_moves(process, local)}
         return all(move[:4] in crashes for move in model.delivery_crash_moves(envelope, local))
 
@@ -147,6 +158,10 @@ class ReducedViews(Views):
         transition = super()._transition(process, view, inbox, move)
         local = self.local(process, view)
         self._reduction.saw(process, local, move.local)
+        # Only a transition that commutes with those of all other processes may be postponed. One
+        # that sends, crashes or informs an observer changes another column of the state. In
+        # lock-step, an undelivered message keeps the round from ending, and a node with a clock
+        # would handle the event at a later time.
         if transition.actions or self.model.lockstep or process in self.model.timed:
             return transition
         invisible = self._reduction.is_invisible(process, local, move.local)
@@ -206,11 +221,18 @@ class Invisible:
                 if transition.invisible or any(self._can_wait(*each, transition) for each in last):
                     continue
                 yield transition._replace(trace_events=path + transition.trace_events)
+        # Beyond INVISIBLE_MAX, the views that were not expanded become ordinary states. Leaving
+        # them out would hide what a node does after a long series of invisible steps, such as
+        # counting to a limit.
         for here in self.views[self._expanded :]:
             yield Transition(here, (), True, False, False, self.path(here))
 
     def _can_wait(self, before: int, invisible: Transition, then: Transition) -> bool:
         """Whether an invisible transition could also be taken after the one that follows it."""
+        # Leaving out the order "invisible, then visible" loses nothing if the opposite order has
+        # the same effects on others and ends in the same view. The search takes the visible
+        # transition alone, and can still take the invisible one before a later transition that
+        # needs it.
         return any(
             first[1:] == then[1:]
             and any(

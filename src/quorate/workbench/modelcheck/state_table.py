@@ -132,6 +132,9 @@ class RowSet:
                 self._table[slots.take(won)] = at.take(won)
                 at[free] = self._table.take(slots.take(free))
                 added.append(places.take(won))
+            # The hash only chooses the slot, and rows are compared in full. With fingerprints
+            # alone, a collision would make a new state count as explored, and everything that only
+            # this state leads to would be missed.
             same = self.words[0].take(at) == rows[0]
             for word, mine in zip(self.words[1:], rows[1:], strict=True):
                 same &= word.take(at) == mine

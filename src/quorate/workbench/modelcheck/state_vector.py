@@ -149,6 +149,10 @@ class Views:
 
     def local_transitions(self, process: int, view: int) -> tuple[Transition, ...]:
         """Every transition of a process, always in the same order."""
+        # What a process can do depends only on its view, which is its local state and its inbox, so
+        # one list serves all global states with that view. Whatever depends on other columns, such
+        # as the crashes that are left or the end of a round, is an action that `after` tests in
+        # each state.
         known = self._local.get((process, view))
         if known is None:
             known = self._local[process, view] = tuple(self._transitions(process, view))

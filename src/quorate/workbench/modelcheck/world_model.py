@@ -362,6 +362,10 @@ class Model:
         """A node crashes within a step, with results that a crash between steps does not have."""
         event = before.dated(event)
         after, effects, _ = self.apply(process, before, event)
+        # If the network may lose messages, a send that a crash prevents is like one that is never
+        # delivered, so the crash after the step covers it. That is not so on reliable links, or for
+        # a state at rest, in which all that was sent has arrived. There, a coordinator that tells
+        # only one participant before it stops is a case of its own.
         if self.reliable or self.stops:
             sends = sum(type(unwrapped(effect)) is Send for effect in effects)
             for sent, lost in product(range(sends), range(len(after.unforced) + 1)):
@@ -429,6 +433,10 @@ class Model:
             ids = tuple(map(self.envelope, sent))
             number = self.intern(process, after)
             emitted = self.observers.number(new_outputs)
+            # A move that changes nothing and sends nothing leads to no new state, so it is left
+            # out. An output that the node repeats is not part of its local state, but an observer
+            # sees it again: a second, equal response can make a history non-linearizable. So a move
+            # with an output for observers stays.
             idle = number == local and not ids
             if not idle or emitted:
                 tick = self.lockstep and ends_round(trace_events[0])

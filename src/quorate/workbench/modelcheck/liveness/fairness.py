@@ -131,6 +131,8 @@ class FairRuns:
             bounds = "; ".join(self.graph.model.world.bounds)
             return f"it fails only where a bound holds: {bounds}"
         if self.ballots is not None:
+            # A folded graph lacks the states with many messages in flight, so it can show a
+            # violation, but never that there is none.
             return "no run that repeats itself was found"
         if self.graph.stop_reason is not None:
             return f"the search for runs ended at {self.graph.stop_reason}"

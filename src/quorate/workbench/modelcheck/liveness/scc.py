@@ -96,6 +96,10 @@ class Components:
             self.of[enabled // classes].astype(np.int64) * classes + enabled % classes,
             return_counts=True,
         )
+        # A component is discarded only if some event is enabled in all of its states and happens on
+        # none of its transitions. Every run that stays there, on whichever smaller cycle, then
+        # starves that event, so no fair run is lost. Under strong fairness this would not be
+        # enough; see `specs/liveness.py`.
         always = pair[states == size[pair // classes]]
         self.fair[always[~np.isin(always, np.concatenate(served))] // classes] = False
 

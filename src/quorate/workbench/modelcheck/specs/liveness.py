@@ -72,6 +72,10 @@ class SpecGraph:
         self._source = source[inside]
         self._target = target[inside]
         self._condition = condition[inside]
+        # A step that leaves the bound is not in the graph, but still counts as enabled. Otherwise a
+        # run that stops at the bound would look fair, and be reported as a violation although the
+        # specification would go on. `has_cut_run` finds such runs, so that the verdict is not
+        # "holds" either.
         self._enabled = self._pairs(source, condition)
         self._enabled_inside = self._enabled
         if not inside.all():
@@ -166,6 +170,9 @@ class SpecGraph:
             avoided = state[starved & strong & alive.take(state)]
             if not avoided.size:
                 return component, alive
+            # Dropping the whole component would lose violations: a smaller cycle within it, on
+            # which the strong condition is never enabled, is fair. So only the states that enable
+            # the condition are dropped, and the rest is split again.
             alive[avoided] = False
 
     def _lap(self, start: int, inside: Mask, steps: Mask, enabled: Numbers) -> list[int]:

@@ -168,6 +168,9 @@ class DenseMemo:
             known = len(self.reads)
             keys, first = np.unique(key.take(unknown), return_index=True)
             answers = ask(rows.some(unknown.take(first)))
+            # The key stands for a state only if it covers every column that the function has read.
+            # If these calls read a further column, two states with one key may have different
+            # results, so nothing is stored, and the keys are computed again.
             if len(self.reads) == known:
                 self._answers[keys] = answers
         return None
@@ -363,6 +366,12 @@ class MemoTable:
 
     def _learn(self, row: Row, budget: Budget | None) -> None:
         """Call the function for a row, and record what it read before it answered."""
+        # A deterministic function can tell two states apart only by what it reads. In a state with
+        # the same value in the first column that it read here, it reads the same column next, and
+        # so on to the same result. So the result is reused for every state on this path of the
+        # tree. A function that also depends on a global variable or on chance would have its first
+        # result reused where another is due, and a violation could be missed. The loop below and
+        # `require_deterministic` test for that, but cannot rule it out.
         state = self._variables.tracked_state(row)
         try:
             answer = self.ask(state)
@@ -391,6 +400,10 @@ class MemoTable:
         self._dirty.append(edge)
 
     def _check_fresh(self) -> None:
+        # A function that loops over a Map or a set reads the columns of the entries that are known
+        # so far. An entry that is found later is on none of its paths. If the table were kept,
+        # `all(vote.is_valid for vote in self.votes)` would stay true for a state that differs only
+        # by a new, invalid vote. So the table starts from scratch.
         entries = self._variables.entries
         if any(len(entries[name]) > count for name, count in self._scanned.items()):
             raise _Stale

@@ -73,6 +73,9 @@ class Refinement:
 
         Step i leads from the row at `source[i]` in `before` to row i in `after`.
         """
+        # Whether a step is allowed depends only on the two images, so one step is checked for each
+        # pair of them. A step that leaves the image unchanged is always allowed: it is a stuttering
+        # step of the abstract specification.
         old = self.images.of(before).take(source)
         new = self.images.of(after)
         _, firsts = np.unique(old * len(self._states) + new, return_index=True)

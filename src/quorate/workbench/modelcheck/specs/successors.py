@@ -97,6 +97,9 @@ class Actions:
 
     def require_constant_arguments(self) -> None:
         """Raise UsageError if the arguments of actions or properties depend on a variable."""
+        # The arguments of an action are listed once, in the first initial state. If they came from
+        # a variable that changes, such as the set of messages sent, the action would never be tried
+        # with a message that is sent later, and its successors would be missing.
         read = set[int]().union(*(reading.columns for reading in self._given))
         scanned = set[str]().union(*(reading.scanned for reading in self._given))
         looked_at: dict[int, str] = {}

@@ -35,6 +35,9 @@ class Orbits:
 
     def require_closed(self, initials: Collection[Row]) -> None:
         """Raise UsageError unless each image of an initial state is an initial state."""
+        # With symmetric steps, the image of a run is a run only if it begins in an initial state.
+        # Otherwise a representative might be unreachable, and could witness a `sometimes` property,
+        # or violate an invariant, that no real run does.
         for element in self.symmetry.generators:
             if any(self.image(element, row) not in initials for row in initials):
                 raise UsageError(
@@ -51,6 +54,9 @@ class Orbits:
 
     def fold(self, row: Row) -> tuple[Row, Element]:
         """The representative of a row's orbit, and a permutation that leads to it."""
+        # The result is always an image of the row, so two rows are merged only if a permutation
+        # maps one to the other. Signatures only choose among the images. If two of them collide,
+        # more permutations are tried, and no state is lost.
         signatures = added(self.weights(column, value) for column, value in enumerate(row))
         elements = self.symmetry.sorting(signatures, lambda each: self.image(each, row) == row)
         return min((self.image(element, row), element) for element in elements)

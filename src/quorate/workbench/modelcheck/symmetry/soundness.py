@@ -80,6 +80,11 @@ class SymmetricModel(Model):
 
     def verify(self, question: Question) -> None:
         """Raise UsageError unless the answer commutes with every permutation."""
+        # The search expands one state of each orbit, and takes the others' successors to be images
+        # of its own. If a handler favours n1, say by `min(nodes)`, a state in which n2 plays the
+        # part of n1 has other successors, which nothing would explore. Every permutation is a
+        # product of generators, so it is enough to test the generators, provided that the renamed
+        # steps are tested too, although the search may never take them.
         todo = [question]
         while todo:
             asked = todo.pop()
@@ -210,6 +215,9 @@ class OrbitEvaluator(Evaluator):
 
     def _check_orbit(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
         """Check all members of an orbit that look different to properties."""
+        # Symmetric steps make every member of the orbit reachable, but a property may still single
+        # out a node. "n1 never leads" can hold in the representative, in which n2 leads, and fail
+        # in its image.
         check = super().check_at_rest if rests else super().check_state
         todo = [(self._symmetry.identity, locals, observers)]
         while todo:
