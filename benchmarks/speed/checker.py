@@ -48,7 +48,7 @@ def check_command(
 ) -> int:
     """Measure both engines of the model checker on growing worlds."""
     rows = list(terminal.progress(measure(participants_max), _name))
-    growing = [r for r in rows if r["protocol"] == "two_phase_commit" and r["distinct"] > LARGE]
+    growing = [r for r in rows if r["protocol"] == "gray_lamport_commit" and r["distinct"] > LARGE]
     data: Row = {
         "machine": describe_machine(),
         "rows": rows,
@@ -86,7 +86,7 @@ def check_command(
 def measure(participants_max: int) -> Iterator[Row]:
     """Measure two-phase commit with 3 participants and more, then Paxos."""
     for participants in range(3, participants_max + 1):
-        yield from _both("two_phase_commit", "tla", {"participants": participants}, 0, False)
+        yield from _both("gray_lamport_commit", "tla", {"participants": participants}, 0, False)
     for settings, crashes, reduce in PAXOS:
         yield from _both("paxos", "small", settings, crashes, reduce)
 
@@ -112,7 +112,7 @@ def slope(rows: list[Row]) -> float:
 def draw(rows: list[Row], path: Path) -> None:
     """Draw states against seconds, both logarithmic. Raises UsageError without matplotlib."""
     with log_log(path, "distinct states", "seconds of one core") as axes:
-        styles = {"two_phase_commit": "-", "paxos": "none"}
+        styles = {"gray_lamport_commit": "-", "paxos": "none"}
         for engine, marker in (("numpy", "o"), ("plain", "s")):
             for protocol, line in styles.items():
                 some = [
@@ -120,10 +120,12 @@ def draw(rows: list[Row], path: Path) -> None:
                     for row in rows
                     if (row["engine"], row["protocol"], row["reduced"]) == (engine, protocol, False)
                 ]
-                filled = "full" if protocol == "two_phase_commit" else "none"
+                filled = "full" if protocol == "gray_lamport_commit" else "none"
                 label = f"{protocol.replace('_', ' ')}, {engine}"
                 axes.plot(*zip(*some, strict=True), marker, ls=line, fillstyle=filled, label=label)
-        growing = [r for r in rows if (r["protocol"], r["engine"]) == ("two_phase_commit", "numpy")]
+        growing = [
+            r for r in rows if (r["protocol"], r["engine"]) == ("gray_lamport_commit", "numpy")
+        ]
         slow, fast = ([r["transitions"] / rate for r in growing] for rate in TLC_PER_SECOND)
         axes.fill_between(
             [r["distinct"] for r in growing],

@@ -11,7 +11,7 @@ from quorate.properties.bank import AMOUNT, Deducted, Issued
 from quorate.properties.commit import Outcome
 from quorate.protocols import build_world
 from quorate.protocols.bank import FUNDS, Account, Bank, CashMachine, Deduct, Done, Drawer, First
-from quorate.protocols.two_phase_commit import Commit
+from quorate.protocols.gray_lamport_commit import Commit
 from quorate.workbench.modelcheck import Verdict, check
 from support.pins import pin
 

@@ -8,7 +8,7 @@ from quorate.kernel import Emit, Ignore, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Outcome
 from quorate.protocols import build_world
 from quorate.protocols.cooperative_termination import NEWS, Inquire, Participant
-from quorate.protocols.two_phase_commit import Abort, Prepare
+from quorate.protocols.gray_lamport_commit import Abort, Prepare
 from quorate.workbench.modelcheck import check
 from support.pins import pin
 

@@ -31,7 +31,7 @@ from quorate.workbench.sim.fault_script import (
     run_scripted,
 )
 
-TWO, THREE, PAXOS = "two_phase_commit", "three_phase_commit", "paxos_commit"
+TWO, THREE, PAXOS = "gray_lamport_commit", "three_phase_commit", "paxos_commit"
 ASKS = "cooperative_termination"
 BACK_MS = 8_000
 BACK: dict[str, Any] = {"restart_ms": BACK_MS}

@@ -17,6 +17,7 @@ from quorate.kernel import (
 )
 from quorate.properties.commit import Decided, Outcome, ending
 from quorate.protocols import build_world
+from quorate.protocols.gray_lamport_commit import Abort, Commit, Inquire, Prepare
 from quorate.protocols.paxos_commit import (
     LEAD_MS,
     Accept,
@@ -30,7 +31,6 @@ from quorate.protocols.paxos_commit import (
     Values,
     Vote,
 )
-from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepare
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.fault_script import Crash, Moment, run_scripted
 from support.pins import pin

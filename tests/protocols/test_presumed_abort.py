@@ -8,6 +8,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Change, Emit, Ignore, Persist, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Forgotten, Outcome, Released
 from quorate.protocols import build_world, find
+from quorate.protocols.gray_lamport_commit import Inquire, Prepare
 from quorate.protocols.presumed_abort import (
     Abort,
     Ack,
@@ -17,7 +18,6 @@ from quorate.protocols.presumed_abort import (
     Prepared,
     Read,
 )
-from quorate.protocols.two_phase_commit import Inquire, Prepare
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.cost import measure

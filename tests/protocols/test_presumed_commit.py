@@ -8,9 +8,9 @@ from quorate.errors import UsageError
 from quorate.kernel import Change, Emit, Persist, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Forgotten, Outcome
 from quorate.protocols import build_world, find
+from quorate.protocols.gray_lamport_commit import Abort, Commit, Inquire
 from quorate.protocols.presumed_abort import Ack
 from quorate.protocols.presumed_commit import Coordinator, Participant, Prepare
-from quorate.protocols.two_phase_commit import Abort, Commit, Inquire
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.cost import measure

@@ -9,6 +9,7 @@ import pytest
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, SetTimer, Start, Timeout
 from quorate.properties.commit import Decided, Outcome, ending
 from quorate.protocols import build_world
+from quorate.protocols.gray_lamport_commit import Commit, Prepared
 from quorate.protocols.paxos_commit import Accept, Accepted, Acceptor, Leader, Promise, Vote
 from quorate.protocols.replicated_commit import (
     AT_ONCE,
@@ -17,7 +18,6 @@ from quorate.protocols.replicated_commit import (
     Participant,
     Transaction,
 )
-from quorate.protocols.two_phase_commit import Commit, Prepared
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.fault_script import Crash, run_scripted
 from support.pins import pin
@@ -103,7 +103,7 @@ def test_no_crash_of_coordinator_acceptor_or_leader_blocks() -> None:
     found = endings("replicated_commit", ("n1", "n2", "a3"))
     assert set(found) == {"commits", "aborts"}
     # In two-phase commit, the coordinator must not stop.
-    assert "blocks" in endings("two_phase_commit", ("tm",))
+    assert "blocks" in endings("gray_lamport_commit", ("tm",))
 
 
 def test_with_one_acceptor_it_is_two_phase_commit() -> None:

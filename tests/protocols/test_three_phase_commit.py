@@ -8,16 +8,19 @@ from quorate.kernel import Emit, Ignore, Map, Network, Receive, Send, Start, Tim
 from quorate.properties.commit import Decided, Outcome
 from quorate.protocols import build_world
 from quorate.protocols.three_phase_commit import (
+    Abort,
     Ack,
+    Commit,
     Coordinator,
+    Inquire,
     Participant,
     PreCommit,
+    Prepared,
     Returned,
     State,
     StateReq,
     Status,
 )
-from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepared
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Task, campaign
 from support.pins import counts, pin

@@ -11,7 +11,7 @@ from benchmarks.speed.checker import Row, draw, ratios, slope
 
 def row(participants: int, engine: str, seconds: float) -> Row:
     return {
-        "protocol": "two_phase_commit",
+        "protocol": "gray_lamport_commit",
         "settings": {"participants": participants},
         "crashes": 0,
         "reduced": False,
@@ -36,7 +36,7 @@ def test_the_exponent_is_the_slope_of_the_line_through_the_points(engine: str) -
 
 def test_ratios_compare_the_same_world() -> None:
     assert ratios(ROWS) == pytest.approx(
-        {f"two_phase_commit participants={n}": 3 for n in (3, 4, 5)}
+        {f"gray_lamport_commit participants={n}": 3 for n in (3, 4, 5)}
     )
 
 
@@ -48,4 +48,4 @@ def test_the_picture_is_labelled_and_the_same_each_time(tmp_path: Path) -> None:
         draw(rows, tmp_path / name)
         pictures.append((tmp_path / name).read_text())
     assert pictures[0] == pictures[1]
-    assert all(text in pictures[0] for text in ("two phase commit, numpy", "distinct states"))
+    assert all(text in pictures[0] for text in ("gray lamport commit, numpy", "distinct states"))

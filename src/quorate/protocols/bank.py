@@ -24,7 +24,7 @@ from quorate.properties.bank import (
 )
 from quorate.properties.commit import Outcome, termination
 from quorate.protocols import Protocol
-from quorate.protocols.two_phase_commit import (
+from quorate.protocols.gray_lamport_commit import (
     Coordinator,
     Participant,
 )

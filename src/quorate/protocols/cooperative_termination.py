@@ -16,15 +16,15 @@ import msgspec
 from quorate.kernel import Actor, Context, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Decided, Outcome, informed, nonblocking
-from quorate.protocols import Protocol, two_phase_commit
-from quorate.protocols.two_phase_commit import (
+from quorate.protocols import Protocol, gray_lamport_commit
+from quorate.protocols.gray_lamport_commit import (
     NEWS,
     Coordinator,
     Inquire,
 )
 
 
-class Participant(two_phase_commit.Participant, kw_only=True):
+class Participant(gray_lamport_commit.Participant, kw_only=True):
     """A participant of two-phase commit that also asks the other participants."""
 
     others: frozenset[NodeId]
@@ -33,11 +33,11 @@ class Participant(two_phase_commit.Participant, kw_only=True):
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if self.outcome is not None:
             return ctx.output(Decided(self.outcome))
-        two_phase_commit.Participant.on_start(self, ctx, recovered)
+        gray_lamport_commit.Participant.on_start(self, ctx, recovered)
 
     def inquire(self, ctx: Context) -> None:
         ctx.broadcast(self.others, Inquire())
-        two_phase_commit.Participant.inquire(self, ctx)
+        gray_lamport_commit.Participant.inquire(self, ctx)
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
         if self.outcome is None and self.prepared:
@@ -47,7 +47,7 @@ class Participant(two_phase_commit.Participant, kw_only=True):
         ctx.send(src, NEWS[self.outcome or Outcome.ABORTED])
 
 
-PROPERTIES = (*two_phase_commit.PROPERTIES, informed)
+PROPERTIES = (*gray_lamport_commit.PROPERTIES, informed)
 
 
 def world(
@@ -66,7 +66,7 @@ def world(
     works = (Participant(rm, "tm", rm not in asked, True, others=every - {rm}) for rm in names)
     roles: tuple[Actor, ...] = (Coordinator("tm", every, asked), *works)
     return World(
-        processes=placed(roles, two_phase_commit.beside) if colocated else roles,
+        processes=placed(roles, gray_lamport_commit.beside) if colocated else roles,
         properties=PROPERTIES,
         crashes=crashes,
     )

@@ -14,9 +14,9 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Outcome
-from quorate.protocols import Protocol, paxos_commit, two_phase_commit
+from quorate.protocols import Protocol, gray_lamport_commit, paxos_commit
+from quorate.protocols.gray_lamport_commit import INQUIRE_MS, Abort, Commit, Inquire, Prepare
 from quorate.protocols.paxos_commit import Accepted, Acceptor, Values, Vote
-from quorate.protocols.two_phase_commit import INQUIRE_MS, Abort, Commit, Inquire, Prepare
 
 WORKS_MS = (20, 50)
 
@@ -146,7 +146,7 @@ class Leader(paxos_commit.Leader):
         return (registered, *((member, self.suitable(member)) for member in members))
 
 
-PROPERTIES = two_phase_commit.PROPERTIES
+PROPERTIES = gray_lamport_commit.PROPERTIES
 
 
 def world(

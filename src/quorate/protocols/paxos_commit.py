@@ -29,8 +29,8 @@ from quorate.kernel import (
 )
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Decided, Outcome
-from quorate.protocols import Protocol, two_phase_commit
-from quorate.protocols.two_phase_commit import NEWS, Inquire, Prepare
+from quorate.protocols import Protocol, gray_lamport_commit
+from quorate.protocols.gray_lamport_commit import NEWS, Inquire, Prepare
 
 LEAD_MS = (50, 400)
 
@@ -108,7 +108,7 @@ class Transaction(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         return None
 
 
-class Participant(two_phase_commit.Participant, kw_only=True):
+class Participant(gray_lamport_commit.Participant, kw_only=True):
     """A resource manager (RM): the acceptors vote on whether it is prepared."""
 
     tx: Transaction
@@ -237,7 +237,7 @@ class Leader(Actor):
             ctx.broadcast(self.tx.concerned(m.values), NEWS[self.outcome])
 
 
-PROPERTIES = two_phase_commit.PROPERTIES
+PROPERTIES = gray_lamport_commit.PROPERTIES
 
 
 def world(

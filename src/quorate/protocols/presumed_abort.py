@@ -17,8 +17,8 @@ from quorate.errors import UsageError
 from quorate.kernel import Context, Lazy, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Decided, Forgotten, Outcome, Released, forgetting
-from quorate.protocols import Protocol, two_phase_commit
-from quorate.protocols.two_phase_commit import NEWS, Abort, Commit, Prepared
+from quorate.protocols import Protocol, gray_lamport_commit
+from quorate.protocols.gray_lamport_commit import NEWS, Abort, Commit, Prepared
 
 RETRY_MS = (300, 600)
 OTHER = {Outcome.ABORTED: Outcome.COMMITTED, Outcome.COMMITTED: Outcome.ABORTED}
@@ -33,7 +33,7 @@ class Ack(Message, frozen=True):
     """Participant → coordinator: it has logged the outcome, and will not ask for it."""
 
 
-class Coordinator(two_phase_commit.Coordinator):
+class Coordinator(gray_lamport_commit.Coordinator):
     """A coordinator that forgets a transaction once no participant can ask for its outcome.
 
     `owing`: the commit record: the participants that have to acknowledge.
@@ -48,7 +48,7 @@ class Coordinator(two_phase_commit.Coordinator):
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if not recovered:
-            return two_phase_commit.Coordinator.on_start(self, ctx, recovered)
+            return gray_lamport_commit.Coordinator.on_start(self, ctx, recovered)
         ctx.output(Began(self.participants))
         if self.owing and not self.ended:
             self.decide(ctx, OTHER[self.presumed])  # again: it may be lost
@@ -62,7 +62,7 @@ class Coordinator(two_phase_commit.Coordinator):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer != "again":
-            return two_phase_commit.Coordinator.on_timer(self, ctx, timer)
+            return gray_lamport_commit.Coordinator.on_timer(self, ctx, timer)
         assert self.outcome is not None
         ctx.broadcast(self.owing - self.readers - self.acks, NEWS[self.outcome])
         ctx.set_timer("again", RETRY_MS)
@@ -70,7 +70,7 @@ class Coordinator(two_phase_commit.Coordinator):
     def decide(self, ctx: Context, outcome: Outcome) -> None:
         if outcome is not self.presumed:
             self.owing = self.owing or self.participants - self.readers
-        two_phase_commit.Coordinator.decide(self, ctx, outcome)
+        gray_lamport_commit.Coordinator.decide(self, ctx, outcome)
         ctx.set_timer("again", RETRY_MS)
         self.settle(ctx)
 
@@ -95,7 +95,7 @@ class Coordinator(two_phase_commit.Coordinator):
         ctx.output(Forgotten())
 
 
-class Participant(two_phase_commit.Participant):
+class Participant(gray_lamport_commit.Participant):
     """A participant that logs and acknowledges only the outcome that is not presumed. `reads`: it
     changes nothing."""
 
@@ -105,12 +105,12 @@ class Participant(two_phase_commit.Participant):
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if not self.ended:
-            return two_phase_commit.Participant.on_start(self, ctx, recovered)
+            return gray_lamport_commit.Participant.on_start(self, ctx, recovered)
         self.end(ctx, OTHER[self.presumed])
 
     def prepare(self, ctx: Context) -> None:
         if not self.reads:
-            return two_phase_commit.Participant.prepare(self, ctx)
+            return gray_lamport_commit.Participant.prepare(self, ctx)
         ctx.cancel_timer("abort")
         ctx.output(Released(voted=True))
         ctx.send(self.coordinator, Read())
@@ -131,14 +131,14 @@ class Participant(two_phase_commit.Participant):
 
     def end(self, ctx: Context, outcome: Outcome) -> None:
         if not self.reads:
-            return two_phase_commit.Participant.end(self, ctx, outcome)
+            return gray_lamport_commit.Participant.end(self, ctx, outcome)
         self.outcome = outcome
         ctx.cancel_timer("abort")
         ctx.cancel_timer("prepare")
         ctx.output(Released(voted=False))
 
 
-PROPERTIES = (*two_phase_commit.PROPERTIES, forgetting)
+PROPERTIES = (*gray_lamport_commit.PROPERTIES, forgetting)
 
 
 def world(participants: int = 3, readers: int = 1, crashes: int = 0) -> World:

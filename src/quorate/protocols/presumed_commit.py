@@ -19,7 +19,7 @@ from quorate.kernel import Context, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome
 from quorate.protocols import Protocol, presumed_abort
-from quorate.protocols.two_phase_commit import Prepare
+from quorate.protocols.gray_lamport_commit import Prepare
 
 
 class Coordinator(presumed_abort.Coordinator):

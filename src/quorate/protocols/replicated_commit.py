@@ -15,12 +15,12 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Majority, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome
-from quorate.protocols import Protocol, paxos_commit, two_phase_commit
-from quorate.protocols.paxos_commit import Acceptor, Leader, Vote
-from quorate.protocols.two_phase_commit import (
+from quorate.protocols import Protocol, gray_lamport_commit, paxos_commit
+from quorate.protocols.gray_lamport_commit import (
     AT_ONCE,
     Inquire,
 )
+from quorate.protocols.paxos_commit import Acceptor, Leader, Vote
 
 
 class Transaction(paxos_commit.Transaction, frozen=True, cache_hash=True, gc=False):
@@ -36,7 +36,7 @@ class Transaction(paxos_commit.Transaction, frozen=True, cache_hash=True, gc=Fal
         return (self.coordinator,)
 
 
-class Coordinator(two_phase_commit.Coordinator, kw_only=True):
+class Coordinator(gray_lamport_commit.Coordinator, kw_only=True):
     """A coordinator of two-phase commit that proposes its decision to the acceptors."""
 
     tx: Transaction
@@ -45,11 +45,11 @@ class Coordinator(two_phase_commit.Coordinator, kw_only=True):
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if recovered:
             return ctx.ignore("may have decided before")  # a ballot must not be used for two values
-        two_phase_commit.Coordinator.on_start(self, ctx, recovered)
+        gray_lamport_commit.Coordinator.on_start(self, ctx, recovered)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer != "vote":
-            return two_phase_commit.Coordinator.on_timer(self, ctx, timer)
+            return gray_lamport_commit.Coordinator.on_timer(self, ctx, timer)
         self.vote(ctx, self.tx.asked[:1])
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:
@@ -62,7 +62,7 @@ class Coordinator(two_phase_commit.Coordinator, kw_only=True):
         ctx.broadcast(acceptors, Vote("prepared" if commits else "aborted"))
 
 
-class Participant(two_phase_commit.Participant, kw_only=True):
+class Participant(gray_lamport_commit.Participant, kw_only=True):
     """A participant of two-phase commit that asks the leaders for the outcome."""
 
     leaders: tuple[NodeId, ...]
@@ -72,7 +72,7 @@ class Participant(two_phase_commit.Participant, kw_only=True):
         self.wait(ctx)
 
 
-PROPERTIES = two_phase_commit.PROPERTIES
+PROPERTIES = gray_lamport_commit.PROPERTIES
 
 
 def world(

@@ -3,12 +3,16 @@
 All participants commit the transaction, or all abort it. Between the votes and the commit, the
 coordinator announces the commit, so that no participant is uncertain while another has committed.
 
+Without failures, the messages are Prepare, Prepared, PreCommit, Ack and Commit. If the coordinator
+is silent, a participant takes over and decides by the states of the others (termination). A node
+that has restarted only asks for the outcome, unless all participants have failed (recovery).
+
 Source: Skeen, Nonblocking Commit Protocols, SIGMOD 1981; termination and recovery: Bernstein,
 Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, section 7.5.
 
-Differences: one coordinator for each rank; after a total failure all participants must recover, not
-only the last that failed; the coordinator commits only if at least one participant has
-acknowledged, so that they need not wait for it.
+Differences: the first participant prepares without a request; one coordinator for each rank; after
+a total failure all participants must recover, not only the last that failed; the coordinator
+commits only if at least one participant has acknowledged, so that they need not wait for it.
 """
 
 from __future__ import annotations
@@ -17,10 +21,14 @@ import enum
 
 from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
-from quorate.properties.commit import Began, Outcome
-from quorate.protocols import Protocol, two_phase_commit
-from quorate.protocols.two_phase_commit import INQUIRE_MS, NEWS, Commit, Inquire
+from quorate.properties import commit
+from quorate.properties.commit import Began, Decided, Outcome
+from quorate.protocols import Protocol
 
+AT_ONCE = (0, 0)
+VOTES_MS = (500, 1_000)
+WORK_MS = (1_000, 2_000)
+INQUIRE_MS = (150, 300)
 ACKS_MS = (500, 500)
 COLLECT_MS = (200, 200)
 SUSPECT_MS = 2_000
@@ -36,12 +44,28 @@ class Status(enum.Enum):
     ABORTED = "aborted"
 
 
+class Prepare(Message, frozen=True):
+    """Coordinator → participants: asks them to prepare."""
+
+
+class Prepared(Message, frozen=True):
+    """Participant → coordinator: it is prepared, and can both commit and abort."""
+
+
 class PreCommit(Message, frozen=True):
     """Coordinator → participants: all are prepared, and the transaction will commit."""
 
 
 class Ack(Message, frozen=True):
     """Participant → coordinator: acknowledges the pre-commit."""
+
+
+class Commit(Message, frozen=True):
+    """Any node → other nodes: the transaction is committed."""
+
+
+class Abort(Message, frozen=True):
+    """Any node → other nodes: the transaction is aborted."""
 
 
 class StateReq(Message, frozen=True):
@@ -54,28 +78,56 @@ class State(Message, frozen=True):
     status: Status
 
 
+class Inquire(Message, frozen=True):
+    """Any node → other nodes: asks for the outcome."""
+
+
 class Returned(Message, frozen=True):
     """Participant → participants: it has recovered, and had this state."""
 
     status: Status
 
 
-class Coordinator(two_phase_commit.Coordinator):
-    """A coordinator of two-phase commit that sends a pre-commit before it commits."""
+NOTIFICATIONS = {Outcome.COMMITTED: Commit(), Outcome.ABORTED: Abort()}
 
+
+class Coordinator(Actor):
+    """Collects the votes, announces the commit, and commits once that is acknowledged.
+
+    `asked`: the participants that wait for `Prepare` before they prepare.
+    """
+
+    participants: frozenset[NodeId]
+    asked: frozenset[NodeId] = frozenset()
+    prepared: frozenset[NodeId] = frozenset()
+    outcome: Stable[Outcome | None] = None  # otherwise it could reverse its decision in a restart
     precommits: Stable[bool] = False  # otherwise it could abort after participants have committed
     acks: frozenset[NodeId] = frozenset()
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        if self.precommits and self.outcome is None:
-            ctx.output(Began(self.participants))
-            return self.inquire(ctx)  # the participants may have committed or aborted without it
-        two_phase_commit.Coordinator.on_start(self, ctx, recovered)
+        ctx.output(Began(self.participants))
+        if not recovered:
+            ctx.set_timer("abort", VOTES_MS)
+        elif self.outcome is not None:
+            self.notify(ctx, self.outcome)  # the notifications may have been lost in the crash
+        elif self.precommits:
+            self.inquire(ctx)  # the participants may have committed or aborted in the meantime
+        else:
+            self.decide(ctx, Outcome.ABORTED)
+
+    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
+        if self.outcome is not None:
+            return ctx.ignore("already decided")
+        self.prepared |= {src}
+        if src not in self.asked:
+            ctx.broadcast(self.asked - self.prepared, Prepare())
+        if self.prepared == self.participants:
+            ctx.set_timer("commit", AT_ONCE)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "abort":
-            return self.decide(ctx, Outcome.ABORTED)
-        if timer == "commit":
+            self.decide(ctx, Outcome.ABORTED)
+        elif timer == "commit":
             self.precommits = True
             ctx.cancel_timer("abort")
             ctx.broadcast(self.participants, PreCommit())
@@ -90,32 +142,51 @@ class Coordinator(two_phase_commit.Coordinator):
         if self.acks == self.participants and self.outcome is None:
             self.decide(ctx, Outcome.COMMITTED)
 
-    def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
-        if self.outcome is None:
-            return ctx.ignore("not decided yet")
-        ctx.send(src, NEWS[self.outcome])
+    def decide(self, ctx: Context, outcome: Outcome) -> None:
+        self.outcome = outcome
+        for timer in ("acks", "inquire", "abort", "commit"):
+            ctx.cancel_timer(timer)
+        self.notify(ctx, outcome)
+
+    def notify(self, ctx: Context, outcome: Outcome) -> None:
+        ctx.output(Decided(outcome))
+        ctx.broadcast(self.participants, NOTIFICATIONS[outcome])
+
+    # After a failure, the coordinator and the participants ask each other for the outcome.
 
     def inquire(self, ctx: Context) -> None:
         ctx.broadcast(self.participants, Inquire())
         ctx.set_timer("inquire", INQUIRE_MS)
 
+    def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
+        if self.outcome is None:
+            return ctx.ignore("not decided yet")
+        ctx.send(src, NOTIFICATIONS[self.outcome])
+
     def on_commit(self, ctx: Context, src: NodeId, m: Commit) -> None:
         if self.outcome is None:
             self.decide(ctx, Outcome.COMMITTED)
 
-    def decide(self, ctx: Context, outcome: Outcome) -> None:
-        ctx.cancel_timer("acks")
-        ctx.cancel_timer("inquire")
-        two_phase_commit.Coordinator.decide(self, ctx, outcome)
+    def on_abort(self, ctx: Context, src: NodeId, m: Abort) -> None:
+        if self.outcome is not None:
+            return ctx.ignore("already decided")
+        self.decide(ctx, Outcome.ABORTED)
 
 
-class Participant(two_phase_commit.Participant, kw_only=True):
-    """A participant of two-phase commit that runs the termination protocol when the coordinator is
-    silent."""
+class Participant(Actor):
+    """Prepares, pre-commits and commits, and takes over if the coordinator is silent.
 
+    `succession`: all participants, in the order in which they take over. `begins`: this one
+    prepares without being asked. `world` describes `asks` and `takes_over`.
+    """
+
+    coordinator: NodeId
     succession: tuple[NodeId, ...]
+    begins: bool = True
     asks: bool = True
     takes_over: bool = True
+    prepared: Stable[bool] = False  # otherwise it could abort alone after it voted to commit
+    outcome: Outcome | None = None
     precommitted: Stable[bool] = False  # otherwise a total failure could undo a commit
     concluded: Stable[Outcome | None] = None  # its decision, if it took over
     states: Map[NodeId, Status] = Map()
@@ -133,24 +204,28 @@ class Participant(two_phase_commit.Participant, kw_only=True):
         prepared = Status.UNCERTAIN if self.prepared else Status.WORKING
         return Status.PRECOMMITTED if self.precommitted else prepared
 
-    def wait(self, ctx: Context) -> None:
-        """Start the timeout, which leaves participants of higher rank the time to take over
-        first."""
-        patience = SUSPECT_MS * (1 + self.succession.index(self.me))
-        if self.returned:
-            ctx.set_timer("inquire", INQUIRE_MS)
-        elif self.takes_over:
-            ctx.set_timer("suspect", (patience, patience))
+    # The three phases.
 
-    def on_timer(self, ctx: Context, timer: str) -> None:
-        if timer == "suspect":
-            self.states = Map({self.me: self.status})
-            ctx.broadcast(self.others if self.asks else (), StateReq())
-            ctx.set_timer("collect", COLLECT_MS)
-        elif timer == "collect":
-            self.conclude(ctx)
-        else:
-            two_phase_commit.Participant.on_timer(self, ctx, timer)
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        if recovered:
+            return self.recover(ctx)
+        ctx.set_timer("abort", WORK_MS)
+        if self.begins:
+            ctx.set_timer("prepare", AT_ONCE)
+
+    def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
+        if self.prepared:
+            return ctx.ignore("already prepared")
+        if self.outcome is not None:
+            return ctx.send(src, Abort())
+        self.prepare(ctx)
+
+    def prepare(self, ctx: Context) -> None:
+        self.prepared = True
+        ctx.cancel_timer("abort")
+        ctx.output(commit.Prepared())
+        ctx.send(self.coordinator, Prepared())
+        self.wait(ctx)
 
     def on_pre_commit(self, ctx: Context, src: NodeId, m: PreCommit) -> None:
         if self.outcome is not None:
@@ -161,7 +236,48 @@ class Participant(two_phase_commit.Participant, kw_only=True):
         ctx.send(src, Ack())
         self.wait(ctx)
 
+    def on_commit(self, ctx: Context, src: NodeId, m: Commit) -> None:
+        self.end(ctx, Outcome.COMMITTED)
+
+    def on_abort(self, ctx: Context, src: NodeId, m: Abort) -> None:
+        self.end(ctx, Outcome.ABORTED)
+
+    def end(self, ctx: Context, outcome: Outcome) -> None:
+        if outcome is self.outcome:
+            return ctx.ignore("already ended")
+        self.outcome = outcome
+        for timer in ("inquire",) if self.prepared else ("abort", "prepare"):
+            ctx.cancel_timer(timer)
+        ctx.output(Decided(outcome))
+        ctx.cancel_timer("suspect")
+        ctx.cancel_timer("collect")
+
+    def wait(self, ctx: Context) -> None:
+        """Start the timeout, which gives participants of higher rank time to take over first."""
+        timeout_ms = SUSPECT_MS * (1 + self.succession.index(self.me))
+        if self.returned:
+            ctx.set_timer("inquire", INQUIRE_MS)
+        elif self.takes_over:
+            ctx.set_timer("suspect", (timeout_ms, timeout_ms))
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "prepare":
+            self.prepare(ctx)
+        elif timer == "abort":
+            self.end(ctx, Outcome.ABORTED)  # it has not voted, so nobody can commit
+        elif timer == "suspect":
+            self.take_over(ctx)
+        elif timer == "collect":
+            self.conclude(ctx)
+        else:
+            self.inquire(ctx)
+
     # The termination protocol, run by a participant that takes over.
+
+    def take_over(self, ctx: Context) -> None:
+        self.states = Map({self.me: self.status})
+        ctx.broadcast(self.others if self.asks else (), StateReq())
+        ctx.set_timer("collect", COLLECT_MS)
 
     def on_state_req(self, ctx: Context, src: NodeId, m: StateReq) -> None:
         if self.returned and self.outcome is None:
@@ -178,7 +294,7 @@ class Participant(two_phase_commit.Participant, kw_only=True):
             self.conclude(ctx)
 
     def conclude(self, ctx: Context) -> None:
-        """Decide by the states received, once all participants have answered or timed out."""
+        """Decide by the states received, once all participants have responded or timed out."""
         statuses = {status for _, status in self.states.items()}
         if self.unacknowledged is not None or Status.COMMITTED in statuses:
             self.finish(ctx, Outcome.COMMITTED)
@@ -208,36 +324,35 @@ class Participant(two_phase_commit.Participant, kw_only=True):
     def finish(self, ctx: Context, outcome: Outcome) -> None:
         self.concluded = outcome
         self.end(ctx, outcome)
-        ctx.broadcast(self.others, NEWS[outcome])
-
-    def end(self, ctx: Context, outcome: Outcome) -> None:
-        two_phase_commit.Participant.end(self, ctx, outcome)
-        ctx.cancel_timer("suspect")
-        ctx.cancel_timer("collect")
+        ctx.broadcast(self.others, NOTIFICATIONS[outcome])
 
     # The recovery protocol, run by a participant that has restarted.
 
-    def on_start(self, ctx: Context, recovered: bool) -> None:
+    def recover(self, ctx: Context) -> None:
         if self.concluded is not None:
-            return self.finish(ctx, self.concluded)  # again: it may be lost
-        if self.prepared:
+            self.finish(ctx, self.concluded)  # the notifications may have been lost in the crash
+        elif not self.prepared:
+            self.end(ctx, Outcome.ABORTED)  # its work is lost
+        else:
             self.returned = Map({self.me: self.status})
-        two_phase_commit.Participant.on_start(self, ctx, recovered)
-        self.conclude_together(ctx)
+            ctx.output(commit.Prepared())
+            self.inquire(ctx)
+            self.conclude_together(ctx)
 
     def inquire(self, ctx: Context) -> None:
         ctx.broadcast(self.others, Returned(self.status))
-        two_phase_commit.Participant.inquire(self, ctx)
+        ctx.send(self.coordinator, Inquire())
+        self.wait(ctx)
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
         if self.outcome is None:
             return ctx.ignore("not decided yet")
-        ctx.send(src, NEWS[self.outcome])
+        ctx.send(src, NOTIFICATIONS[self.outcome])
 
     def on_returned(self, ctx: Context, src: NodeId, m: Returned) -> None:
         """Collect the states of restarted participants: they decide only after a total failure."""
         if self.outcome is not None:
-            return ctx.send(src, NEWS[self.outcome])
+            return ctx.send(src, NOTIFICATIONS[self.outcome])
         if not self.returned:
             return ctx.ignore("others will tell it the outcome")
         self.returned = self.returned.put(src, m.status)
@@ -251,7 +366,7 @@ class Participant(two_phase_commit.Participant, kw_only=True):
             self.finish(ctx, Outcome.COMMITTED if precommitted else Outcome.ABORTED)
 
 
-PROPERTIES = two_phase_commit.PROPERTIES
+PROPERTIES = commit.CONDITIONS
 
 
 def world(
@@ -270,13 +385,14 @@ def world(
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
     first = names if spontaneous else names[:1]
     works = (
-        Participant(rm, "tm", rm in first, succession=names, asks=asks, takes_over=takes_over)
+        Participant(rm, "tm", names, begins=rm in first, asks=asks, takes_over=takes_over)
         for rm in names
     )
     asked = frozenset(names) - frozenset(first)
     roles: tuple[Actor, ...] = (Coordinator("tm", frozenset(names), asked), *works)
+    shared = {"tm": "n1", "rm1": "n1"}
     return World(
-        processes=placed(roles, two_phase_commit.beside) if colocated else roles,
+        processes=placed(roles, lambda role: shared.get(role, role)) if colocated else roles,
         properties=PROPERTIES,
         synchronous=True,
         returning=True,

@@ -1,163 +1,138 @@
 """Two-phase commit: all participants commit a transaction, or all abort it.
 
-The coordinator commits once every participant is prepared. A prepared participant waits for the
-outcome, and blocks if the coordinator does not recover.
+In phase 1, the coordinator asks each participant to prepare and vote. In phase 2, it commits if the
+votes are unanimous, aborts otherwise, and notifies all. A prepared participant has to wait for the
+outcome, and blocks if the coordinator does not recover. The numbers in the code are the steps and
+the failures on the lecture's slides. `gray_lamport_commit` is the variant with 3n - 1 messages.
 
-Source: Gray and Lamport, Consensus on Transaction Commit, TODS 31(1) 2006, section 3; recovery:
-Mohan, Lindsay and Obermarck, Transaction Management in R*, TODS 11(4) 1986 (presumed abort).
+Source: Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3; Bernstein, Hadzilacos and
+Goodman, Concurrency Control and Recovery in Database Systems, 1987, section 7.4.
 
-Differences: a participant that aborts reports it only when asked to prepare; one that lost the
-outcome in a crash inquires again, so that the coordinator never forgets it.
+Differences: since messages may be lost, a prepared participant repeats its vote until it learns the
+outcome, and one that is never asked votes to abort; the coordinator never forgets the outcome.
 """
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, NodeId, Stable, World, placed
+from msgspec.structs import replace
+
+from quorate.kernel import Actor, Context, Lazy, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties import commit
-from quorate.properties.commit import Began, Decided, Outcome
+from quorate.properties.commit import Began, Decided, Outcome, Prepared
 from quorate.protocols import Protocol
 
-AT_ONCE = (0, 0)
-INQUIRE_MS = (150, 300)
-COORDINATOR_WAITS_MS = (500, 1_000)
-PARTICIPANT_WORKS_MS = (1_000, 2_000)
+VOTES_TIMEOUT_MS = (500, 1_000)
+PREPARE_TIMEOUT_MS = (1_000, 2_000)
+RESEND_MS = (150, 300)
 
 
 class Prepare(Message, frozen=True):
-    """Coordinator → participants: asks them to prepare."""
+    """Coordinator → participants: "commit or abort?"."""
 
 
-class Prepared(Message, frozen=True):
-    """Participant → coordinator: it is prepared, and can both commit and abort."""
+class Vote(Message, frozen=True):
+    """Participant → coordinator: "here's my vote", which is `yes` to commit."""
+
+    yes: bool
 
 
 class Commit(Message, frozen=True):
-    """Coordinator → participants: the transaction is committed."""
+    """Coordinator → participants: "commit!"."""
 
 
 class Abort(Message, frozen=True):
-    """Coordinator ↔ participants: the transaction is aborted."""
+    """Coordinator → participants: "abort!"."""
 
 
-class Inquire(Message, frozen=True):
-    """Participant → coordinator: it is prepared, and asks for the outcome."""
-
-
-NEWS = {Outcome.COMMITTED: Commit(), Outcome.ABORTED: Abort()}
+NOTIFICATIONS = {Outcome.COMMITTED: Commit(), Outcome.ABORTED: Abort()}
 
 
 class Coordinator(Actor):
-    """The transaction manager (TM): commits once all are prepared; may abort before that.
-
-    `asked`: the participants that wait for `Prepare` before they prepare.
-    """
+    """The transaction manager (TM): collects the votes, decides, and notifies the participants."""
 
     participants: frozenset[NodeId]
-    asked: frozenset[NodeId] = frozenset()
-    prepared: frozenset[NodeId] = frozenset()
-    outcome: Stable[Outcome | None] = None  # otherwise it could reverse its decision in a restart
+    in_favour: frozenset[NodeId] = frozenset()
+    outcome: Stable[Outcome | None] = None  # otherwise a restart could turn a commit into an abort
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.output(Began(self.participants))
-        if self.outcome is not None:
-            self.tell(ctx, self.outcome)  # again: it may have been lost in the crash
-        elif recovered:
-            self.decide(ctx, Outcome.ABORTED)  # presumed, since there is no record
+        ctx.output(Began(self.participants))  # Step 1: the transaction requests to commit.
+        if not recovered:
+            ctx.broadcast(self.participants, Prepare())  # Step 2.
+            ctx.set_timer("timeout", VOTES_TIMEOUT_MS)
+        elif self.outcome is None:
+            self.decide(ctx, Outcome.ABORTED)  # Failure 2: the coordinator had not committed.
         else:
-            ctx.set_timer("abort", COORDINATOR_WAITS_MS)
+            self.decide(ctx, self.outcome)  # Failure 3: carry out the logged decision.
 
-    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
+    def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
         if self.outcome is not None:
-            return ctx.ignore("already decided")
-        self.prepared |= {src}
-        if src not in self.asked:
-            ctx.broadcast(self.asked - self.prepared, Prepare())
-        if self.prepared == self.participants:
-            ctx.set_timer("commit", AT_ONCE)
-
-    def on_abort(self, ctx: Context, src: NodeId, m: Abort) -> None:
-        if self.outcome is not None:
-            return ctx.ignore("already decided")
-        self.decide(ctx, Outcome.ABORTED)
+            return ctx.send(src, NOTIFICATIONS[self.outcome])
+        if not m.yes:
+            return self.decide(ctx, Outcome.ABORTED)
+        self.in_favour |= {src}
+        if self.in_favour == self.participants:
+            self.decide(ctx, Outcome.COMMITTED)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
-        self.decide(ctx, Outcome.COMMITTED if timer == "commit" else Outcome.ABORTED)
+        self.decide(ctx, Outcome.ABORTED)  # Failure 1: a participant has not voted.
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
-        self.outcome = outcome
-        ctx.cancel_timer("abort")
-        ctx.cancel_timer("commit")
-        self.tell(ctx, outcome)
-
-    def tell(self, ctx: Context, outcome: Outcome) -> None:
+        self.outcome = outcome  # Step 4: this write to the log is the commit point.
+        ctx.cancel_timer("timeout")
         ctx.output(Decided(outcome))
-        ctx.broadcast(self.participants, NEWS[outcome])
-
-    def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
-        if self.outcome is None:
-            return self.on_prepared(ctx, src, Prepared())
-        ctx.send(src, NEWS[self.outcome])
+        ctx.broadcast(self.participants, NOTIFICATIONS[outcome])  # Step 5.
 
 
 class Participant(Actor):
-    """A resource manager (RM): works, prepares, then ends as decided; may abort while it works.
+    """A resource manager (RM): validates, prepares and votes, and then waits for the outcome.
 
-    `begins`: it prepares without being asked.
+    `can_commit`: whether the transaction is valid at this site.
     """
 
     coordinator: NodeId
-    begins: bool = True
-    inquires: bool = False
-    prepared: Stable[bool] = False  # otherwise it could abort alone after it voted to commit
-    outcome: Outcome | None = None
+    can_commit: bool = True
+    prepared: Stable[bool] = False  # otherwise it could abort alone after it has voted to commit
+    outcome: Lazy[Outcome | None] = None  # if it is lost, the coordinator repeats it
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        if self.prepared:
-            ctx.output(commit.Prepared())
-            self.inquire(ctx)
-        elif recovered:
-            self.abort(ctx)  # its work is lost
+        if not recovered:
+            ctx.set_timer("timeout", PREPARE_TIMEOUT_MS)
+        elif self.outcome is not None:
+            ctx.output(Decided(self.outcome))
+        elif self.prepared:
+            self.vote_to_commit(ctx)  # Failure 3: the coordinator responds with the outcome.
         else:
-            ctx.set_timer("abort", PARTICIPANT_WORKS_MS)
-            if self.begins:
-                ctx.set_timer("prepare", AT_ONCE)
-
-    def on_timer(self, ctx: Context, timer: str) -> None:
-        if timer == "prepare":
-            self.prepare(ctx)
-        elif timer == "inquire":
-            self.inquire(ctx)
-        else:
-            self.abort(ctx)
+            self.vote_to_abort(ctx)  # Failure 1: the updates were lost in the crash.
 
     def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
-        if self.prepared:
-            return ctx.ignore("already prepared")
-        if self.outcome is not None:
-            return ctx.send(src, Abort())
-        self.prepare(ctx)
+        if self.prepared or self.outcome is not None:
+            return ctx.ignore("already voted")
+        if self.can_commit:  # Step 3: validate, prepare and vote.
+            self.vote_to_commit(ctx)
+        else:
+            self.vote_to_abort(ctx)
 
-    def prepare(self, ctx: Context) -> None:
+    def vote_to_commit(self, ctx: Context) -> None:
         self.prepared = True
-        ctx.cancel_timer("abort")
-        ctx.output(commit.Prepared())
-        self.vote(ctx)
+        ctx.output(Prepared())
         self.wait(ctx)
 
-    def vote(self, ctx: Context) -> None:
-        ctx.send(self.coordinator, Prepared())
-
-    def abort(self, ctx: Context) -> None:
-        self.end(ctx, Outcome.ABORTED)
-
-    def inquire(self, ctx: Context) -> None:
-        ctx.send(self.coordinator, Inquire())
-        self.wait(ctx)
+    def vote_to_abort(self, ctx: Context) -> None:
+        self.end(ctx, Outcome.ABORTED)  # without its vote, nobody can commit
+        ctx.send(self.coordinator, Vote(yes=False))
 
     def wait(self, ctx: Context) -> None:
-        if self.inquires:
-            ctx.set_timer("inquire", INQUIRE_MS)
+        # This is where the protocol blocks. A prepared participant cannot abort, because the
+        # coordinator may have committed, and cannot commit, because another may have voted no.
+        ctx.send(self.coordinator, Vote(yes=True))
+        ctx.set_timer("timeout", RESEND_MS)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if self.prepared:
+            self.wait(ctx)
+        else:
+            self.vote_to_abort(ctx)
 
     def on_commit(self, ctx: Context, src: NodeId, m: Commit) -> None:
         self.end(ctx, Outcome.COMMITTED)
@@ -168,74 +143,52 @@ class Participant(Actor):
     def end(self, ctx: Context, outcome: Outcome) -> None:
         if outcome is self.outcome:
             return ctx.ignore("already ended")
-        self.outcome = outcome
-        for timer in ("inquire",) if self.prepared else ("abort", "prepare"):
-            ctx.cancel_timer(timer)
+        self.outcome = outcome  # Step 5: log the outcome, and release the transaction's resources.
+        ctx.cancel_timer("timeout")
         ctx.output(Decided(outcome))
 
 
 PROPERTIES = commit.CONDITIONS
 
 
-def beside(role: NodeId) -> NodeId:
-    """The node of each role, if the coordinator shares one with the first participant."""
-    return "n1" if role in ("tm", "rm1") else role
-
-
-def world(
-    participants: int = 3,
-    crashes: int = 0,
-    inquires: bool = True,
-    spontaneous: bool = False,
-    colocated: bool = False,
-) -> World:
-    """Coordinator tm, and participants rm1…, of which the first prepares without a request.
-
-    `inquires`: a prepared participant repeats its inquiry, since messages may be lost.
-    `spontaneous`: all prepare without a request; `colocated`: tm shares a node with rm1.
-    """
+def world(participants: int = 3, crashes: int = 0) -> World:
+    """Coordinator tm, and participants rm1…, all of which can commit."""
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
-    asked = frozenset() if spontaneous else frozenset(names[1:])
-    alike = names if spontaneous and not colocated else names[1:]
-    works = (Participant(name, "tm", name not in asked, inquires) for name in names)
-    roles: tuple[Actor, ...] = (Coordinator("tm", frozenset(names), asked), *works)
     return World(
-        processes=placed(roles, beside) if colocated else roles,
+        processes=(Coordinator("tm", frozenset(names)), *(Participant(rm, "tm") for rm in names)),
         properties=PROPERTIES,
         crashes=crashes,
-        symmetry=(tuple((name,) for name in alike),),
+        symmetry=(tuple((name,) for name in names),),
     )
 
 
 def small(participants: int = 2, crashes: int = 1) -> World:
-    """Inquiries are not repeated, so that the checker can explore all states."""
-    return world(participants, crashes, inquires=False)
+    """One node crashes, and may recover."""
+    return world(participants, crashes)
 
 
-def tla(participants: int = 3) -> World:
-    """The specification in the paper's appendix: all prepare without a request, no crashes."""
-    return world(participants, inquires=False, spontaneous=True)
+def veto(participants: int = 2, crashes: int = 1) -> World:
+    """The last participant votes to abort, so no run commits."""
+    *others, last = world(participants).processes
+    return World(
+        processes=(*others, Participant(last.me, "tm", can_commit=False)),
+        properties=(commit.agreement, commit.stability, commit.unanimity, commit.termination),
+        crashes=crashes,
+    )
 
 
 def blocking(participants: int = 2) -> World:
     """The coordinator may stop for good while participants are prepared, and blocks them."""
-    return World(
-        processes=tla(participants).processes,
+    return replace(
+        world(participants, crashes=1),
         properties=(*PROPERTIES, commit.nonblocking),
-        crashes=1,
         crashable=frozenset({"tm"}),
     )
 
 
-def cost(participants: int, colocated: bool) -> Cost:
+def cost(participants: int) -> Cost:
     """until all participants have ended"""
-    return Cost(
-        messages=3 * participants - 1 - 2 * colocated,
-        delays=4 - colocated,
-        forced_writes=participants + 1,
-        write_delays=3,
-        spontaneous_write_delays=2,
-    )
+    return Cost(messages=3 * participants, delays=3, forced_writes=participants + 1, write_delays=2)
 
 
 PROTOCOL = Protocol(
@@ -244,6 +197,6 @@ PROTOCOL = Protocol(
     quorum="all participants",
     roles=(Coordinator, Participant),
     properties=PROPERTIES,
-    worlds={"main": world, "small": small, "tla": tla, "blocking": blocking},
+    worlds={"main": world, "small": small, "veto": veto, "blocking": blocking},
     cost=cost,
 )

@@ -16,10 +16,10 @@ def test_costs_are_shown_beside_their_formulas(quorate: Quorate) -> None:
     assert code == 0
     assert max(map(len, out.splitlines())) <= 80
     assert "acceptors=7 learners=5" in out
-    rows = msgspec.json.decode(quorate("bench", "cost", "two_phase_commit", "--json")[1])["rows"]
+    rows = msgspec.json.decode(quorate("bench", "cost", "gray_lamport_commit", "--json")[1])["rows"]
     assert len(rows) == 7 * 2 * 5
     assert rows[-2] == {
-        "protocol": "two_phase_commit",
+        "protocol": "gray_lamport_commit",
         "participants": 8,
         "faults": 0,
         "colocated": True,

@@ -166,9 +166,16 @@ def test_a_mutant_is_unknown_if_its_property_was_not_judged(
 def test_a_mutant_that_only_simulation_finds_is_searched_with_seeds(
     quorate: Quorate, only: Callable[..., None]
 ) -> None:
-    only("two_phase_commit", "does_not_answer")
+    only("two_phase_commit", "does_not_respond")
     code, out, _ = quorate("check", "two_phase_commit", "--mutants", "--json")
     (row,) = msgspec.json.decode(out)
     assert (code, row["by"], row["violated"]) == (0, "seeds of the simulator", "AC5 termination")
-    command = ("simulate", "two_phase_commit", "--mutant", "does_not_answer", "--seed", row["seed"])
+    command = (
+        "simulate",
+        "two_phase_commit",
+        "--mutant",
+        "does_not_respond",
+        "--seed",
+        row["seed"],
+    )
     assert quorate(*command)[0] == 1

@@ -45,9 +45,9 @@ def test_the_diagram_shows_every_delivery_up_to_the_last_decision(quorate: Quora
 
 def test_a_shown_run_says_what_it_cost(quorate: Quorate) -> None:
     said = " ".join(quorate("show", "two_phase_commit")[1].split())
-    assert "costs 8 messages, 4 message delays, 4 forced writes, 3 write delays, as the" in said
+    assert "costs 9 messages, 3 message delays, 4 forced writes, 2 write delays, as the" in said
     cost = msgspec.json.decode(quorate("show", "two_phase_commit", "--json")[1])["cost"]
-    assert cost["messages"] == "3·participants - 1 - 2·colocated"
+    assert cost["messages"] == "3·participants"
 
 
 @pytest.mark.parametrize(

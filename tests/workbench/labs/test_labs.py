@@ -137,7 +137,7 @@ def test_raft_passes_a_short_form() -> None:
         ("causal_multicast.delivers_at_once", "all-schedules"),
         ("failure_detector.falls_silent", "no-faults"),
         ("two_phase_commit.always_aborts", "no-faults"),
-        ("two_phase_commit.works_on", "all-schedules"),
+        ("two_phase_commit.prepares_after_all", "all-schedules"),
         ("paxos.forgets_vote", "crashes"),
         ("replicated_store.forgets_votes", "crashes"),
         ("replicated_store.accepts_late", "split-brain"),

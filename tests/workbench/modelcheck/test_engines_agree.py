@@ -92,7 +92,7 @@ def outcome(verdict: Verdict, traitors: Collection[str]) -> tuple[str, str, int 
 @pytest.mark.nightly(
     except_for=[
         "paxos-main-Network.SET",
-        "two_phase_commit-main-Network.SET",
+        "gray_lamport_commit-main-Network.SET",
         "heartbeat-main-Network.SET",
         "reconfigurable_paxos-main-Network.SET",
         "byzantine_generals-main-Network.ROUNDS",

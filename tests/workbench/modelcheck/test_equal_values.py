@@ -333,6 +333,6 @@ def test_a_message_whose_equality_ignores_a_field_is_rejected() -> None:
 
 
 def test_an_observer_whose_equality_ignores_a_field_is_rejected() -> None:
-    world = replace(build_world("two_phase_commit", "small"), observers=(LaxObserver("lax"),))
+    world = replace(build_world("gray_lamport_commit", "small"), observers=(LaxObserver("lax"),))
     with pytest.raises(UsageError, match=r"LaxObserver\.outputs"):
         check(world)

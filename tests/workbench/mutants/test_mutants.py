@@ -45,6 +45,7 @@ def steps_to(mutant: Mutant) -> str:
 @pytest.mark.nightly(
     except_for=[
         "two_phase_commit",
+        "gray_lamport_commit",
         "presumed_abort",
         "presumed_commit",
         "dynamic_paxos_commit",
@@ -113,7 +114,7 @@ UNFOUND = {
     ("paxos_commit", "leads_on_after_crash"),
     ("replicated_commit", "decides_anew"),
     ("three_phase_commit", "takes_precommit"),
-    ("two_phase_commit", "works_on"),
+    ("gray_lamport_commit", "works_on"),
     ("views", "counts_any_answer"),
 }
 STEPS_MAX = 30
@@ -137,7 +138,7 @@ SEEDS = 1_000
     except_for=[
         "heartbeat-expects_once",
         "lease-keeps_grants",
-        "two_phase_commit-does_not_answer",
+        "two_phase_commit-does_not_respond",
         "three_phase_commit-commits_at_once",
         "reliable_link-counts_any_ack",
         "swim-never_refutes",

@@ -156,7 +156,7 @@ def test_moves_outside_the_model_are_named() -> None:
 
 
 def test_a_cycle_that_starves_a_message_or_a_timer_is_no_livelock() -> None:
-    game = Game("protocol=two_phase_commit")
+    game = Game("protocol=gray_lamport_commit")
     game.press("rm1", "Fire prepare")
     game.press("rm1 tm", "Drop")
     for _ in range(3):
@@ -256,9 +256,9 @@ def test_the_checker_starts_from_the_present_state() -> None:
     assert game.state["cuts"]
 
 
-@pytest.mark.parametrize("protocol", ["two_phase_commit", "byzantine_generals", "two_generals"])
+@pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals", "two_generals"])
 def test_from_the_start_the_search_sees_as_many_states_as_the_checker(protocol: str) -> None:
-    world = "tla" if protocol == "two_phase_commit" else "small"
+    world = "tla" if protocol == "gray_lamport_commit" else "small"
     game = Game(f"protocol={protocol}&world={world}")
     game.act("search")
     assert f" {check(build_world(protocol, world)).distinct:,} states" in game.state["notice"]
@@ -287,7 +287,7 @@ def assert_reproduced(trace: Trace) -> None:
     assert trace.header.violated in (None, *red)
 
 
-@pytest.mark.parametrize("protocol", ["two_phase_commit", "byzantine_generals"])
+@pytest.mark.parametrize("protocol", ["gray_lamport_commit", "byzantine_generals"])
 def test_counterexamples_of_the_checker_open(protocol: str) -> None:
     for mutant in find_mutants(protocol):
         if mutant.found_by == "check":

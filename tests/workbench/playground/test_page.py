@@ -43,7 +43,7 @@ def test_a_link_reproduces_a_run_and_one_can_try_another_future(player: Player) 
     player.press("Back")
     assert player.red() == {}
     expect(player.page.locator("#run li.future")).to_contain_text("tm crash")
-    player.at_node("tm", "Fire commit")
+    player.deliver("rm1 → tm Vote", "rm2 → tm Vote")
     player.press("Step")
     player.press("Step")
     assert player.outputs() == ["Decided(committed)"] * 3

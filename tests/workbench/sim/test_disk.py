@@ -320,7 +320,7 @@ def _may_lose(protocol: str, world_name: str = "main", **settings: object) -> li
         (_may_lose("paxos", "colocated", nodes=5, proposers=2), ["n1", "n3"]),
         (_may_lose("paxos", "colocated", nodes=3, proposers=1), ["n2"]),
         (_may_lose("multi_paxos", nodes=5), ["n1", "n2"]),
-        (_may_lose("two_phase_commit"), []),
+        (_may_lose("gray_lamport_commit"), []),
     ],
 )
 def test_nodes_may_stop_while_all_quorums_and_roles_remain(

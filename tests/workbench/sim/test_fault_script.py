@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import World
 from quorate.properties.commit import ending
 from quorate.protocols import build_world
-from quorate.protocols.two_phase_commit import INQUIRE_MS
+from quorate.protocols.gray_lamport_commit import INQUIRE_MS
 from quorate.workbench.sim.fault_script import (
     Crash,
     Delivery,
@@ -23,7 +23,7 @@ from quorate.workbench.sim.fault_script import (
     run_scripted,
 )
 
-WORLD = build_world("two_phase_commit", settings={"participants": 2})
+WORLD = build_world("gray_lamport_commit", settings={"participants": 2})
 COMMITS = Moment(node="tm", event="commit")
 
 

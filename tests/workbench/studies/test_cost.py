@@ -23,7 +23,7 @@ At = tuple[int, int]
 Figures = tuple[int, int, int, int]
 """Messages, delays, forced writes, write delays."""
 
-COMMIT = ("two_phase_commit", "three_phase_commit", "replicated_commit", "paxos_commit")
+COMMIT = ("gray_lamport_commit", "three_phase_commit", "replicated_commit", "paxos_commit")
 
 
 class Ledger:
@@ -71,7 +71,7 @@ def votes(ledger: Ledger, rms: list[str], tm: str, spontaneous: bool) -> At:
     return latest([told, *others])
 
 
-def two_phase_commit(n: int, colocated: bool, spontaneous: bool = False) -> Figures:
+def gray_lamport_commit(n: int, colocated: bool, spontaneous: bool = False) -> Figures:
     """Gray and Lamport, TODS 31(1) 2006, section 3."""
     ledger, rms = Ledger(), [f"rm{i}" for i in range(n)]
     tm = rms[0] if colocated else "tm"
@@ -188,7 +188,7 @@ def enumerated() -> Iterator[tuple[Key, int]]:
             for faults in range(4):
                 runs: list[tuple[str, bool, Figures, Figures]] = []
                 if not faults:
-                    for one in (two_phase_commit, three_phase_commit):
+                    for one in (gray_lamport_commit, three_phase_commit):
                         name = one.__name__
                         runs.append((name, False, one(n, colocated), one(n, colocated, True)))
                 kept = replicated_commit(n, faults, colocated)
@@ -226,8 +226,8 @@ def test_every_cost_of_a_commit_protocol_equals_a_run_by_hand() -> None:
 
 PAPER = {
     # By participants n and faults f; all but one from Gray and Lamport, sections 3 to 5.
-    ("two_phase_commit", False, False): lambda n, f: (3 * n - 1, 4, n + 1, 3, 2),
-    ("two_phase_commit", True, False): lambda n, f: (3 * n - 3, 3, n + 1, 3, 2),
+    ("gray_lamport_commit", False, False): lambda n, f: (3 * n - 1, 4, n + 1, 3, 2),
+    ("gray_lamport_commit", True, False): lambda n, f: (3 * n - 3, 3, n + 1, 3, 2),
     ("replicated_commit", False, False): lambda n, f: (
         3 * n - 1 + 2 * f, 6 if f else 4, n + f + 1, 3, 2,
     ),
@@ -276,7 +276,7 @@ def figures(protocol: str, **settings: object) -> Figures:
 
 def test_five_participants_beside_acceptors_take_12_17_and_20_messages() -> None:
     five = {"participants": 5, "colocated": True}
-    assert figures("two_phase_commit", **five)[0] == 12
+    assert figures("gray_lamport_commit", **five)[0] == 12
     assert figures("paxos_commit", **five, faults=1, faster=False)[0] == 17
     assert figures("paxos_commit", **five, faults=1, faster=True)[0] == 20
 
@@ -296,7 +296,7 @@ def test_messages_delays_and_writes_of_some_sizes(
     n: int, f: int, two: object, three: object, kept: object, paxos: object, faster: object
 ) -> None:
     apart = {"participants": n, "colocated": False}
-    assert figures("two_phase_commit", **apart)[:3] == two
+    assert figures("gray_lamport_commit", **apart)[:3] == two
     assert figures("three_phase_commit", **apart)[:3] == three
     assert figures("replicated_commit", **apart, faults=f)[:3] == kept
     assert figures("paxos_commit", **apart, faults=f, faster=False)[:3] == paxos
@@ -312,7 +312,7 @@ def test_paxos_commit_with_one_acceptor_costs_the_same_as_two_phase_commit() -> 
             if key_of(row)[0] == name and row.faults == 0 and key_of(row)[4] is faster
         }
 
-    two = cells("two_phase_commit", False)
+    two = cells("gray_lamport_commit", False)
     assert len(two) == 7 * 2 * 5
     assert cells("replicated_commit", False) == two
     assert cells("paxos_commit", False) == cells("paxos_commit", True) == two

@@ -23,7 +23,7 @@ def test_in_paxos_the_vote_that_completes_a_majority_decides() -> None:
 
 
 def test_in_two_phase_commit_the_coordinator_decides() -> None:
-    found = points_of_no_return(build_world("two_phase_commit", "small"))
+    found = points_of_no_return(build_world("gray_lamport_commit", "small"))
     assert {point.decision for point in found.points} == {"committed", "aborted"}
 
 

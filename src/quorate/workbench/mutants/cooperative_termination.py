@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from quorate.kernel import Context, NodeId
 from quorate.protocols.cooperative_termination import Inquire, Participant
-from quorate.protocols.two_phase_commit import Abort
+from quorate.protocols.gray_lamport_commit import Abort
 from quorate.workbench.mutants import mutant
 
 

@@ -6,10 +6,10 @@ from functools import partial
 
 from quorate.kernel import Ballot, Context, NodeId
 from quorate.properties.commit import Outcome
-from quorate.protocols import two_phase_commit
+from quorate.protocols import gray_lamport_commit
+from quorate.protocols.gray_lamport_commit import Prepared
 from quorate.protocols.paxos_commit import Acceptor, Leader, Value, Values
 from quorate.protocols.replicated_commit import Coordinator, Participant
-from quorate.protocols.two_phase_commit import Prepared
 from quorate.workbench import mutants
 
 mutant = partial(mutants.mutant, crashable=frozenset(), at_large={"rounds": 0})
@@ -21,7 +21,7 @@ class TellsAtOnce(Coordinator):
     """The coordinator announces its decision before a quorum has accepted it."""
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:
-        two_phase_commit.Coordinator.tell(self, ctx, outcome)
+        gray_lamport_commit.Coordinator.tell(self, ctx, outcome)
         Coordinator.tell(self, ctx, outcome)
 
 
@@ -30,7 +30,7 @@ class DecidesAnew(Coordinator):
     """A restarted coordinator decides again in the same ballot."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        two_phase_commit.Coordinator.on_start(self, ctx, recovered)
+        gray_lamport_commit.Coordinator.on_start(self, ctx, recovered)
 
 
 @mutant(breaks="AC3 unanimity")

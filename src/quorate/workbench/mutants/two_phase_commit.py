@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from quorate.kernel import Context, NodeId
 from quorate.properties.commit import Outcome
-from quorate.protocols import two_phase_commit
 from quorate.protocols.two_phase_commit import (
-    AT_ONCE,
+    VOTES_TIMEOUT_MS,
     Coordinator,
-    Inquire,
     Participant,
     Prepare,
-    Prepared,
+    Vote,
+    veto,
+    world,
 )
 from quorate.workbench.mutants import mutant
 
@@ -29,32 +29,40 @@ class PresumesCommit(Coordinator):
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if recovered and self.outcome is None:
-            return self.decide(ctx, Outcome.COMMITTED)
+            self.outcome = Outcome.COMMITTED
         Coordinator.on_start(self, ctx, recovered)
 
 
 @mutant(breaks="AC3 unanimity")
 class DoesNotWait(Coordinator):
-    """The coordinator commits as soon as one participant is prepared."""
+    """The coordinator commits as soon as one participant votes to."""
 
-    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
-        Coordinator.on_prepared(self, ctx, src, m)
+    def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
+        Coordinator.on_vote(self, ctx, src, m)
         if self.outcome is None:
-            ctx.set_timer("commit", AT_ONCE)
+            self.decide(ctx, Outcome.COMMITTED)
 
 
 @mutant(breaks="AC3 unanimity")
 class CountsTwice(Coordinator):
-    """The coordinator counts Prepared messages, not participants."""
+    """The coordinator counts votes, not participants."""
 
     count: int = 0
 
-    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
-        Coordinator.on_prepared(self, ctx, src, m)
+    def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
+        Coordinator.on_vote(self, ctx, src, m)
         if self.outcome is None:
             self.count += 1
             if self.count == len(self.participants):
-                ctx.set_timer("commit", AT_ONCE)
+                self.decide(ctx, Outcome.COMMITTED)
+
+
+@mutant(breaks="AC1 agreement", world=veto)
+class IgnoresAVeto(Coordinator):
+    """The coordinator counts a vote to abort like a vote to commit."""
+
+    def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
+        Coordinator.on_vote(self, ctx, src, Vote(yes=True))
 
 
 @mutant(breaks="AC2 stability")
@@ -64,25 +72,25 @@ class ChangesItsMind(Coordinator):
     def decide(self, ctx: Context, outcome: Outcome) -> None:
         Coordinator.decide(self, ctx, outcome)
         if outcome is Outcome.COMMITTED:
-            ctx.set_timer("abort", AT_ONCE)  # the timeout was never called off
+            ctx.set_timer("timeout", VOTES_TIMEOUT_MS)
 
 
 @mutant(breaks="AC4 commit is reachable")
 class AlwaysAborts(Coordinator):
-    """The coordinator aborts although all participants are prepared."""
+    """The coordinator aborts although the votes are unanimous."""
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
         Coordinator.decide(self, ctx, Outcome.ABORTED)
 
 
-@mutant(breaks="AC5 termination", found_by="seeds", world=two_phase_commit.world, participants=2)
-class DoesNotAnswer(Coordinator):
+@mutant(breaks="AC5 termination", found_by="seeds", world=world, participants=2)
+class DoesNotRespond(Coordinator):
     """The coordinator announces its decision only once."""
 
-    def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
+    def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
         if self.outcome is None:
-            return Coordinator.on_inquire(self, ctx, src, m)
-        ctx.ignore("already told")
+            return Coordinator.on_vote(self, ctx, src, m)
+        ctx.ignore("already announced")
 
 
 @mutant(breaks="AC1 agreement")
@@ -93,25 +101,18 @@ class ParticipantForgets(Participant):
 
 
 @mutant(breaks="AC1 agreement")
-class WorksOn(Participant):
-    """A participant that lost its work in a crash still prepares."""
-
-    def on_start(self, ctx: Context, recovered: bool) -> None:
-        Participant.on_start(self, ctx, recovered and self.prepared)
-
-
-@mutant(breaks="AC1 agreement")
 class PreparesAfterAll(Participant):
     """An aborted participant prepares when it is asked to."""
 
     def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
-        if not self.prepared:
-            self.prepare(ctx)
+        if self.outcome is Outcome.ABORTED and not self.prepared and self.can_commit:
+            return self.vote_to_commit(ctx)
+        Participant.on_prepare(self, ctx, src, m)
 
 
-@mutant(breaks="AC1 agreement", world=two_phase_commit.world, participants=2)
+@mutant(breaks="AC1 agreement")
 class GivesUp(Participant):
     """A prepared participant that receives nothing aborts."""
 
-    def inquire(self, ctx: Context) -> None:
-        self.end(ctx, Outcome.ABORTED)
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        self.vote_to_abort(ctx)

@@ -26,8 +26,8 @@ When it is back, it aborts the undecided transaction:
 `steps` says what happened, a line for each step:
 
 >>> print(*sandbox.steps[:2], sep="\\n")
-tm start | ! Began({rm1 rm2 rm3}) | timer abort 500–1000 ms
-rm1 start | timer abort 1000–2000 ms | timer prepare 0–0 ms
+tm start | ! Began({rm1 rm2 rm3}) | → rm1 rm2 rm3 Prepare() | timer timeout 500–1000 ms
+rm1 start | timer timeout 1000–2000 ms
 
 Paxos needs a majority of its acceptors. Without one, it waits until the links work again:
 

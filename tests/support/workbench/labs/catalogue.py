@@ -153,22 +153,10 @@ def detector_roles(choose: Choose) -> dict[str, Any]:
 
 
 def commit_roles(choose: Choose) -> dict[str, Any]:
-    class Participant(choose(two_phase_commit.Participant)):
-        can_commit: bool = True
-
-        def on_start(self, ctx: Context, recovered: bool) -> None:
-            if self.can_commit:
-                return super().on_start(ctx, recovered)
-            self.abort(ctx)
-
     coordinator = choose(two_phase_commit.Coordinator)
     return {
-        "coordinator": lambda me, participants: coordinator(
-            me, frozenset(participants), asked=frozenset(participants[1:])
-        ),
-        "participant": lambda me, coordinator, can_commit: Participant(
-            me, coordinator, begins=me == "rm1", inquires=True, can_commit=can_commit
-        ),
+        "coordinator": lambda me, participants: coordinator(me, frozenset(participants)),
+        "participant": choose(two_phase_commit.Participant),
     }
 
 

@@ -59,9 +59,7 @@ class Player:
 
 def block_two_phase_commit(player: Player) -> None:
     player.choose(protocol="two_phase_commit", world="blocking")
-    player.at_node("rm1", "Fire prepare")
-    player.at_node("rm2", "Fire prepare")
-    player.deliver("rm1 → tm Prepared", "rm2 → tm Prepared")
+    player.deliver("tm → rm1 Prepare", "tm → rm2 Prepare")
     assert player.red() == {}
     player.in_ring("Node tm", "Crash")
     assert player.red()["no participant is blocked"].startswith("blocked")

@@ -11,7 +11,7 @@ WORLDS = [
     ("paxos", "main", {}),
     ("paxos", "colocated", {"nodes": 5}),
     ("multi_paxos", "main", {"values": 3}),
-    ("two_phase_commit", "main", {"participants": 4}),
+    ("gray_lamport_commit", "main", {"participants": 4}),
 ]
 
 

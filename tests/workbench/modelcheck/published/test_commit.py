@@ -70,7 +70,7 @@ def test_tcommit(n: int) -> None:
     ],
 )
 def test_two_phase_commit(n: int, distinct: int, depth: int) -> None:
-    result = check(build_world("two_phase_commit", "tla", {"participants": n}))
+    result = check(build_world("gray_lamport_commit", "tla", {"participants": n}))
     pin(f"TwoPhase, {n} participants, published", result, distinct=distinct, depth=depth)
     assert result.exit_code == 0
 

@@ -61,7 +61,7 @@ def assert_only_liveness_is_open(result: Result) -> None:
 )
 def test_orbits_of_two_phase_commit_follow_the_closed_form(participants: int) -> None:
     n = participants
-    world = build_world("two_phase_commit", "tla", {"participants": n})
+    world = build_world("gray_lamport_commit", "tla", {"participants": n})
     result = check(world, symmetry=True)
     # An orbit is the number of participants in each state; see Ip and Dill on scalar sets.
     count = comb(n + 3, 3) + comb(n + 5, 5) + (n + 1)
@@ -270,7 +270,7 @@ def test_symmetry_finds_mutants_in_as_many_steps() -> None:
 @pytest.mark.parametrize("who", ["rm1", "rm2", "rm3"])
 def test_a_property_need_not_be_symmetric(who: str, states: bool) -> None:
     """The claim that another participant always aborts first is false for each of them."""
-    world = build_world("two_phase_commit", "tla", {"participants": 3})
+    world = build_world("gray_lamport_commit", "tla", {"participants": 3})
     names = {"rm1", "rm2", "rm3"}
 
     def decided(view: object) -> set[NodeId]:
@@ -355,7 +355,7 @@ def test_the_order_of_a_broadcast_is_refused_where_a_crash_can_show_it() -> None
 
 
 def test_nodes_that_begin_differently_are_refused() -> None:
-    world = build_world("two_phase_commit", "main", {"participants": 2})
+    world = build_world("gray_lamport_commit", "main", {"participants": 2})
     text = refusal(with_symmetry(world, alike("rm1", "rm2")))
     assert "tm begins with asked {rm2}, not {rm1}" in text
     one_falls = msgspec.structs.replace(ring(2), crashable=frozenset({"m0"}))

@@ -72,9 +72,11 @@ def test_a_vote_that_waits_for_everyone_blocks() -> None:
     assert found(result) == [BLOCKS]
 
 
-@pytest.mark.parametrize("world", ["main", "tla"])
-def test_two_phase_commit_blocks(world: str) -> None:
-    built = build_world("two_phase_commit", world, {"participants": 2})
+@pytest.mark.parametrize(
+    ("protocol", "world"), [("two_phase_commit", "main"), ("gray_lamport_commit", "tla")]
+)
+def test_two_phase_commit_blocks(protocol: str, world: str) -> None:
+    built = build_world(protocol, world, {"participants": 2})
     result = flp({"begin": built})
     assert found(result) == [BLOCKS]
     assert [each.result for each in result.violations] == ["excluded", "found", "excluded"]

@@ -22,6 +22,7 @@ from quorate.workbench.traces.cost import measure
 
 BANK = "examples/bank"
 TWO_PHASE = "two_phase_commit"
+GRAY_LAMPORT = "gray_lamport_commit"
 THREE_PHASE = "three_phase_commit"
 PAXOS_COMMIT = "paxos_commit"
 REPLICATED = "replicated_commit"
@@ -65,7 +66,7 @@ def as_the_formula_says(protocol: str) -> Finding:
 def _unasked(participants: int) -> Finding:
     """Two-phase commit in which all participants prepare without a request."""
     settings = {"participants": participants, "spontaneous": True}
-    cost = measure(failure_free_diagram(find(TWO_PHASE), settings))
+    cost = measure(failure_free_diagram(find(GRAY_LAMPORT), settings))
     return Finding(
         what=f"{participants} participants that all prepare unasked",
         expected=f"{2 * participants} messages",
@@ -102,7 +103,7 @@ def _degenerate() -> tuple[Finding, ...]:
     return tuple(
         Finding(
             what=f"{participants} participants, and one acceptor on the leader's node{where}",
-            expected=written(cost(TWO_PHASE, participants=participants, colocated=colocated)),
+            expected=written(cost(GRAY_LAMPORT, participants=participants, colocated=colocated)),
             found=written(
                 cost(PAXOS_COMMIT, participants=participants, faults=0, colocated=colocated)
             ),
@@ -232,14 +233,14 @@ CLAIMS = (
                 "two-phase commit, a node cut off for good",
                 TWO_PHASE,
                 "blocks",
-                ALONE,
+                msgspec.structs.replace(ALONE, since_ms=2),
                 settings=BOTH,
             ),
             scripted(
                 "two-phase commit, a node cut off for a while",
                 TWO_PHASE,
                 "commits",
-                ALONE_FOR_LONG,
+                msgspec.structs.replace(ALONE_FOR_LONG, since_ms=2),
                 settings=BOTH,
             ),
             scripted(
@@ -262,11 +263,12 @@ CLAIMS = (
         name="commit-if-unanimous",
         section="2PC: Phase 2",
         says="A transaction commits if all participants vote to; otherwise, it aborts everywhere.",
-        source=f"{GRAY}, section 3",
+        source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
         show=lambda: (
             checked("every schedule with a crash", TWO_PHASE, UNANIMOUS, "holds"),
             checked("every schedule with a crash", TWO_PHASE, AGREE, "holds"),
+            checked("one participant votes to abort", TWO_PHASE, AGREE, "holds", world="veto"),
             checked(
                 "a coordinator that does not wait for every vote",
                 TWO_PHASE,
@@ -305,7 +307,11 @@ CLAIMS = (
                 settings=BOTH,
             ),
             checked(
-                "it prepares despite lost work", TWO_PHASE, AGREE, "violated", mutant="works_on"
+                "it prepares although it has aborted",
+                TWO_PHASE,
+                AGREE,
+                "violated",
+                mutant="prepares_after_all",
             ),
             simulated(RANDOM_FAULTS, TWO_PHASE, 200),
         ),
@@ -319,17 +325,17 @@ CLAIMS = (
         example=BANK,
         show=lambda: (
             scripted(
-                "it fails when it has all votes, before it commits",
+                "it fails when all have voted, before it commits",
                 TWO_PHASE,
                 "blocks",
-                crash("tm", "Prepared", 2),
+                crash("tm", "Vote", 2, before=True),
                 settings=BOTH,
             ),
             scripted(
                 "it fails at that point, and recovers",
                 TWO_PHASE,
                 "aborts",
-                crash("tm", "Prepared", 2, restart_ms=500),
+                crash("tm", "Vote", 2, before=True, restart_ms=500),
                 settings=BOTH,
                 shown=True,
             ),
@@ -367,21 +373,21 @@ CLAIMS = (
                 "the coordinator fails once it has committed, before it tells anybody",
                 TWO_PHASE,
                 "blocks",
-                crash("tm", "commit", sent=0),
+                crash("tm", "Vote", 2, sent=0),
                 settings=BOTH,
             ),
             scripted(
                 "the coordinator fails once it has told one participant",
                 TWO_PHASE,
                 "blocks",
-                crash("tm", "commit", sent=1),
+                crash("tm", "Vote", 2, sent=1),
                 settings=BOTH,
             ),
             scripted(
                 "the coordinator fails at that point, and recovers",
                 TWO_PHASE,
                 "commits",
-                crash("tm", "commit", sent=1, restart_ms=LATE_MS),
+                crash("tm", "Vote", 2, sent=1, restart_ms=LATE_MS),
                 settings=BOTH,
             ),
             checked("every schedule with a crash", TWO_PHASE, STABLE, "holds"),
@@ -441,13 +447,15 @@ CLAIMS = (
         section="Notes on 2PC",
         says="Any participant can prepare at any time, without being asked.",
         source=f"{GRAY}, section 3",
-        protocols=(TWO_PHASE,),
+        protocols=(GRAY_LAMPORT,),
         show=lambda: (
-            checked("all participants prepare unasked", TWO_PHASE, AGREE, "holds", world="tla"),
-            checked("all participants prepare unasked", TWO_PHASE, UNANIMOUS, "holds", world="tla"),
+            checked("all participants prepare unasked", GRAY_LAMPORT, AGREE, "holds", world="tla"),
+            checked(
+                "all participants prepare unasked", GRAY_LAMPORT, UNANIMOUS, "holds", world="tla"
+            ),
             scripted(
                 "all participants prepare unasked, but one fails",
-                TWO_PHASE,
+                GRAY_LAMPORT,
                 "aborts",
                 crash("rm2", "prepare", before=True),
                 settings={"participants": 2, "spontaneous": True},
@@ -481,10 +489,10 @@ CLAIMS = (
     Claim(
         name="2pc-costs-3n-minus-1-messages",
         section="Notes on 2PC",
-        says="Two-phase commit takes 3n - 1 messages.",
+        says="Two-phase commit takes 3n messages, or 3n - 1 if a participant begins.",
         source=f"{GRAY}, section 3.1",
-        protocols=(TWO_PHASE,),
-        show=lambda: (as_the_formula_says(TWO_PHASE),),
+        protocols=(TWO_PHASE, GRAY_LAMPORT),
+        show=lambda: (as_the_formula_says(TWO_PHASE), as_the_formula_says(GRAY_LAMPORT)),
     ),
     Claim(
         name="3pc-does-not-block",
@@ -581,7 +589,7 @@ CLAIMS = (
         section="From 2PC to Paxos Commit",
         says="Two-phase commit is Paxos Commit with a single coordinator, which must be working.",
         source=f"{GRAY}, section 5",
-        protocols=(TWO_PHASE, PAXOS_COMMIT),
+        protocols=(GRAY_LAMPORT, PAXOS_COMMIT),
         show=_degenerate,
     ),
     Claim(

@@ -22,7 +22,7 @@ LEADER: dict[str, tuple[str, str]] = {
     "multi_paxos": ("Heartbeat", SENDER),
     "paxos": ("Promise", RECEIVER),
     "paxos_commit": ("Accepted", RECEIVER),
-    "two_phase_commit": ("Prepared", RECEIVER),
+    "two_phase_commit": ("Vote", RECEIVER),
 }
 """A message of each protocol that shows who leads or coordinates: its sender or its receiver."""
 
