@@ -1,6 +1,7 @@
 """PBFT: state machine replication that tolerates Byzantine replicas and clients.
 
-Correct replicas execute the same operations in the same order, each operation once.
+Correct replicas execute the same operations in the same order, each operation once. Read
+`pbft_normal_case` first: it has the three phases alone, without view changes and checkpoints.
 
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999; Practical Byzantine Fault
 Tolerance and Proactive Recovery, TOCS 20(4) 2002, sections 4.1 to 4.6.

@@ -1,6 +1,6 @@
 """Graded labs: a task, a skeleton to start from, and stages that judge a solution's behaviour.
 
-Quorate ships eight labs. A lecturer defines another one as a `Lab` in a file of its own.
+Quorate ships nine labs. A lecturer defines another one as a `Lab` in a file of its own.
 """
 
 from __future__ import annotations
@@ -30,6 +30,7 @@ NAMES = (
     "replicated_store",
     "lease",
     "generals",
+    "pbft",
 )
 """The modules of the labs that ship with Quorate, in the order of the lecture."""
 

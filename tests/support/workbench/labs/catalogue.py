@@ -15,6 +15,7 @@ import msgspec
 
 from quorate.kernel import (
     Actor,
+    Byzantine,
     Context,
     Flexible,
     Majority,
@@ -33,6 +34,7 @@ from quorate.protocols import (
     lease,
     multi_paxos,
     paxos,
+    pbft_normal_case,
     reliable_link,
     two_phase_commit,
     views,
@@ -218,6 +220,17 @@ def generals_roles(choose: Choose) -> dict[str, Any]:
     }
 
 
+def pbft_roles(choose: Choose) -> dict[str, Any]:
+    return {
+        "replica": lambda me, replicas, clients: choose(pbft_normal_case.Replica)(
+            me, Byzantine(replicas, 1), frozenset(clients)
+        ),
+        "client": lambda me, replicas, operation: choose(pbft_normal_case.Client)(
+            me, Byzantine(replicas, 1), operation
+        ),
+    }
+
+
 ROLES: dict[str, Callable[[Choose], dict[str, Any]]] = {
     "reliable_link": link_roles,
     "causal_multicast": multicast_roles,
@@ -227,4 +240,5 @@ ROLES: dict[str, Callable[[Choose], dict[str, Any]]] = {
     "replicated_store": store_roles,
     "lease": lease_roles,
     "generals": generals_roles,
+    "pbft": pbft_roles,
 }
