@@ -95,7 +95,6 @@ def test_a_new_value_after_a_crash_is_safe_if_the_round_survives() -> None:
 # this test passes. The checker always finds them.
 UNFOUND = {
     ("causal_multicast", "delivers_what_is_left"),
-    ("chandra_toueg", "adopts_late"),
     ("chandra_toueg", "proposes_twice"),
     ("cooperative_termination", "keeps_silent"),  # a coordinator must stop for good
     # Timeouts hide these if stopped nodes do not return and messages are not late.
@@ -104,17 +103,13 @@ UNFOUND = {
     ("flooding_consensus", "comes_back_in_silence"),
     ("flooding_consensus", "forgets_what_is_ahead"),
     ("flooding_consensus", "listens_to_the_failed"),
-    ("dynamic_paxos_commit", "forgets_members"),
     ("paxos", "counts_old_acceptances"),
-    ("paxos", "forgets_promise"),
     ("paxos", "keeps_acceptances"),
-    ("paxos", "reuses_ballot"),
     ("paxos", "takes_first_vote"),
     ("paxos_commit", "forgets_promise"),
     ("paxos_commit", "leads_on_after_crash"),
     ("replicated_commit", "decides_anew"),
     ("three_phase_commit", "takes_precommit"),
-    ("gray_lamport_commit", "works_on"),
     ("views", "counts_any_answer"),
 }
 STEPS_MAX = 30
@@ -124,6 +119,7 @@ LONGER = {
     ("lease", "does_not_wait"): 40,
     ("master_lease", "needs_no_lease"): 40,
     ("abcast_by_token", "gives_it_twice"): 40,
+    ("multi_paxos", "forgets_promise"): 40,
 }
 """Protocols with longer traces, because they need several complete writes, reads or multicasts."""
 APART = {"pbft"}
