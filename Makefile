@@ -128,10 +128,11 @@ nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 	for version in oldest newest; do \
 		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
 		tests/service/conformance tests/service/client/postgres/live \
+		tests/service/client/postgres/test_database.py tests/cli/service/test_postgres.py \
 		-k "postgres-calm or pgbouncer-calm or not conformance" || exit; \
 	done
 	$(call record,postgres-faults,$(PY) -m campaigns.postgres.faults 1200 $(SEED))
-	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 800)
+	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 600)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m campaigns.differential 2000 $(SEED)

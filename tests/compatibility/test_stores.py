@@ -95,8 +95,9 @@ def load_dump(version: str, database: Database) -> None:
     # Otherwise the client would see that the rows were copied, and declare a break. And the store's
     # time would advance by the age of the recording, so that its leases would expire.
     database.sql(
-        "UPDATE quorate_head SET txid = txid_current(), instance = quorate_instance(), "
-        "timeline = quorate_timeline(), clock_ms = quorate_clock()"
+        "UPDATE quorate.quorate_head SET txid = txid_current(), "
+        "instance = quorate.quorate_instance(), "
+        "timeline = quorate.quorate_timeline(), clock_ms = quorate.quorate_clock()"
     )
 
 
@@ -112,7 +113,8 @@ def test_a_store_in_postgresql_goes_on(version: str, postgres: Database) -> None
 
     load_dump(version, postgres)
     [(has_both,)] = postgres.sql(
-        "SELECT snapshot_slot BETWEEN 1 AND slot - 1 FROM quorate_head WHERE store <> 'retired'"
+        "SELECT snapshot_slot BETWEEN 1 AND slot - 1 "
+        "FROM quorate.quorate_head WHERE store <> 'retired'"
     )
     assert has_both, "the recording must have a snapshot, and entries after it"
     asyncio.run(main())

@@ -84,8 +84,10 @@ def test_every_example_that_a_page_shows_equals_its_file() -> None:
 
 
 def test_every_dotted_name_that_a_page_mentions_exists() -> None:
+    is_dotted_name = re.compile(r"quorate(?!\.quorate_)(\.\w+)+").fullmatch  # and not a table
+
     def missing(page: Path) -> Iterator[str]:
-        for name in filter(re.compile(r"quorate(\.\w+)+").fullmatch, code_words(page)):
+        for name in filter(is_dotted_name, code_words(page)):
             try:
                 pkgutil.resolve_name(name)
             except (ImportError, AttributeError):

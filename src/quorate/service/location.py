@@ -29,7 +29,7 @@ from quorate.service.config import (
 )
 from quorate.service.connection_string import SCHEME, ConnectionString
 from quorate.service.etcd_url import EtcdUrl
-from quorate.service.postgres_url import PostgresUrl
+from quorate.service.postgres_url import PostgresUrl, UrlSource
 
 log = logging.getLogger("quorate")
 
@@ -52,7 +52,7 @@ MISTYPED_POSTGRES = re.compile(
 folder."""
 NativeWhere = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
 """How a caller names a folder or a Quorate cluster; see `locate`."""
-Where = NativeWhere | EtcdUrl | PostgresUrl
+Where = NativeWhere | EtcdUrl | PostgresUrl | UrlSource
 """How a caller names a store of any kind."""
 Location = str | list[str] | ConnectionString
 """A `NativeWhere` that no longer depends on the environment. A string is an absolute path."""

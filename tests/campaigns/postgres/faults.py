@@ -22,6 +22,7 @@ from pathlib import Path
 
 from campaigns.live_faults import OVERLAP, WAIT_MAX_S, check_logs, logging_to, main
 from campaigns.postgres.ledger import Damage, Ledger
+from support.servers.footprint import bounded_footprint
 from support.servers.pgbouncer import PgBouncer
 from support.servers.postgres import ROLE, Postgres, role_url
 from support.servers.process import Process, ProcessFault
@@ -47,6 +48,8 @@ class Site:
         self.server = stack.enter_context(Postgres())
         self.pooler = stack.enter_context(PgBouncer(self.server))
         self.database = self.server.create_role_database()
+        # This process, two holders and two writers have a session each, and so does a backup.
+        self.footprint = stack.enter_context(bounded_footprint(self.server, processes=6))
         self.url = role_url(self.database)
         urls = {"direct": self.url, "pooled": role_url(self.database, self.pooler.port)}
         self.ledger = stack.enter_context(contextlib.closing(Ledger(directory / "ledger.db")))
@@ -205,6 +208,8 @@ def run(directory: Path, seconds: float, seed: int) -> Counter[str]:
         site = Site(directory, stack)
         counts = asyncio.run(_run(site, directory, seconds, seed))
         counts["holds of the ledger"] = len(site.ledger.holds())
+        counts["most sessions"] = site.footprint.sessions
+        counts["different statements"] = max(map(len, site.footprint.statements.values()))
         if (damage := site.ledger.damage()) != Damage():
             raise Violated("exclusion", f"the ledger has {damage}")
     check_logs(directory)

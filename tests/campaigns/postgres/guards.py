@@ -18,11 +18,10 @@ from msgspec.structs import replace
 from campaigns.guard_search import Guard, main
 from campaigns.postgres.seeded import GRACE_S, URL, database, fail_over
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.client.postgres import breaks, link, log_reader, notifications
+from quorate.service.client.postgres import breaks, follower, link, log_reader, notifications
 from quorate.service.client.postgres.connection import SILENCE_S
 from quorate.service.client.postgres.store_clock import StoreClock
 from quorate.service.client.postgres.store_copy import StoreCopy
-from quorate.service.client.recipes.lock_queue import Contender
 from quorate.service.targets.postgres import PostgresDatabase
 from quorate.testing import World
 from support.service.client.postgres.model import ModelServer
@@ -102,6 +101,8 @@ async def lost_holder(world: World, ttl_s: float = GRACE_S) -> None:
     with database(world) as server:
         a, b = await started(world, "a", "b")
         standby = server.tables.backup()
+        for _ in range(10):  # more revisions than B uses while it waits for the grace period
+            await a.put("lost")
         lock, token = await a.acquire(ttl_s)
         a.host.isolate()
         fail_over(world, server, standby)
@@ -233,13 +234,17 @@ async def _skip(*_: object) -> None:
     pass
 
 
+def _without_grace(_: object, results: object, __: int) -> object:
+    return results
+
+
 def _ignores_grace(self: PostgresDatabase, _: float) -> None:
     self.renewal_validity_s = math.inf
 
 
 GUARDS = {
     "a new contender waits for the end of the grace period": Guard(
-        (Contender, "_wait_out_grace", replaced_by(_skip)), lost_holder, promise="exclusion"
+        (follower, "_with_grace", replaced_by(_without_grace)), lost_holder, promise="exclusion"
     ),
     "a holder relies on a renewal for less than the grace period": Guard(
         (PostgresDatabase, "_set_grace", replaced_by(_ignores_grace)),

@@ -1,9 +1,8 @@
-"""The tables of a store stay bounded under steady writes, also beside an open transaction.
+"""The tables of a store stay bounded under steady writes, and grow only beside an open transaction.
 
 While a transaction stays open in the same database, PostgreSQL can vacuum no row that was deleted
-since it began, and Quorate has to rewrite its tables instead. That is impossible if the transaction
-has read those tables, as `pg_dump` does. They may then grow, but must shrink again afterwards.
-All settings of autovacuum are the defaults.
+since it began. Afterwards, new rows must reuse that space. All settings of autovacuum are the
+defaults.
 
 To run it: `PYTHONPATH=tests python -m campaigns.postgres.soak SECONDS`. A slow machine takes
 longer, because each second stands for `WRITES_PER_S` writes.
@@ -31,7 +30,6 @@ from support.waiting import HANG_S
 PHASES = {
     "alone": None,
     "beside an open transaction": "SELECT txid_current()",
-    "beside one that has read the tables": "SELECT count(*) FROM quorate_log",
     "afterwards": None,
 }
 """The statement with which a transaction begins that stays open during the phase."""
@@ -41,10 +39,9 @@ VALUE_BYTES = 200
 SAMPLE_WRITES = 250
 ROWS_MAX = 6_000
 BYTES_MAX = 25_000_000
-"""Twice the size at which tables with this much data are rewritten. Otherwise they would reach
-it within 20,000 writes beside an open transaction."""
-ROWS = " + ".join(f"(SELECT count(*) FROM {table})" for table in TABLES)
-BYTES = " + ".join(f"pg_total_relation_size('{table}')" for table in TABLES)
+"""Several times what the writes between two runs of autovacuum take."""
+ROWS = " + ".join(f"(SELECT count(*) FROM quorate.{table})" for table in TABLES)
+BYTES = " + ".join(f"pg_total_relation_size('quorate.{table}')" for table in TABLES)
 
 
 class Phase(NamedTuple):
@@ -95,8 +92,8 @@ def run(_: Path, seconds: float, __: int) -> dict[str, Any]:
                         other.execute(statement)
                     count = round(seconds * WRITES_PER_S / len(PHASES))
                     phases[name] = write(client, database, count)
-    alone, beside, _, afterwards = phases.values()
-    size = max(alone.peak_bytes, beside.peak_bytes, afterwards.final_bytes)
+    alone, beside, afterwards = phases.values()
+    size = max(alone.peak_bytes, afterwards.peak_bytes - beside.peak_bytes)
     if size > BYTES_MAX or any(phase.peak_rows > ROWS_MAX for phase in phases.values()):
         raise Violated("leak", f"the tables have grown: {phases}")
     return {"phases": {name: phase._asdict() for name, phase in phases.items()}}

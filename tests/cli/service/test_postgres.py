@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import json
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -44,12 +46,12 @@ def test_commands_that_only_read_create_no_store(
     commands = "status", "doctor", "jobs", "locks", "limits", "get a", f"backup {tmp_path}/file"
     for command in commands:
         assert quorate(*command.split())[0] == BAD_ARGUMENTS
-    assert database.sql("SELECT to_regclass('quorate_head')") == [(None,)]
+    assert database.sql("SELECT to_regclass('quorate.quorate_head')") == [(None,)]
     assert quorate("put", "a", "1")[0] == 0
     for command in commands:
         assert quorate(*command.split(), "--endpoints", f"{role_url(database)}?store=typo")[0] != 0
         assert quorate(*command.split())[0] == 0
-    assert database.sql("SELECT store FROM quorate_head") == [("default",)]
+    assert database.sql("SELECT store FROM quorate.quorate_head") == [("default",)]
 
 
 def test_no_command_shows_the_password(
@@ -77,10 +79,10 @@ def test_no_command_shows_the_password(
             assert PASSWORD not in out + err, line
 
 
-def test_the_printed_schema_serves_a_role_that_may_not_create_tables(
+def test_the_printed_schema_serves_a_role_that_may_not_create_one(
     quorate: Quorate, database: Database
 ) -> None:
-    database.sql(f"REVOKE CREATE ON SCHEMA public FROM PUBLIC, {ROLE}")
+    database.sql(f"REVOKE CREATE ON DATABASE {database.name} FROM {ROLE}")
     code, _, err = quorate("put", "a", "1")
     assert (code, "quorate schema" in err) == (UNAVAILABLE, True)
     database.sql(quorate("schema")[1])
@@ -88,6 +90,77 @@ def test_the_printed_schema_serves_a_role_that_may_not_create_tables(
     database.sql(quorate("schema", "--grant", ROLE)[1])
     assert quorate("put", "a", "1")[0] == 0
     assert findings(quorate) == (0, [])
+    database.sql(quorate("schema", "Other-1", "--grant", ROLE)[1])
+    other = "--endpoints", f"{role_url(database)}?schema=Other-1"
+    assert quorate("put", "a", "1", *other)[0] == 0
+    assert f"{database.name} Other-1 primary" in " ".join(quorate("status", *other)[1].split())
+    assert quorate("schema", "a'b")[0] == BAD_ARGUMENTS
+
+
+@pytest.mark.parametrize(
+    "statement", ["UPDATE quorate.quorate_head SET slot = slot", "LOCK quorate.quorate_log"]
+)
+def test_doctor_names_the_session_that_blocks_writes(
+    quorate: Quorate, database: Database, statement: str
+) -> None:
+    quorate("put", "a", "1")
+    with database.connect(application_name="psql") as console:
+        console.execute(statement)
+        code, out, _ = quorate("doctor", "--json")
+        [finding] = json.loads(out)
+        assert (code, finding["code"]) == (1, "writes_blocked")
+        assert f"session {console.info.backend_pid} (postgres, psql" in finding["problem"]
+        console.rollback()
+    assert findings(quorate) == (0, [])
+
+
+def test_doctor_notices_a_full_disk(quorate: Quorate, database: Database) -> None:
+    quorate("put", "a", "1")
+    database.sql(
+        "CREATE FUNCTION full_disk() RETURNS trigger LANGUAGE plpgsql AS "
+        "$$ BEGIN RAISE disk_full; END $$",
+        "CREATE TRIGGER full_disk AFTER INSERT ON quorate.quorate_log EXECUTE FUNCTION full_disk()",
+    )
+    assert findings(quorate) == (1, ["low_disk_space"])
+
+
+def test_a_partial_backup_ends_before_an_entry_that_cannot_be_decoded(
+    quorate: Quorate, database: Database, tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    quorate("put", "a", "1")
+    database.sql(
+        "SELECT quorate.quorate_append(store, format, epoch, 'junk', NULL, NULL, NULL, NULL, '{}') "
+        "FROM quorate.quorate_head"
+    )
+    code, _, error = quorate("backup", tmp_path / "file")
+    assert (code, "--partial" in error) == (UNAVAILABLE, True)
+    assert quorate("backup", tmp_path / "file", "--partial")[0] == 0
+    assert "the last 1 entries of the log are left out" in caplog.text
+    repaired = f"{role_url(database)}?store=repaired"
+    assert quorate("restore", tmp_path / "file", repaired)[0] == 0
+    assert quorate("get", "a", "--endpoints", repaired)[1] == "1\n"
+
+
+def test_a_command_waits_for_the_grace_period_even_with_wait_0(
+    quorate: Quorate, database: Database
+) -> None:
+    quorate("put", "a", "1", "--endpoints", f"{role_url(database)}?failover_grace=6")
+    database.sql("UPDATE quorate.quorate_head SET slot = slot")
+    command = [
+        sys.executable,
+        "-m",
+        "quorate",
+        "lock",
+        "--wait",
+        "0",
+        "nightly",
+        "--",
+        "echo",
+        "ran",
+    ]
+    ran = subprocess.run(command, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+    assert (ran.returncode, ran.stdout) == (0, "ran\n")
+    assert "has failed over" in ran.stderr
 
 
 def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
@@ -158,7 +231,7 @@ def test_a_failover_is_a_warning_and_a_full_store_a_problem(
     quorate: Quorate, database: Database
 ) -> None:
     quorate("put", "a", "x" * 10_000)
-    database.sql("UPDATE quorate_head SET slot = slot")
+    database.sql("UPDATE quorate.quorate_head SET slot = slot")
     assert findings(quorate) == (0, ["recent_failover"])
     quorate("limits", "--quota", "11000")
     assert findings(quorate) == (1, ["store_nearly_full", "recent_failover"])

@@ -77,10 +77,10 @@ def test_the_store_is_in_the_database_but_outside_its_transactions(
     database: Database, tmp_path: Path
 ) -> None:
     manage(tmp_path, "migrate")
-    assert database.sql("SELECT store FROM quorate_head") == []
+    assert database.sql("SELECT to_regnamespace('quorate')") == [(None,)]
     assert PASSWORD not in manage(tmp_path, "shell", "-c", ROLLBACK)
     assert manage(tmp_path, "quorate", "get", "colour") == "green\n"
-    assert database.sql("SELECT store FROM quorate_head") == [("default",)]
+    assert database.sql("SELECT store FROM quorate.quorate_head") == [("default",)]
 
 
 def test_tests_do_not_reach_the_database(database: Database, tmp_path: Path) -> None:
@@ -91,7 +91,7 @@ def test_tests_do_not_reach_the_database(database: Database, tmp_path: Path) -> 
         env=os.environ | variables,
         cwd=tmp_path, check=True, timeout=HANG_S,
     )  # fmt: skip
-    assert database.sql("SELECT to_regclass('quorate_head')") == [(None,)]
+    assert database.sql("SELECT to_regclass('quorate.quorate_head')") == [(None,)]
 
 
 def test_a_wrong_alias_or_engine_is_explained() -> None:

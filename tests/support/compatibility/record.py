@@ -231,7 +231,7 @@ def record_postgres(target: Path, server: Postgres) -> None:
         """A second store, whose log has a break between its two writes."""
         async with AsyncClient(url, timeout=WAIT_S) as client:
             await client.put("before", "the break")
-            database.sql("UPDATE quorate_head SET txid = 0 WHERE store = 'retired'")
+            database.sql("UPDATE quorate.quorate_head SET txid = 0 WHERE store = 'retired'")
             await client.put("after", "the break")
         await admin_of(find_target(url)).retire(WAIT_S)
         await admin_of(find_target(url)).backup(target / "retired.backup", WAIT_S)

@@ -39,6 +39,7 @@ class Postgres(Server):
     defaults: ClassVar[dict[str, object]] = {
         "max_prepared_transactions": 100,
         "shared_buffers": "16MB",
+        "shared_preload_libraries": "pg_stat_statements",  # for `footprint`
         "dynamic_shared_memory_type": "mmap",  # a killed server leaves nothing in /dev/shm
     }
 
@@ -47,9 +48,10 @@ class Postgres(Server):
         return psycopg.connect(host=HOST, port=self.port, user=self.user, dbname=name, **options)
 
     def create_role_database(self) -> Database:
-        """A new, empty database in which `ROLE` may create tables. See `role_url`."""
+        """A new, empty database in which `ROLE` may create schemas and tables. See `role_url`."""
         database = self.create_database()
-        database.sql(CREATE_ROLE, f"GRANT CREATE ON SCHEMA public TO {ROLE}")
+        grants = f"DATABASE {database.name}", "SCHEMA public"
+        database.sql(CREATE_ROLE, *(f"GRANT CREATE ON {each} TO {ROLE}" for each in grants))
         return database
 
     def require_tls(self) -> Path:

@@ -63,6 +63,14 @@ def backup_command(
             "use it get an error. Fails if a lock is held.",
         ),
     ] = False,
+    partial: Annotated[
+        bool,
+        Option(
+            "--partial",
+            help="For a store in PostgreSQL whose log is damaged: save it as it was before the "
+            "first entry that cannot be decoded. All later writes are left out.",
+        ),
+    ] = False,
     keep: Annotated[
         int | None,
         Option(
@@ -94,6 +102,8 @@ def backup_command(
         raise UsageError(f"cannot write the backup to {file.parent}: permission denied")
     if survivor and retire:
         raise UsageError("--retire needs a running store, so it cannot be combined with --survivor")
+    if partial and (survivor or retire):
+        raise UsageError("--partial cannot be combined with --survivor or --retire")
     if survivor:
         info = _salvage(survivor, file)
     else:
@@ -101,7 +111,10 @@ def backup_command(
         with exit_on_service_error(endpoints), progress_on_stderr() as on_progress:
             if retire:
                 asyncio.run(admin.retire(timeout))
-            info = asyncio.run(admin.backup(file, timeout, on_progress=on_progress))
+            if partial:
+                info = asyncio.run(admin.partial_backup(file))
+            else:
+                info = asyncio.run(admin.backup(file, timeout, on_progress=on_progress))
     _print(f"{file} has", replace(info, retired=retire), json)
     if keep is not None:
         _delete_older(file, keep)

@@ -42,9 +42,10 @@ def doctor_command(
     In a Byzantine cluster, reports each replica whose responses or checkpoints differ from the
     others'.
 
-    For a store in PostgreSQL, reports asynchronous standbys, a recent failover, fsync being off,
-    notifications that do not arrive, clock skew, and a store or a log that grows too large.
-    Warnings are marked with !, and do not change the exit code.
+    For a store in PostgreSQL, tries a write, and names the session that blocks it. Also reports a
+    full disk, asynchronous standbys, a recent failover, fsync being off, a connection pooler, clock
+    skew, and a store or a log that grows too large. Warnings are marked with !, and do not change
+    the exit code.
 
     Reports each job that keeps failing, hangs, has no worker, or is defined by two programs,
     and transactions in doubt and outbox messages that are late or dead.

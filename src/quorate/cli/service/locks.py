@@ -7,6 +7,7 @@ import contextlib
 import math
 import os
 import signal
+import sys
 import time
 from functools import partial
 from typing import Annotated, Self
@@ -23,7 +24,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.async_lock import AsyncLock
-from quorate.service.client.recipes.lock_queue import QueueEntry
+from quorate.service.client.recipes.lock_queue import GracePeriod, QueueEntry
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -118,6 +119,18 @@ def _row(entry: QueueEntry) -> tuple[str, ...]:
     return escaped(entry.lock), state, escaped(str(holder)), since, str(entry.token)
 
 
+async def _acquire(stack: contextlib.AsyncExitStack, lock: AsyncLock) -> AsyncLock:
+    """Hold a lock until the stack closes. The time after a failover does not count as waiting."""
+    # A nightly command with --wait 0 may be the first client since the database failed over. If it
+    # gave up during the grace period that it has started, the command would run on no host.
+    while True:
+        try:
+            return await stack.enter_async_context(lock)
+        except GracePeriod as grace:
+            print(f"quorate: {grace}; waiting", file=sys.stderr)
+            await asyncio.sleep(grace.remaining_s)
+
+
 class _LockedCommand:
     """A command that runs while a lock is held."""
 
@@ -139,7 +152,8 @@ class _LockedCommand:
             if signal.getsignal(number) != signal.SIG_IGN:  # under nohup, the command ignores it
                 signals.add_handler(number, partial(self._forward, number, task))
         try:
-            async with client, client.lock(name, ttl=ttl, wait=wait) as lock:
+            async with client, contextlib.AsyncExitStack() as stack:
+                lock = await _acquire(stack, client.lock(name, ttl=ttl, wait=wait))
                 with _Watchdog(lock, self._grace_s, in_its_group=self._joins_watchdog) as dog:
                     return await self._run_command(lock, ttl, dog)
         except asyncio.CancelledError:

@@ -5,11 +5,15 @@ from __future__ import annotations
 from typing import Annotated
 
 from quorate._util import terminal
-from quorate._util.parameters import Option
-from quorate.service.client.postgres.schema import SCHEMA_SQL, grant_sql
+from quorate._util.parameters import Argument, Option
+from quorate.service.client.postgres.schema import create_sql, grant_sql
+from quorate.service.postgres_url import DEFAULT_SCHEMA, check_name
 
 
 def schema_command(
+    name: Annotated[
+        str, Argument(help="The name of the schema, if the URL has ?schema=NAME.")
+    ] = DEFAULT_SCHEMA,
     grant: Annotated[
         list[str] | None,
         Option(
@@ -19,13 +23,14 @@ def schema_command(
     ] = None,
     json: terminal.Json = False,
 ) -> None:
-    """Print the SQL that creates the tables and functions of a store in PostgreSQL.
+    """Print the SQL that creates the schema, tables and functions of a store in PostgreSQL.
 
-    Programs run it themselves on first use, if their role may create tables. Otherwise, pipe it to
-    psql, or put it into a migration. It can be run again, and keeps the data. This command does not
-    connect to any database.
+    Programs run it themselves on first use, if their role may create a schema. Otherwise, pipe it
+    to psql, or put it into a migration. It can be run again, and keeps the data. This command does
+    not connect to any database.
     """
-    sql = "\n".join(part.strip() for part in (SCHEMA_SQL, *map(grant_sql, grant or ())))
+    check_name("schema", name)
+    sql = "\n".join((create_sql(name), *(grant_sql(name, role) for role in grant or ())))
     if json:
         terminal.print_json({"sql": sql})
     else:

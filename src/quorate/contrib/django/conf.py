@@ -26,21 +26,25 @@ T = TypeVar("T")
 def create_client() -> Client:
     """Return the client that the settings describe. Raises ImproperlyConfigured."""
 
-    def create(endpoints: Any = None, database: Any = None, **options: Any) -> Client:
-        return Client(_store(endpoints, database), **options)
+    def create(
+        endpoints: Any = None, database: Any = None, schema: Any = None, **options: Any
+    ) -> Client:
+        return Client(_store(endpoints, database, schema), **options)
 
-    known = ["database", *inspect.signature(Client).parameters]
+    known = ["database", "schema", *inspect.signature(Client).parameters]
     return _create("QUORATE", create, known, '{"DATABASE": "default"}')
 
 
-def _store(endpoints: Any, database: Any) -> Any:
-    """Return the client's `endpoints`, given the keys ENDPOINTS and DATABASE."""
+def _store(endpoints: Any, database: Any, schema: Any) -> Any:
+    """Return the client's `endpoints`, given the keys ENDPOINTS, DATABASE and SCHEMA."""
     if database is None:
+        if schema is not None:
+            raise InvalidValue("SCHEMA requires DATABASE; in a URL, write ?schema=NAME instead")
         return endpoints
     if endpoints is not None:
         raise InvalidValue("ENDPOINTS and DATABASE both name the store; remove one of them")
     # Tests use a temporary store, and their settings often replace the database with SQLite.
-    return None if TEST_STORE_VARIABLE in os.environ else url_of_alias(database)
+    return None if TEST_STORE_VARIABLE in os.environ else url_of_alias(database, schema)
 
 
 def store_is_in_database() -> bool:
@@ -52,7 +56,9 @@ def store_is_in_database() -> bool:
 def export_settings() -> None:
     """Put the project's store and namespace into the environment variables that commands read."""
     options = getattr(settings, "QUORATE", {})
-    endpoints = _store(options.get("ENDPOINTS"), options.get("DATABASE"))
+    endpoints = _store(options.get("ENDPOINTS"), options.get("DATABASE"), options.get("SCHEMA"))
+    if callable(endpoints):
+        endpoints = endpoints()
     namespace = options.get("NAMESPACE")
     if isinstance(endpoints, str | os.PathLike):
         os.environ["QUORATE"] = os.fspath(endpoints)

@@ -22,7 +22,7 @@ PYTHON_OPTIONS = {
 """The keys of `OPTIONS` that are meant for Django or psycopg. All others are libpq's."""
 
 
-def url_of_alias(alias: object) -> str:
+def url_of_alias(alias: object, schema: str | None = None) -> str:
     """Return a URL with the address, the credentials and the libpq options of a database.
 
     Quorate connects to this URL by itself. On a connection of Django, a lock would be invisible
@@ -51,6 +51,7 @@ def url_of_alias(alias: object) -> str:
     if role := options.get("assume_role"):
         escaped = role.replace("\\", "\\\\").replace(" ", "\\ ")
         parameters["options"] = f"{parameters.get('options', '')} -c role={escaped}".strip()
+    parameters["schema"] = schema
     given = {name: value for name, value in parameters.items() if value is not None}
     query = urlencode(given, quote_via=quote)
     return f"postgresql:///{quote(database['NAME'] or '', safe='')}{'?' if query else ''}{query}"

@@ -19,7 +19,7 @@ from quorate.service.targets.base import StoreTarget
 
 CLUSTER_HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 FOLDER_HEADINGS = ("folder", "state", "revision", "keys")
-DATABASE_HEADINGS = ("endpoint", "role", "version", "revision", "keys", "memory")
+DATABASE_HEADINGS = ("endpoint", "database", "schema", "role", "version", "keys", "memory")
 ETCD_HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
 READ_TIMEOUT_S = 2.0
 ETCD_TIMEOUT_S = 3.0
@@ -120,16 +120,18 @@ async def database_status(url: PostgresUrl) -> StatusTable:
     try:
         survey = await survey_database(url)
     except RequestFailed as error:
-        rows = [(endpoint, "unavailable", "", "", "", "") for endpoint in url.endpoints]
+        rows = [(endpoint, "", url.schema, "unavailable", "", "", "") for endpoint in url.endpoints]
         return StatusTable(
             DATABASE_HEADINGS, rows, dict.fromkeys(url.endpoints), [str(error)], False
         )
     server, store = survey.server, survey.store
     role = "retired" if survey.is_retired else "primary"
-    counts = str(store.revision), str(store.keys), format_size(store.used_bytes)
+    counts = str(store.keys), format_size(store.used_bytes)
     return StatusTable(
         headings=DATABASE_HEADINGS,
-        rows=[(server.endpoint, role, server.server_version, *counts)],
+        rows=[
+            (server.endpoint, server.database, server.schema, role, server.server_version, *counts)
+        ],
         details={server.endpoint: survey},
         warnings=[finding.problem for finding in diagnose_database(survey)],
         is_available=not survey.is_retired,

@@ -75,6 +75,10 @@ class StoreAdmin(Generic[T]):
         """
         raise self.target.unsupported("`quorate backup`")
 
+    async def partial_backup(self, file: Path) -> BackupInfo:
+        """Save the store as it was before an entry of its log that cannot be decoded."""
+        raise Unsupported(f"--partial requires a store in PostgreSQL, got {self.target.name}")
+
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
         """Create this store from a backup, if it is named by a URL. Folders and clusters are
         created from files instead; see `admin.restore`."""
@@ -162,8 +166,10 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         self.target.check_client()
         from quorate.service.admin.doctor import postgres
         from quorate.service.admin.doctor.findings import Examination
+        from quorate.service.client.postgres.admin import try_write
 
         try:
+            await try_write(self.target.url)
             survey = await postgres.survey_database(self.target.url)
         except RequestFailed as error:
             return Examination([postgres.diagnose_failure(error)], is_available=False)
@@ -184,6 +190,13 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
                 if time.monotonic() + RETRY_S >= deadline:
                     raise
             await asyncio.sleep(RETRY_S)
+
+    async def partial_backup(self, file: Path) -> BackupInfo:
+        self.target.check_client()
+        from quorate.service.admin.backup import save_store
+        from quorate.service.client.postgres.admin import load_store
+
+        return save_store(await load_store(self.target.url, partial=True), self.target.name, file)
 
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
         self.target.check_client()

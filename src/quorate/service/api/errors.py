@@ -50,7 +50,7 @@ class Code(enum.IntEnum):
         UNSUPPORTED: This kind of cluster does not support the call.
         INVALID_ARGUMENT: The request is malformed or exceeds a limit.
         INCOMPATIBLE_VERSION: Client and replica speak different versions of the protocol.
-        UNAVAILABLE: No leader was reached in time.
+        UNAVAILABLE: The store was not reached in time.
         ABANDONED: The caller abandoned the write before it was applied, and it never will be.
         LOCK_LOST: The lease of a lock has expired.
         FENCED: The resource has seen a newer fencing token.
@@ -127,7 +127,7 @@ class ServiceError(QuorateError):
 
     Example:
         >>> import quorate
-        >>> quorate.Unavailable("no leader was reached").retryable
+        >>> quorate.Unavailable("the store was not reached").retryable
         True
         >>> quorate.StoreFull("the disk is full").retryable
         False
@@ -151,7 +151,7 @@ class RequestFailed(ServiceError):
 
 
 class Unavailable(RequestFailed):
-    """No leader was reached in time. Retrying may help, unless the client itself is closed."""
+    """The store was not reached in time. Retrying may help, unless the client itself is closed."""
 
     code = Code.UNAVAILABLE
     retryable = True
@@ -168,7 +168,7 @@ class WritesLost(Unavailable):
 
 
 class Overloaded(RequestFailed):
-    """The leader was too busy to accept the call before its timeout. Retry with backoff."""
+    """The store was too busy to accept the call before its timeout. Retry with backoff."""
 
     code = Code.OVERLOADED
     retryable = True

@@ -114,7 +114,8 @@ class AsyncClient:
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;
             - a PostgreSQL database, such as `"postgresql://db.example.com/shop"`, with the extra
-              `quorate[postgres]`;
+              `quorate[postgres]`; or a callable that returns such a URL. It is called now, and
+              again on another thread for each new connection, so it can supply short-lived tokens;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
         namespace: A name that separates this client's keys, locks, groups and jobs from those of

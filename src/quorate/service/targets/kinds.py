@@ -41,7 +41,8 @@ def find_target(where: Where | Members) -> StoreTarget:
 
     Args:
         where: A folder, addresses, a connection string, a URL, a file that contains a connection
-            string or URL, or a cluster's configuration. None means $QUORATE, or else `./.quorate`.
+            string or URL, a callable that returns a PostgreSQL URL, or a cluster's configuration.
+            None means $QUORATE, or else `./.quorate`.
 
     Raises:
         UsageError: If `where` is empty or malformed, or a file cannot be read.
@@ -52,6 +53,8 @@ def find_target(where: Where | Members) -> StoreTarget:
         return EtcdCluster(where)
     if isinstance(where, PostgresUrl):
         return PostgresDatabase(where)
+    if callable(where):
+        return PostgresDatabase(PostgresUrl.from_source(where))
     if isinstance(where, Members):
         return _native(where, ConnectionString(tuple(where.clients().values())), where)
     if isinstance(where, str) and (target := _from_url(where.strip(STRAY_CHARACTERS), None)):

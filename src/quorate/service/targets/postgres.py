@@ -5,12 +5,26 @@ from __future__ import annotations
 import asyncio
 import functools
 
+import msgspec
+
 from quorate.service.api.errors import RequestFailed, Unsupported
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.postgres import require_extra
 from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.location import read_location_file
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.targets.base import StoreTarget
+
+
+class _UrlFile(msgspec.Struct, frozen=True):
+    """A file as the source of a URL. All clients with the same file share a connection."""
+
+    path: str
+
+    def __call__(self) -> str:
+        if (text := read_location_file(self.path)) is None:
+            raise FileNotFoundError(f"no such file: {self.path}")
+        return text
 
 
 class PostgresDatabase(StoreTarget):
@@ -33,7 +47,9 @@ class PostgresDatabase(StoreTarget):
     }
 
     def __init__(self, url: str | PostgresUrl, file: str | None = None) -> None:
-        self.url = PostgresUrl.parse(url) if isinstance(url, str) else url
+        if isinstance(url, str):
+            url = PostgresUrl.parse(url, None if file is None else _UrlFile(file))
+        self.url = url
         self.name = str(self.url)
         self.endpoints = self.url.endpoints
         self._file = file
@@ -67,17 +83,17 @@ class PostgresDatabase(StoreTarget):
         if may_create:
             return True
         require_extra()
-        from quorate.service.client.postgres.admin import describe
+        from quorate.service.client.postgres.admin import store_exists
 
         try:
-            return asyncio.run(describe(self.url)).head is not None
+            return asyncio.run(store_exists(self.url))
         except RequestFailed:  # the command runs into the same error, and reports it
             return True
 
     def explain_absence(self, given: str) -> str:
         return (
-            f"no store found at {self.name}; check the names of the database and the store. A "
-            "store is created by the first program that uses it, or by `quorate restore`"
+            f"no store found at {self.name}; check the names of the database, the schema and the "
+            "store. A store is created by the first program that uses it, or by `quorate restore`"
         )
 
     def check_dashboard(self) -> None:

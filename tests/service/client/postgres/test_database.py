@@ -5,7 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import os
+import threading
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from typing import Any
 from unittest import mock
 
@@ -14,13 +16,17 @@ import pytest
 import quorate
 from quorate.service.api import messages
 from quorate.service.client.core import ClientCore
-from quorate.service.client.postgres import admin, connection, schema, sharing, snapshots
+from quorate.service.client.postgres import admin, connection, schema, sharing, sql_table
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
 from quorate.service.postgres_url import PostgresUrl
+from quorate.service.store.state_machine import StateMachine
 from support.servers.ports import HOST
 from support.servers.postgres import PASSWORD, ROLE, role_url
+from support.service.store.machines import run
 from support.waiting import HANG_S, wait_until
+
+OF_ROLE = f"FROM pg_stat_activity WHERE usename = '{ROLE}' AND datname = current_database()"
 
 
 @pytest.fixture
@@ -49,18 +55,117 @@ def test_processes_that_start_together_create_one_store_at_any_isolation(databas
         assert other.get("count") is None
 
 
-def test_a_role_that_cannot_create_tables_is_told_what_to_run(database: Any) -> None:
-    database.sql(f"REVOKE CREATE ON SCHEMA public FROM {ROLE}, PUBLIC")
+def test_a_role_that_cannot_create_a_schema_is_told_what_to_run(database: Any) -> None:
+    database.sql(
+        f"REVOKE CREATE ON DATABASE {database.name} FROM {ROLE}",
+        "ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC",
+    )
     with client_of(database) as client:
-        with pytest.raises(quorate.PermissionDenied, match="quorate schema"):
+        with pytest.raises(quorate.PermissionDenied, match=r"cannot create.*\?schema=NAME"):
             client.get("x")
-        database.sql(schema.SCHEMA_SQL)
-        with pytest.raises(quorate.PermissionDenied, match=schema.grant_sql(ROLE)):
+        database.sql(schema.create_sql("quorate"))
+        with pytest.raises(quorate.PermissionDenied, match=f"`quorate schema --grant {ROLE}`"):
             wait_until(lambda: client.put("x", "1"))
-        database.sql(schema.grant_sql(ROLE))
+        database.sql(schema.grant_sql("quorate", ROLE))
         client.put("x", "1")
-    database.sql(schema.DROP_SQL)
-    assert database.sql("SELECT proname FROM pg_proc WHERE proname ^@ 'quorate'") == []
+    with client_of(database, "?schema=public") as client:
+        assert client.get("x") is None
+
+
+def test_the_store_is_in_its_own_schema_whatever_the_search_path(database: Any) -> None:
+    with (
+        client_of(database, "?options=-c%20search_path%3Dpublic") as client,
+        client_of(database, "?options=-c%20search_path%3Dnowhere") as other,
+        client.lock("invoices"),
+    ):
+        assert not other.lock("invoices").acquire(blocking=False)
+    public = "'public'::regnamespace"
+    assert not database.sql(f"SELECT 1 FROM pg_class WHERE relnamespace = {public}")
+    usable = "has_function_privilege('public', oid, 'EXECUTE')"
+    assert not database.sql(f"SELECT 1 FROM pg_proc WHERE proname ^@ 'quorate' AND {usable}")
+
+
+@pytest.mark.parametrize("source", ["file", "callable", "password file"])
+def test_jobs_resume_once_a_rotated_password_has_arrived(
+    postgres_server: Any, tmp_path: Path, source: str
+) -> None:
+    database = postgres_server.create_role_database()
+    file = tmp_path / "secret"
+    file.touch(0o600)
+    url = role_url(database)
+    bare = url.replace(f":{PASSWORD}", "")
+    text = f"*:*:*:*:{PASSWORD}" if source == "password file" else url
+    where = {"file": file, "callable": file.read_text, "password file": f"{bare}?passfile={file}"}
+    file.write_text(text)
+    runs = threading.Semaphore(0)
+    with quorate.Client(where[source], timeout=HANG_S) as client:
+        client.every(1, name="report")(runs.release)
+        client.start()
+        assert runs.acquire(timeout=HANG_S)
+        file.write_text(text.replace(PASSWORD, "not-yet-valid"))
+        database.sql(f"SELECT pg_terminate_backend(pid) {OF_ROLE}")
+
+        def reports_outage() -> bool:
+            try:
+                client.get("x", timeout=0.1)
+            except quorate.Unavailable as error:
+                return "password authentication failed" in str(error)
+            return False
+
+        wait_until(reports_outage)
+        while runs.acquire(blocking=False):
+            pass
+        file.write_text(text)
+        assert runs.acquire(timeout=HANG_S)
+
+
+def test_a_source_that_fails_or_names_another_store_is_an_outage(database: Any) -> None:
+    source = mock.Mock(return_value=role_url(database))
+    url = PostgresUrl.from_source(source)
+    source.return_value += "?store=other"
+    with pytest.raises(quorate.Unavailable, match=r"now names .*store=other"):
+        asyncio.run(connection.connect(url))
+    source.side_effect = OSError("no token")
+    with pytest.raises(quorate.Unavailable, match="OSError: no token"):
+        asyncio.run(connection.connect(url))
+
+
+def test_a_malformed_notification_is_ignored(database: Any) -> None:
+    async def main() -> None:
+        url = PostgresUrl.parse(f"{role_url(database)}?client_encoding=LATIN1")
+        with contextlib.closing(await open_table(url, True)) as table:
+            heard: asyncio.Queue[int] = asyncio.Queue()
+            table.on_notification = lambda _, slot: heard.put_nowait(slot)
+            await table.exchange(None, None, frozenset({"all"}))
+            payloads = "'é', repeat('9', 5000), '', '-1', '7'"
+            database.sql(f"SELECT pg_notify('quorate.default.all', unnest(ARRAY[{payloads}]))")
+            assert await asyncio.wait_for(heard.get(), HANG_S) == 7
+
+    asyncio.run(main())
+
+
+def test_a_new_process_receives_less_than_the_size_of_the_store(database: Any) -> None:
+    """Half of each value is random, so compression leaves half of the snapshot."""
+    machine = StateMachine()
+    run(machine, *(messages.Put(b"%d" % n, os.urandom(10_000) + bytes(10_000)) for n in range(50)))
+    asyncio.run(admin.install_store(PostgresUrl.parse(role_url(database)), machine))
+    with client_of(database) as client:
+        client.put("in the log", os.urandom(200_000))
+    received = 0
+    execute = connection.PostgresConnection.execute
+
+    async def counting(*args: Any) -> Any:
+        nonlocal received
+        results = await execute(*args)
+        received += sum(
+            len(it.get_value(0, 0) or b"") for it in results if it.ntuples and it.nfields
+        )
+        return results
+
+    with mock.patch.object(connection.PostgresConnection, "execute", counting):
+        store = asyncio.run(admin.load_store(PostgresUrl.parse(role_url(database))))
+    assert len(store.keyspace) == 51
+    assert 700_000 < received < 750_000
 
 
 @pytest.mark.parametrize(
@@ -158,7 +263,7 @@ def test_an_append_commits_synchronously(database: Any, setting: str, used: str)
             "CREATE TABLE seen (setting text); GRANT ALL ON seen TO PUBLIC;"
             "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
             "INSERT INTO seen VALUES (current_setting('synchronous_commit')); RETURN NULL; END $$;"
-            "CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON quorate_log "
+            "CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON quorate.quorate_log "
             "INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()"
         )
         client.put("x", "1")
@@ -175,7 +280,7 @@ def test_a_restart_is_a_break_unless_the_timeline_is_known_to_be_the_same(
             database.sql("REVOKE EXECUTE ON FUNCTION pg_control_system FROM PUBLIC")
         timeline = "'another'" if change == "timeline" else "timeline"
         database.sql(
-            "UPDATE quorate_head "
+            "UPDATE quorate.quorate_head "
             f"SET instance = 'earlier', timeline = {timeline}, txid = txid_current()"
         )
         client.put("x", "1")
@@ -185,39 +290,18 @@ def test_a_restart_is_a_break_unless_the_timeline_is_known_to_be_the_same(
         assert client.info().store_id == after
 
 
-def test_dead_rows_are_reclaimed_beside_an_open_transaction(database: Any) -> None:
-    size = "SELECT pg_total_relation_size('quorate_head')"
-    with (
-        mock.patch.object(snapshots, "SNAPSHOT_SLOTS", 4),
-        client_of(database) as client,
-        client_of(database, "?store=moved") as moved,
-        database.server.connect(database.name) as idle,
-    ):
-        ids = client.info().store_id, moved.info().store_id
-        idle.execute("SELECT txid_current()")
-        database.sql(
-            "DO $$ BEGIN FOR i IN 1..2000 LOOP "
-            "UPDATE quorate_head SET slot = slot WHERE store = 'moved'; END LOOP; END $$"
-        )
-        ((bloated,),) = database.sql(size)
-        for number in range(5):
-            client.put("x", str(number))
-        wait_until(lambda: database.sql(size)[0][0] < bloated / 4)
-        assert client.info().store_id == ids[0]
-        assert moved.info().store_id > ids[1]  # the rewrite has not hidden the break
-    assert asyncio.run(admin.load_store(PostgresUrl.parse(role_url(database)))).revision == 5
+@pytest.fixture
+def short_lock_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sql_table, "LOCK_TIMEOUT_MS", 20)
 
 
-def with_short_lock_timeout(database: Any) -> None:
-    database.sql(schema.SCHEMA_SQL.replace("'2s'", "'20ms'") + schema.grant_sql(ROLE))
-
-
+@pytest.mark.usefixtures("short_lock_timeout")
 def test_only_an_append_that_can_succeed_waits_for_the_head(database: Any) -> None:
     async def story(blocker: Any) -> None:
         url = PostgresUrl.parse(role_url(database))
         with contextlib.closing(await open_table(url, False)) as table:
             head = (await table.exchange(None)).head
-            blocker.execute("SELECT FROM quorate_head FOR UPDATE")
+            blocker.execute("SELECT FROM quorate.quorate_head FOR UPDATE")
             late = Append(b"", head.epoch, only_after=head.slot - 1)
             assert not (await table.exchange(None, late)).appended
             channels = frozenset({"all"})
@@ -227,15 +311,14 @@ def test_only_an_append_that_can_succeed_waits_for_the_head(database: Any) -> No
             listened = await table.connection.query("SELECT pg_listening_channels()")
             assert listened == [("quorate.default.all",)]
 
-    with_short_lock_timeout(database)
     with client_of(database) as client:
         client.put("x", "1")
     with database.server.connect(database.name) as blocker:
         asyncio.run(story(blocker))
 
 
+@pytest.mark.usefixtures("short_lock_timeout")
 def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
-    with_short_lock_timeout(database)
     backends = (
         "SELECT pid FROM pg_stat_activity "
         "WHERE datname = current_database() AND application_name = 'quorate'"
@@ -247,7 +330,7 @@ def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
     ):
         first = client.put("x", "1")
         before = database.sql(backends)
-        blocker.execute("SELECT FROM quorate_head FOR UPDATE")
+        blocker.execute("SELECT FROM quorate.quorate_head FOR UPDATE")
         writing = pool.submit(client.put, "x", "2")
         wait_until(lambda: sharing._latest[PostgresUrl.parse(role_url(database))].follower.problem)
         blocker.rollback()
@@ -256,8 +339,8 @@ def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
 
 
 def test_a_restore_in_progress_is_not_taken_for_an_empty_database(database: Any) -> None:
-    database.sql(schema.SCHEMA_SQL + schema.grant_sql(ROLE))
-    database.sql("ALTER TABLE quorate_snapshot DROP CONSTRAINT quorate_snapshot_pkey")
+    database.sql(schema.create_sql("quorate") + schema.grant_sql("quorate", ROLE))
+    database.sql("ALTER TABLE quorate.quorate_snapshot DROP CONSTRAINT quorate_snapshot_pkey")
     with pytest.raises(StoreMissing):
         asyncio.run(open_table(PostgresUrl.parse(role_url(database)), True))
 
@@ -276,7 +359,7 @@ def test_a_write_that_nobody_could_decode_never_enters_the_log(database: Any) ->
 def test_a_forked_child_continues_from_the_copy_of_its_parent(database: Any) -> None:
     with client_of(database) as client:
         client.put("x", "1")
-        database.sql("DELETE FROM quorate_snapshot")  # so loading the store would fail
+        database.sql("DELETE FROM quorate.quorate_snapshot")  # so loading the store would fail
         if (child := os.fork()) == 0:
             with contextlib.suppress(Exception):
                 client.put("x", client.get("x").value + b"2")

@@ -18,14 +18,16 @@ from quorate import (
     HealthReason,
     IncompatibleVersion,
     PermissionDenied,
+    Unauthenticated,
     Unavailable,
     WritesLost,
 )
 from quorate.service.api import messages
 from quorate.service.client.postgres import entries, notifications, snapshots
+from quorate.service.client.postgres.follower import IDLE_S
 from quorate.service.client.postgres.link import DatabaseLink
 from quorate.service.client.postgres.table import Append
-from quorate.service.client.recipes.lock_queue import Contender
+from quorate.service.client.recipes.lock_queue import Contender, GracePeriod
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.replication.watchers import Watchers
 from quorate.testing import World, run_seed, simulate
@@ -181,7 +183,7 @@ async def test_a_release_just_before_a_wait_begins_is_not_missed(world: World) -
         holders = [(program, await program(acquire, program)) for program in (a, b)]
         first = c(acquire, c)
         await asyncio.sleep(0.2)
-        with mock.patch.object(Contender, "_wait_out_grace", delay):
+        with mock.patch.object(Contender, "_would_deadlock", delay):
             second = c(acquire, c)
             await asyncio.sleep(0.01)
             for program, semaphore in holders:
@@ -407,3 +409,59 @@ async def test_leases_still_expire_after_the_clock_was_set_back(world: World) ->
         assert await a.get("brief")
         await asyncio.sleep(1.1)
         assert await a.get("brief") is None
+
+
+@simulate(seeds=1)
+async def test_a_free_lock_is_not_reported_as_held_after_a_failover(world: World) -> None:
+    with database(world) as server:
+        a, b, c = await started(world, *"abc")
+        await asyncio.sleep(1)
+        fail_over(world, server, server.tables.backup())
+        await asyncio.sleep(100)  # the grace period begins only with the next request
+        with (
+            mock.patch.object(a.client._core, "timeout", GRACE_S / 2),
+            pytest.raises(GracePeriod, match=r"cannot tell for . s whether lock 'it' is free"),
+        ):
+            await a(a.client.lock("it").acquire, blocking=False)
+        waiting = b.acquire(60)
+        await asyncio.sleep(0.1)
+        assert await a(a.client.locks) == []
+        with mock.patch.object(c.client._core, "timeout", 2 * GRACE_S):
+            assert await c(c.client.lock("other").acquire, blocking=False)
+        assert await waiting
+
+
+@simulate(seeds=1)
+async def test_only_a_process_without_leases_or_watches_closes_its_connection(world: World) -> None:
+    with database(world) as server:
+        holder, watcher, idle = await started(world, "holder", "watcher", "idle")
+        await holder.acquire(60)
+        changes = watcher.client.watch("x")
+        await watcher(changes.__anext__)
+        lock = idle.client.lock("other")
+
+        async def lock_once() -> None:
+            async with lock:
+                pass
+
+        await idle(lock_once)
+        await asyncio.sleep(IDLE_S - 1)
+        assert server.sessions == 3
+        opened = server.logins
+        await asyncio.sleep(10 * IDLE_S)
+        assert (server.sessions, server.logins) == (2, opened)
+        await idle.put("x")
+
+
+@simulate(seeds=1)
+async def test_a_rejected_login_is_an_outage_only_once_the_store_has_worked(world: World) -> None:
+    with database(world):
+        (a,) = await started(world, "a")
+        with mock.patch.object(model, "connect", side_effect=Unauthenticated("wrong password")):
+            with pytest.raises(Unauthenticated):
+                await Program(world, "b").get("x")
+            await asyncio.sleep(2 * IDLE_S)
+            with pytest.raises(Unavailable, match="wrong password") as caught:
+                await a.put("x")
+            assert "leader" not in str(caught.value)
+        await a.put("x")

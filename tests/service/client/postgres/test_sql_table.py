@@ -19,7 +19,7 @@ from support.servers.postgres import role_url
 DISK_FULL = "53100"
 LOCK_TIMEOUT = "55P03"
 POOLER_ERROR = "08P01"
-STATEMENTS = ("begin", "append", "commit", "begin the read", "lock", "read")
+STATEMENTS = ("begin", "timeout", "append", "commit", "begin the read", "its timeout", "read")
 
 
 def append_failing_at(statement: str, sqlstate: str) -> None:
@@ -28,7 +28,7 @@ def append_failing_at(statement: str, sqlstate: str) -> None:
     error.sqlstate = sqlstate
     error.completed = STATEMENTS.index(statement)
     connection = mock.Mock(execute=mock.AsyncMock(side_effect=[error, []]))
-    asyncio.run(SqlTable(connection, "store").exchange(0, Append(b"entry", 1)))
+    asyncio.run(SqlTable(connection, PostgresUrl(())).exchange(0, Append(b"entry", 1)))
 
 
 @pytest.mark.parametrize("sqlstate", [DISK_FULL, LOCK_TIMEOUT])
@@ -37,7 +37,7 @@ def test_an_error_of_the_append_proves_that_nothing_was_appended(sqlstate: str) 
         append_failing_at("append", sqlstate)
 
 
-@pytest.mark.parametrize(("statement", "sqlstate"), [("commit", DISK_FULL), ("lock", LOCK_TIMEOUT)])
+@pytest.mark.parametrize(("statement", "sqlstate"), [("commit", DISK_FULL), ("read", LOCK_TIMEOUT)])
 def test_an_error_from_the_commit_onwards_leaves_the_outcome_unknown(
     statement: str, sqlstate: str
 ) -> None:

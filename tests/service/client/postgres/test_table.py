@@ -44,7 +44,7 @@ def run(request: pytest.FixtureRequest, database: Any) -> Callable[[Story], None
         url = replace(PostgresUrl.parse(role_url(database)), store=request.node.originalname[:63])
         with contextlib.closing(await open_table(url, True)) as table:
             await create(table)
-            await story(table, lambda: database.sql("UPDATE quorate_head SET slot = slot"))
+            await story(table, lambda: database.sql("UPDATE quorate.quorate_head SET slot = slot"))
 
     return lambda story: asyncio.run((on_model if request.param == "model" else on_postgres)(story))
 

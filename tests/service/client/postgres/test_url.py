@@ -38,8 +38,39 @@ def test_quorates_parameters_and_sqlalchemys_driver_are_not_passed_on() -> None:
 
 
 @pytest.mark.parametrize(
+    ("text", "for_libpq"),
+    [
+        ("+asyncpg://db/shop?ssl=require", "://db/shop?sslmode=require"),
+        ("+asyncpg://db/shop?ssl=true&timeout=9", "://db/shop?sslmode=require&connect_timeout=9"),
+        ("+asyncpg://db/shop?prepared_statement_cache_size=0", "://db/shop"),
+        ("+psycopg://ann@/shop?host=a:1&host=b:2", "://ann@a:1,b:2/shop"),
+        ("+psycopg://db/shop?options=-c+role%3Dapp", "://db/shop?options=-c%20role%3Dapp"),
+        ("://db:1/shop?host=::1&password=a+b", "://:a+b@[::1]:1/shop"),
+    ],
+)
+def test_the_urls_of_sqlalchemy_and_asyncpg_are_translated(text: str, for_libpq: str) -> None:
+    found = dict(PostgresUrl.parse(f"postgresql{text}").parameters)
+    assert found == conninfo_to_dict(f"postgresql{for_libpq}")
+
+
+def test_urls_from_one_source_are_equal_whatever_their_tokens() -> None:
+    source = (f"postgresql://ann:{token}@db/shop?schema=app" for token in range(3)).__next__
+    url = PostgresUrl.from_source(source)
+    assert url == PostgresUrl.from_source(source)
+    assert dict(url.refreshed().parameters)["password"] == "2"
+    assert str(url) == "postgresql://db:5432/shop?schema=app"
+
+
+@pytest.mark.parametrize("returned", [None, "./folder"])
+def test_a_callable_must_return_a_url(returned: str) -> None:
+    with pytest.raises(quorate.UsageError, match="must return a postgresql:// URL"):
+        quorate.Client(lambda: returned)
+
+
+@pytest.mark.parametrize(
     "text",
     [
+        "postgresql://ann:secret@db/shop?schema=a'b",
         "postgresql://ann:secret@db/shop",
         "postgresql://ann:x@secret/y@db/shop",
         "postgresql://db/shop?password=secret&sslpassword=secret",

@@ -13,11 +13,15 @@ from campaigns.counting import server_of
 from quorate import LocalCluster
 from support.servers.etcd import Etcd
 from support.servers.etcd_proxies import GrpcProxy, Nginx
+from support.servers.footprint import bounded_footprint
 from support.servers.pgbouncer import PgBouncer
 from support.servers.postgres import Postgres, role_url
 from support.servers.process import Process, ProcessFault
 from support.service.conformance.backends import DIFFERENCES, Backend
 from support.waiting import HANG_S
+
+PROCESSES_MAX = 10
+"""How many processes the scenarios run at the same time."""
 
 PAUSES_S = {ProcessFault.PAUSE: 12.0, ProcessFault.BLINK: 1.0}
 """How long a database is paused. Clients abandon their connections during the longer pause."""
@@ -37,6 +41,7 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
         with contextlib.ExitStack() as stack:
             server = stack.enter_context(Postgres(max_connections=200))
             entrance = stack.enter_context(PgBouncer(server)) if name == "pgbouncer" else server
+            stack.enter_context(bounded_footprint(server, processes=PROCESSES_MAX))
             url = role_url(server.create_role_database(), entrance.port)
             # The grace period also limits how long a holder relies on one renewal. With the
             # default, a lock whose ttl is HANG_S may be lost in an outage of only 11.3 s.

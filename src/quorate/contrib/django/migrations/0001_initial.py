@@ -1,11 +1,10 @@
-"""Creates the tables of the fence, the outbox, the inbox, atomic commit and the store."""
+"""Creates the tables of the fence, the outbox, the inbox and atomic commit."""
 
 import contextlib
 from typing import Any
 
 from django.db import migrations, models
 
-from quorate.service.client.postgres.schema import DROP_SQL, SCHEMA_SQL
 from quorate.service.sql import fence
 from quorate.service.sql.outbox.inbox import create_inbox
 from quorate.service.sql.outbox.outbox import create_outbox
@@ -21,21 +20,16 @@ def _create(_: Any, editor: Any) -> None:
     create_inbox(connection)
     with contextlib.suppress(DatabaseUnsuitable):  # SQLite, for example, has no atomic commit
         create_tables(dialect_of(connection))
-    # This ignores the setting `QUORATE`, which may name the database only later.
-    if connection.vendor == "postgresql":
-        editor.execute(SCHEMA_SQL, params=None)
 
 
 def _drop(_: Any, editor: Any) -> None:
     for table in (fence.TABLE, MESSAGES, SCHEDULED, KEYS, INBOX, *TABLES):
         editor.execute(f"DROP TABLE IF EXISTS {table}")
-    if editor.connection.vendor == "postgresql":
-        editor.execute(DROP_SQL, params=None)
 
 
 class Migration(migrations.Migration):
-    """The tables have no models, so that `flush` and `loaddata` cannot reset a fence's tokens or
-    change a store. The model `Job` has no table: it gives the admin's pages their permissions."""
+    """The tables have no models, so that `flush` and `loaddata` cannot reset a fence's tokens.
+    The model `Job` has no table: it gives the admin's pages their permissions."""
 
     initial = True
     operations = (

@@ -54,6 +54,7 @@ class FindingCode(enum.StrEnum):
     FALSE_PRIMARY = enum.auto()
     # Problems of a store in PostgreSQL.
     STORE_RETIRED = enum.auto()
+    WRITES_BLOCKED = enum.auto()
     FSYNC_OFF = enum.auto()
     ASYNCHRONOUS_STANDBY = enum.auto()
     NO_NOTIFICATIONS = enum.auto()

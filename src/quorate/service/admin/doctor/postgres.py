@@ -17,13 +17,14 @@ from quorate.service.api.errors import (
     ACCESS_ERRORS,
     IncompatibleVersion,
     RequestFailed,
+    StoreFull,
     TlsError,
 )
 from quorate.service.api.results import StoreInfo
-from quorate.service.client.postgres.admin import DatabaseFacts, describe
+from quorate.service.client.postgres.admin import DatabaseFacts, WritesBlocked, describe
 from quorate.service.client.postgres.log_reader import read_store
 from quorate.service.client.postgres.notifications import POLL_MAX_S
-from quorate.service.client.postgres.snapshots import SNAPSHOT_BYTES, SNAPSHOT_SLOTS
+from quorate.service.client.postgres.snapshots import SNAPSHOT_SLOTS, bytes_between_snapshots
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Head, StoreMissing
 from quorate.service.conditions import QUOTA_SHARE_MAX
@@ -40,8 +41,8 @@ _COUNT_STANDBYS = (
     "SELECT count(*) FROM pg_stat_replication JOIN pg_stat_activity USING (pid) WHERE datid IS NULL"
 )
 _LIVE_BYTES = (
-    "SELECT (SELECT coalesce(sum(length(entry)), 0) FROM quorate_log) "
-    "+ (SELECT coalesce(sum(length(data)), 0) FROM quorate_snapshot)"
+    "SELECT (SELECT coalesce(sum(length(entry)), 0) FROM {schema}.quorate_log) "
+    "+ (SELECT coalesce(sum(length(data)), 0) FROM {schema}.quorate_snapshot)"
 )
 
 
@@ -53,9 +54,8 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
         head: The head of the store's log.
         store: The size and the limits of the store.
         is_retired: Whether the store has been retired.
-        can_listen: Whether notifications arrive.
         standbys: The number of standbys that stream from the server.
-        live_bytes: The size of the entries and snapshots of all stores in the database.
+        live_bytes: The size of the entries and snapshots of all stores in the schema.
         ahead_s: The least by which the server's clock is ahead of this machine's, or behind it if
             this is negative.
     """
@@ -64,7 +64,6 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
     head: Head
     store: StoreInfo
     is_retired: bool
-    can_listen: bool
     standbys: int
     live_bytes: int
     ahead_s: float
@@ -74,29 +73,29 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
 async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
     """Query the server, and load the store. This writes nothing. Raises RequestFailed."""
     server = await describe(url)
-    if server.head is None:
-        raise StoreMissing(f"there is no store at {url}")
-    with contextlib.closing(await open_table(url, False, listens=False)) as table:
+    with contextlib.closing(await open_table(url, False)) as table:
         sent_at = time.time()
         clock_s = await table.clock_ms() / 1000
         ahead_s = max(clock_s - time.time(), 0) + min(clock_s - sent_at, 0)
-        ((standbys, live_bytes),) = await table.connection.query(
-            f"SELECT ({_COUNT_STANDBYS}), ({_LIVE_BYTES})"
+        ((standbys, live_bytes),) = await table.query(
+            f"SELECT ({_COUNT_STANDBYS}), ({_LIVE_BYTES.format(schema=table.schema)})"
         )
-        if not server.is_pooled:  # otherwise the result is known, and the probe would log it
-            await table.probe_notifications()
+        if (head := (await table.exchange(None)).head) is None:
+            raise StoreMissing(f"there is no store at {url}")
         machine = await read_store(table, str(url))
     info = machine.read(messages.Info())
     assert isinstance(info, StoreInfo)
     counts = int(standbys or 0), int(live_bytes or 0)
-    head, server = server.head, msgspec.structs.replace(server, head=None)
-    return DatabaseSurvey(
-        server, head, info, machine.is_retired, table.can_listen, *counts, ahead_s
-    )
+    return DatabaseSurvey(server, head, info, machine.is_retired, *counts, ahead_s)
 
 
 def diagnose_failure(error: RequestFailed) -> Finding:
-    """Return the finding for a database that could not be surveyed."""
+    """Return the finding for a database that could not be surveyed or written."""
+    if isinstance(error, WritesBlocked):
+        return _blocked(error)
+    if isinstance(error, StoreFull):
+        problem, _, advice = str(error).rpartition("; ")
+        return Finding(FindingCode.LOW_DISK_SPACE, f"a write has failed: {problem}", advice)
     if isinstance(error, IncompatibleVersion):
         return Finding(FindingCode.INCOMPATIBLE_VERSION, error.problem, error.advice)
     if isinstance(error, (*ACCESS_ERRORS, TlsError)):
@@ -104,6 +103,24 @@ def diagnose_failure(error: RequestFailed) -> Finding:
         return Finding(FindingCode.AUTHENTICATION_FAILED, problem, advice or "check the URL")
     advice = "check the URL, and that the primary is running and can be reached from this machine"
     return Finding(FindingCode.UNREACHABLE, str(error), advice)
+
+
+def _blocked(error: WritesBlocked) -> Finding:
+    sessions = [
+        f"session {it.pid} ({', '.join(filter(None, (it.role, it.application, it.state)))})"
+        if it.pid
+        else "a prepared transaction"
+        for it in error.sessions
+    ]
+    if any(it.state.endswith("SyncRep") for it in error.sessions):
+        advice = (
+            "start the synchronous standby, or remove it from synchronous_standby_names. Do not "
+            "cancel the session: its commit would become visible without being replicated"
+        )
+    else:
+        advice = "let that transaction end, or end it with pg_terminate_backend(PID)"
+    cause = " and ".join(sessions) or "a lock on Quorate's tables"
+    return Finding(FindingCode.WRITES_BLOCKED, f"writes to the store wait for {cause}", advice)
 
 
 def diagnose_database(survey: DatabaseSurvey) -> Iterator[Finding]:
@@ -142,7 +159,7 @@ def _size(survey: DatabaseSurvey) -> Iterator[Finding]:
             "the whole store, so move a large one to a cluster",
         )
     entries, size = head.slot - head.snapshot_slot, head.log_bytes - head.snapshot_log_bytes
-    missed = max(entries / SNAPSHOT_SLOTS, size / max(SNAPSHOT_BYTES, store.used_bytes))
+    missed = max(entries / SNAPSHOT_SLOTS, size / bytes_between_snapshots(store.used_bytes))
     if missed > SNAPSHOTS_MISSED_MAX:
         yield Finding(
             FindingCode.COMPACTION_BEHIND,
@@ -152,14 +169,12 @@ def _size(survey: DatabaseSurvey) -> Iterator[Finding]:
             "a program running that writes to the store, such as a worker",
         )
     if server.table_bytes > TABLE_BYTES_MAX + 10 * survey.live_bytes:
-        advice = "end the oldest transaction in pg_stat_activity, which keeps VACUUM from working"
-        if not server.can_truncate:
-            advice += "; or grant TRUNCATE on the tables, so that Quorate can rewrite them"
         yield Finding(
             FindingCode.COMPACTION_BEHIND,
             f"Quorate's tables take {format_size(server.table_bytes)}, but hold only "
             f"{format_size(survey.live_bytes)} of data",
-            advice,
+            "end the oldest transaction in pg_stat_activity, which keeps VACUUM from working. New "
+            "rows then reuse the space, and VACUUM FULL returns it",
         )
 
 
@@ -193,7 +208,7 @@ def _deployment(survey: DatabaseSurvey) -> Iterator[Finding]:
             "not repeat, set synchronous_standby_names",
             is_warning=True,
         )
-    if not survey.can_listen:
+    if server.is_pooled:
         yield Finding(
             FindingCode.NO_NOTIFICATIONS,
             f"notifications from {server.endpoint} cannot be relied on, as behind a pooler, so "

@@ -8,11 +8,11 @@ machine of its own, so sessions, leases, watches and all recipes are the code th
 
 `follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
 `store_clock` and `notifications`. `breaks` has the rule for a failover that loses the end of the
-log, and `admin` what commands need. Only `connection` imports psycopg, which the extra
+log, and `admin` what commands need. `connection` and `sql_table` import psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 
 The design is specified in `examples/specs/database_log.py` and `database_failover.py`, and
-explained in ADRs 63 and 64.
+explained in ADRs 63, 64 and 80.
 """
 
 from importlib.util import find_spec

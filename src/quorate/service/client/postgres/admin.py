@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
+from collections.abc import Sequence
 
 import msgspec
 
 from quorate._util.threads import on_selector_loop
 from quorate.errors import UsageError
+from quorate.service.api.errors import Unavailable
 from quorate.service.client.postgres import schema, snapshots
-from quorate.service.client.postgres.connection import connect
 from quorate.service.client.postgres.log_reader import read_store
 from quorate.service.client.postgres.sql_table import SqlTable, open_table
-from quorate.service.client.postgres.table import Head, StoreMissing
+from quorate.service.client.postgres.table import StoreMissing, TablesLocked
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.store.state_machine import StateMachine
+
+OBSERVE_S = 0.25
+"""How often the sessions that delay a trial write are looked up."""
 
 
 class DatabaseFacts(msgspec.Struct, frozen=True):
@@ -22,67 +27,151 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
 
     Attributes:
         endpoint: The address of the server that accepts writes.
+        database: The name of the database.
+        schema: The name of the schema that has the tables.
         server_version: The version of PostgreSQL.
         is_pooled: Whether a pooler is in between, so that processes poll.
         synchronous_standby_names: That setting; "" if replication is asynchronous.
         fsync: That setting. Without it, a crash of the host can lose writes unnoticed.
         has_timeline: False if the server denies its identity, so that each restart counts as a
-            failover. True while there are no tables.
-        can_truncate: Whether the role can keep the tables small beside an open transaction.
-        table_bytes: The size of the tables of all stores in the database, with their dead rows.
-        head: The head of the store's log; None if there is no such store.
+            failover.
+        table_bytes: The size of the tables of all stores in the schema, with their dead rows.
     """
 
     endpoint: str
+    database: str
+    schema: str
     server_version: str
     is_pooled: bool
     synchronous_standby_names: str
     fsync: bool
-    has_timeline: bool = True
-    can_truncate: bool = True
-    table_bytes: int = 0
-    head: Head | None = None
+    has_timeline: bool
+    table_bytes: int
+
+
+class BlockingSession(msgspec.Struct, frozen=True):
+    """A session for which writes to a store wait. Other roles' sessions may not show their state.
+
+    Attributes:
+        pid: Its process id; 0 for a prepared transaction.
+        role: Its role.
+        application: Its application_name.
+        state: Its state, such as "idle in transaction", or the event for which it waits.
+    """
+
+    pid: int
+    role: str
+    application: str
+    state: str
+
+
+class WritesBlocked(Unavailable):
+    """A write has not completed.
+
+    Attributes:
+        sessions: The sessions that it has waited for, as far as they are known.
+    """
+
+    sessions: Sequence[BlockingSession] = ()
 
 
 @on_selector_loop
 async def describe(url: PostgresUrl) -> DatabaseFacts:
-    """Query the server and the head of the store. This creates nothing. Raises RequestFailed."""
-    with contextlib.closing(await connect(url)) as connection:
-        ((version, standbys, fsync),) = await connection.query(
-            "SELECT split_part(current_setting('server_version'), ' ', 1), "
-            "current_setting('synchronous_standby_names'), current_setting('fsync')"
+    """Query the server. This creates nothing. Raises RequestFailed."""
+    with contextlib.closing(await open_table(url, False)) as table:
+        ((database, version, standbys, fsync, has_timeline, size),) = await table.query(
+            "SELECT current_database(), split_part(current_setting('server_version'), ' ', 1), "
+            "current_setting('synchronous_standby_names'), current_setting('fsync'), "
+            f"{table.schema}.quorate_timeline() IS NOT NULL, "
+            f"sum(pg_total_relation_size(name)) FROM unnest({_tables(table)}) name"
         )
-        facts = DatabaseFacts(
-            connection.endpoint, version or "", connection.is_pooled, standbys or "", fsync == "on"
-        )
-        table = SqlTable(connection, url.store)
-        try:
-            await table.check_tables(may_create=False)
-        except StoreMissing:
-            return facts
-        ((has_timeline, can_truncate, size),) = await connection.query(
-            "SELECT quorate_timeline() IS NOT NULL, "
-            "bool_and(has_table_privilege(name, 'TRUNCATE')), sum(pg_total_relation_size(name)) "
-            f"FROM unnest(ARRAY{list(schema.TABLES)}) name"
-        )
-        return msgspec.structs.replace(
-            facts,
-            has_timeline=has_timeline == "t",
-            can_truncate=can_truncate == "t",
-            table_bytes=int(size or 0),
-            head=(await table.exchange(None)).head,
+        return DatabaseFacts(
+            table.connection.endpoint,
+            database or "",
+            url.schema,
+            version or "",
+            table.connection.is_pooled,
+            standbys or "",
+            fsync == "on",
+            has_timeline == "t",
+            int(size or 0),
         )
 
 
 @on_selector_loop
-async def load_store(url: PostgresUrl) -> StateMachine:
+async def store_exists(url: PostgresUrl) -> bool:
+    """Whether the database has the store. This creates nothing. Raises RequestFailed."""
+    try:
+        with contextlib.closing(await open_table(url, False)) as table:
+            return (await table.exchange(None)).head is not None
+    except StoreMissing:
+        return False
+
+
+@on_selector_loop
+async def try_write(url: PostgresUrl) -> None:
+    """Check that the store can be written, without changing it.
+
+    Raises:
+        WritesBlocked: If the write waits for another session, or for a standby.
+        RequestFailed: If it fails for another reason, such as StoreFull.
+    """
+    with (
+        contextlib.closing(await open_table(url, False)) as writer,
+        contextlib.closing(await open_table(url, False)) as observer,
+    ):
+        writing = asyncio.create_task(writer.try_write())
+        sessions: list[BlockingSession] = []
+        try:
+            while not (await asyncio.wait([writing], timeout=OBSERVE_S))[0]:
+                sessions = await _blocking_sessions(observer) or sessions
+            await writing
+        except Unavailable as error:
+            if not sessions and not isinstance(error, TablesLocked):
+                raise
+            blocked = WritesBlocked(str(error))
+            blocked.sessions = sessions
+            raise blocked from None
+        finally:
+            writing.cancel()
+
+
+async def _blocking_sessions(table: SqlTable) -> list[BlockingSession]:
+    """The sessions for which users of the tables wait, directly or not, and those that wait for a
+    standby. Quorate's own sessions that only stand in the queue are left out."""
+    rows = await table.query(
+        "WITH RECURSIVE users AS ("
+        f"    SELECT pid FROM pg_locks WHERE relation = ANY ({_tables(table)})"
+        "    AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+        "), blockers(pid) AS ("
+        "    SELECT unnest(pg_blocking_pids(pid)) FROM users"
+        "    UNION SELECT pid FROM users JOIN pg_stat_activity USING (pid)"
+        "    WHERE wait_event = 'SyncRep'"
+        "    UNION SELECT unnest(pg_blocking_pids(pid)) FROM blockers"
+        ") SELECT pid, usename, application_name,"
+        "    CASE WHEN state = 'active' THEN 'waiting for ' || wait_event ELSE state END "
+        "FROM blockers LEFT JOIN pg_stat_activity USING (pid) "
+        "WHERE pg_blocking_pids(pid) = '{}' "
+        "    OR application_name <> current_setting('application_name') ORDER BY pid"
+    )
+    return [BlockingSession(int(pid or 0), *(it or "" for it in rest)) for pid, *rest in rows]
+
+
+def _tables(table: SqlTable) -> str:
+    return f"ARRAY{[f'{table.schema}.{name}' for name in schema.TABLES]}::regclass[]"
+
+
+@on_selector_loop
+async def load_store(url: PostgresUrl, *, partial: bool = False) -> StateMachine:
     """Load a store at one revision, which includes every write acknowledged before the call.
+
+    With `partial`, the store ends before the first entry that cannot be applied, if there is one.
 
     Raises:
         RequestFailed: If the database cannot be read. StoreMissing if it has no such store.
     """
-    with contextlib.closing(await open_table(url, False, listens=False)) as table:
-        return await read_store(table, str(url))
+    with contextlib.closing(await open_table(url, False)) as table:
+        return await read_store(table, str(url), partial=partial)
 
 
 @on_selector_loop
@@ -93,12 +182,12 @@ async def install_store(url: PostgresUrl, machine: StateMachine) -> None:
         UsageError: If the store exists.
         RequestFailed: If the database cannot be written.
     """
-    with contextlib.closing(await open_table(url, True, listens=False)) as table:
+    with contextlib.closing(await open_table(url, True)) as table:
         is_new = (await table.exchange(None)).head is None
         if not is_new or not await snapshots.create_store(table, machine, url.failover_grace_s):
             raise UsageError(
                 f"the store at {url} already exists, and was not changed. If you have restored it "
                 "before, it is ready to use. Otherwise, choose another name with ?store=NAME. Or, "
                 "to discard all its data, stop its programs and run: "
-                f"DELETE FROM quorate_head WHERE store = '{url.store}'"
+                f"DELETE FROM {table.schema}.quorate_head WHERE store = '{url.store}'"
             )

@@ -9,7 +9,7 @@ whether entries were lost, so every failover is treated as if they were:
    each append names its epoch, so no request from before a break takes effect after it.
 2. A break gives the store a new id, which makes all later tokens higher than the lost ones.
 3. A holder relies on one renewal for less than the grace period, whatever its TTL. A contender
-   that queues after a break waits until a grace period has passed, so all lost holders are gone.
+   that queues within a grace period after a break leaves again, until all lost holders are gone.
 4. Leases are extended, because their latest renewals may be among the lost entries.
 
 A contender whose key has survived needs no delay. Every lost contender queued behind it, so none of

@@ -2,7 +2,8 @@
 
 Each request is one message of the simple query protocol, which the server reads completely before
 it executes anything. With the extended protocol, a client that is paused between its Execute and
-its Sync message would keep the transaction open, and block all other writers.
+its Sync message would keep the transaction open, and block all other writers. Only the parts of a
+snapshot, which lock nothing that others need, are sent that way, because it carries binary values.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import asyncio
 import math
 import os
 import re
+from collections import defaultdict
 from collections.abc import Callable
 
 import psycopg
@@ -32,6 +34,7 @@ from quorate.service.api.errors import (
     Unauthenticated,
     Unavailable,
 )
+from quorate.service.client.postgres.abandoned_sessions import SESSIONS_MAX, AbandonedSessions
 from quorate.service.client.postgres.table import ReadOnlyServer
 from quorate.service.postgres_url import PostgresUrl, endpoint
 
@@ -59,6 +62,8 @@ _latest_login_s: dict[PostgresUrl, float] = {}
 """How long the latest successful login at each URL took."""
 _latest_good: dict[PostgresUrl, str] = {}
 """The endpoint to try first, so that a dead host early in a URL does not delay each attempt."""
+_abandoned = defaultdict[tuple[PostgresUrl, str, str | None], AbandonedSessions](AbandonedSessions)
+"""By URL, endpoint and IP address."""
 
 
 class StatementFailed(Unavailable):
@@ -84,12 +89,13 @@ class PostgresConnection:
         on_lost: Called if the connection is lost between requests.
     """
 
-    def __init__(self, pgconn: PGconn, address: str) -> None:
+    def __init__(self, pgconn: PGconn, address: str, abandoned: AbandonedSessions) -> None:
         self.endpoint = address
         self.is_pooled = False
         self.on_notification: Callable[[str, str], None] = lambda *_: None
         self.on_lost: Callable[[], None] = lambda: None
         self._pgconn = pgconn
+        self._abandoned = abandoned
         self._socket = pgconn.socket
         self._loop = asyncio.get_running_loop()
         self._response: asyncio.Future[list[PGresult]] | None = None
@@ -107,18 +113,13 @@ class PostgresConnection:
         return self._pgconn.user.decode(errors="replace")
 
     async def query(self, sql: str) -> list[tuple[str | None, ...]]:
-        """Execute statements, and return the rows of the last one that has any, as text."""
-        results = [result for result in await self.execute(sql) if result.nfields]
-        if not results:
-            return []
-        last = results[-1]
-        return [
-            tuple(_text(last.get_value(row, column)) for column in range(last.nfields))
-            for row in range(last.ntuples)
-        ]
+        """Execute a statement, and return its rows as text."""
+        return rows_of((await self.execute(sql))[-1])
 
-    async def execute(self, sql: str) -> list[PGresult]:
+    async def execute(self, sql: str, parameter: bytes | None = None) -> list[PGresult]:
         """Execute statements in one round trip, and return the result of each.
+
+        With a `parameter`, `sql` is a single statement, in which that is $1.
 
         Raises:
             StatementFailed: If the server responds with an error.
@@ -134,7 +135,11 @@ class PostgresConnection:
                 min(self._silence_s, SILENCE_S), self._check_silence
             )
         try:
-            self._pgconn.send_query(sql.encode())
+            if parameter is None:
+                self._pgconn.send_query(sql.encode())
+            else:
+                formats = [pq.Format.BINARY]
+                self._pgconn.send_query_params(sql.encode(), [parameter], param_formats=formats)
             if self._pgconn.flush():
                 self._loop.add_writer(self._socket, self._on_writable)
         except psycopg.Error as error:
@@ -198,7 +203,8 @@ class PostgresConnection:
                     self._response.set_result(self._results)
                 self._response = None
             while (notification := pgconn.notifies()) is not None:
-                self.on_notification(notification.relname.decode(), notification.extra.decode())
+                channel = notification.relname.decode(errors="replace")
+                self.on_notification(channel, notification.extra.decode(errors="replace"))
         except psycopg.Error as error:
             self._fail(_first_line(str(error)))
 
@@ -210,6 +216,7 @@ class PostgresConnection:
         if remaining_s > 0:
             self._timer = self._loop.call_later(min(remaining_s, SILENCE_S), self._check_silence)
         else:
+            self._abandoned.add(self._socket)
             self._fail(f"no response for {self._silence_s:g} s")
 
     def _fail(self, why: str) -> None:
@@ -234,12 +241,14 @@ async def connect(url: PostgresUrl) -> PostgresConnection:
         RequestFailed: If there is none. Unavailable means that a later attempt may succeed.
     """
     errors: dict[str, RequestFailed] = {}
+    current = await _current(url)
     connect_s, login_s = _timeouts(url)
     loop = asyncio.get_running_loop()
-    for address, parameters in await _attempts(url):
+    for address, parameters in await _attempts(current, _latest_good.get(url)):
         began_at = loop.time()
+        abandoned = _abandoned[url, address, parameters.get("hostaddr")]
         try:
-            connection = await _connect_to(address, parameters, connect_s, login_s)
+            connection = await _connect_to(address, parameters, connect_s, login_s, abandoned)
         except RequestFailed as error:
             # A name such as localhost may also have IP addresses on which nothing listens.
             if address not in errors or type(errors[address]) is Unavailable:
@@ -253,12 +262,30 @@ async def connect(url: PostgresUrl) -> PostgresConnection:
     raise (kinds.pop() if len(kinds) == 1 else Unavailable)("; ".join(map(str, errors.values())))
 
 
+def rows_of(result: PGresult) -> list[tuple[str | None, ...]]:
+    """The rows of a result, as text."""
+    return [
+        tuple(_text(result.get_value(row, column)) for column in range(result.nfields))
+        for row in range(result.ntuples)
+    ]
+
+
 def read_only_server(address: str) -> ReadOnlyServer:
     """The error for a server that cannot append, and whose reads may be stale."""
     return ReadOnlyServer(
         f"PostgreSQL at {address} is a standby or is read-only; put the primary in the URL, or "
         "list all servers there, as in postgresql://host1,host2/DATABASE"
     )
+
+
+async def _current(url: PostgresUrl) -> PostgresUrl:
+    """The URL with its present address and credentials, whose source may block."""
+    if url.source is None:
+        return url
+    try:
+        return await asyncio.to_thread(url.refreshed)
+    except Exception as error:  # the source is the program's code
+        raise Unavailable(f"cannot get the URL of {url}: {type(error).__name__}: {error}") from None
 
 
 def _timeouts(url: PostgresUrl) -> tuple[float, float]:
@@ -278,7 +305,7 @@ def _timeouts(url: PostgresUrl) -> tuple[float, float]:
     return timeout_s, timeout_s
 
 
-async def _attempts(url: PostgresUrl) -> list[tuple[str, dict[str, str]]]:
+async def _attempts(url: PostgresUrl, first: str | None) -> list[tuple[str, dict[str, str]]]:
     """The address and the parameters for each IP address of each host."""
     parameters = _DEFAULTS | dict(url.parameters)
     try:
@@ -295,12 +322,21 @@ async def _attempts(url: PostgresUrl) -> list[tuple[str, dict[str, str]]]:
         is_named = len(url.endpoints) > 1
         named = endpoint(attempt.get("host", ""), attempt.get("port", ""))
         attempts.append((named if is_named else url.endpoints[0], attempt))
-    return sorted(attempts, key=lambda attempt: attempt[0] != _latest_good.get(url))
+    return sorted(attempts, key=lambda attempt: attempt[0] != first)
 
 
 async def _connect_to(
-    address: str, parameters: dict[str, str], connect_s: float, login_s: float
+    address: str,
+    parameters: dict[str, str],
+    connect_s: float,
+    login_s: float,
+    abandoned: AbandonedSessions,
 ) -> PostgresConnection:
+    if abandoned.is_full():
+        raise Unavailable(
+            f"PostgreSQL at {address} has not responded in {SESSIONS_MAX} earlier sessions of this "
+            "process, so no other is opened until one of them ends; see pg_stat_activity"
+        )
     pgconn = pq.PGconn.connect_start(make_conninfo("", **parameters).encode())
     timeout_s = connect_s
     try:
@@ -311,6 +347,12 @@ async def _connect_to(
             while status != pq.PollingStatus.OK:
                 status = await _poll(pgconn, address, status)
     except BaseException as error:
+        # A proxy that has lost its server may accept connections and stay silent. Counting those
+        # would keep this process from the next primary. So a login counts as a session only once
+        # the server has asked for a password or accepted the role.
+        has_responded = pgconn.used_password or pgconn.status == pq.ConnStatus.AUTH_OK
+        if isinstance(error, TimeoutError) and has_responded:
+            abandoned.add(pgconn.socket)
         pgconn.finish()
         if isinstance(error, TimeoutError):
             raise Unavailable(
@@ -318,7 +360,7 @@ async def _connect_to(
                 "longer, set connect_timeout in the URL"
             ) from None
         raise
-    connection = PostgresConnection(pgconn, address)
+    connection = PostgresConnection(pgconn, address, abandoned)
     try:
         await connection.check_server(login_s)
     except BaseException:

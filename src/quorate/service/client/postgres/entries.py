@@ -68,5 +68,6 @@ def newer_log(finding: str) -> IncompatibleVersion:
     """The error for a log that a newer release has written."""
     return IncompatibleVersion(
         f"the store's log has {finding}",
-        f"a newer version of Quorate uses the store, so upgrade this program from {__version__}",
+        f"a newer version of Quorate uses the store, so upgrade this program from {__version__}. "
+        "If none does, the log is damaged: `quorate backup --partial` saves what precedes that",
     )

@@ -23,6 +23,7 @@ from quorate.service.api.errors import (
     Code,
     PermissionDenied,
     RequestFailed,
+    Unauthenticated,
     Unavailable,
     error_for,
 )
@@ -43,6 +44,8 @@ ENTRY_BYTES = 1 << 18
 """The size at which an entry takes no more writes."""
 RETRY_S = 0.05
 RETRY_MAX_S = 0.5
+IDLE_S = 30.0
+"""A process without watches closes its connection after this long without a request."""
 DENIALS_MAX = 8
 """How many attempts in a row must be denied before a store that has worked reports that. A restore
 grants the privileges last, and PermissionDenied would make jobs and holders give up."""
@@ -241,7 +244,7 @@ class LogFollower:
     # The connection.
 
     async def run(self) -> None:
-        """Connect whenever a client is waiting, and serve until the connection fails."""
+        """Connect whenever a client is waiting, and serve until the connection fails or idles."""
         while not self._is_stopping:
             if not self._joining:
                 await self._sleep(math.inf)
@@ -262,7 +265,10 @@ class LogFollower:
     def _fail(self, error: RequestFailed) -> None:
         self.problem = str(error)
         self._denials = self._denials + 1 if isinstance(error, PermissionDenied) else 0
-        if self.reader.has_seen_store and 0 < self._denials < DENIALS_MAX:
+        # While a password is being rotated, the database and the file or the callable that supplies
+        # it disagree for a moment. Unauthenticated would end all jobs of this process for good.
+        is_passing = isinstance(error, Unauthenticated) or 0 < self._denials < DENIALS_MAX
+        if self.reader.has_seen_store and is_passing:
             error = Unavailable(self.problem)
         joining, self._joining = self._joining, []
         for client in joining:
@@ -306,9 +312,10 @@ class LogFollower:
                 await self._round(table, service)
                 polled_at = clock.now()
             elif self._upload is None:
-                if self._is_stopping:
+                closes_at = math.inf if service.channels else polled_at + IDLE_S
+                if self._is_stopping or closes_at <= clock.now():
                     return
-                await self._sleep(due - clock.now())
+                await self._sleep(min(due, closes_at) - clock.now())
             if self._upload is not None:
                 await self._continue_upload(table, self._upload)
 

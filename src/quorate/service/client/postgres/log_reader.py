@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable
 
 from quorate._util import clock
-from quorate.service.api.errors import RequestFailed
+from quorate.service.api.errors import IncompatibleVersion, RequestFailed
 from quorate.service.api.messages import Result, Write
 from quorate.service.client.postgres import breaks, snapshots
 from quorate.service.client.postgres.entries import (
@@ -185,9 +185,23 @@ class LogReader:
         )
 
 
-async def read_store(table: LogTable, name: str) -> StateMachine:
-    """Load the store with every write acknowledged before the call. This writes nothing."""
+async def read_store(table: LogTable, name: str, *, partial: bool = False) -> StateMachine:
+    """Load the store with every write acknowledged before the call. This writes nothing.
+
+    With `partial`, stop with a warning before an entry that this release cannot apply.
+    """
     reader = LogReader(name)
-    await reader.catch_up(table, await reader.exchange(table), may_declare=False)
+    try:
+        await reader.catch_up(table, await reader.exchange(table), may_declare=False)
+    except IncompatibleVersion as error:
+        if not partial or reader.copy is None or reader.head is None:
+            raise
+        slot = reader.copy.machine.slot
+        log.warning(
+            "the last %d entries of the log are left out, from slot %d on: %s",
+            reader.head.slot - slot,
+            slot + 1,
+            error.problem,
+        )
     assert reader.copy is not None
     return reader.copy.machine

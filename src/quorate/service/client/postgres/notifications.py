@@ -22,6 +22,9 @@ EVERYONE = "all"
 """The channel of entries that change many keys. Each process with a watch listens to it."""
 DEPTH_MAX = 4
 """Directories with more slashes than this have no channel of their own."""
+CHANNEL_NAMES = 256
+"""How many names keys share, and directories. With `pg_stat_statements.track = all`, each name is
+a statement of its own. Two keys with one name only wake each other's watches needlessly."""
 CHANNELS_MAX = 32
 """The maximum number of channels for one entry."""
 
@@ -133,8 +136,8 @@ def _directories(key: bytes) -> Iterator[bytes]:
 
 
 def _key_channel(key: bytes) -> str:
-    return f"k{crc32(key):x}"
+    return f"k{crc32(key) % CHANNEL_NAMES:x}"
 
 
 def _directory_channel(directory: bytes) -> str:
-    return f"d{crc32(directory):x}"
+    return f"d{crc32(directory) % CHANNEL_NAMES:x}" if directory else "root"

@@ -19,7 +19,7 @@ from quorate._util.fork import PerProcess
 from quorate._util.threads import native_mutex, new_thread_loop, start_native_thread
 from quorate.service.client.postgres.follower import LogFollower
 from quorate.service.client.postgres.link import FollowerHost
-from quorate.service.client.postgres.sql_table import open_table
+from quorate.service.client.postgres.sql_table import open_table_to_follow
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.postgres_url import PostgresUrl
 
@@ -45,7 +45,7 @@ class FollowerThread(FollowerHost):
     """Runs a follower on a thread."""
 
     def __init__(self, url: PostgresUrl, registry: _Registry, copy: StoreCopy | None) -> None:
-        opener = functools.partial(open_table, url)
+        opener = functools.partial(open_table_to_follow, url)
         self.follower = LogFollower(opener, str(url), url.failover_grace_s, copy)
         self._url = url
         self._registry = registry

@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 import itertools
 import secrets
+import zlib
 from collections.abc import Iterator
 
 import msgspec
@@ -23,8 +24,8 @@ from quorate.service.store.state_machine import Header, Restorer, StateMachine
 
 SNAPSHOT_SLOTS = 2_000
 SNAPSHOT_BYTES = 4 << 20
-"""A snapshot is due after this many entries, or after this many bytes or the size of the store,
-whichever is more."""
+"""A snapshot is due after this many entries, or after this many bytes or half the size of the
+store, whichever is more. A new process has to read the entries after it, without compression."""
 ATTEMPTS_PER_INTERVAL = 4
 """While a snapshot is overdue, another process starts one this often in each interval."""
 
@@ -36,13 +37,18 @@ HISTORY_BYTES = 4 << 20
 _decode_first_part = msgspec.msgpack.Decoder(tuple[int, int, Header]).decode
 
 
+def bytes_between_snapshots(store_bytes: int) -> int:
+    """The size of the entries after which a snapshot is due."""
+    return max(SNAPSHOT_BYTES, store_bytes // 2)
+
+
 def is_chosen(head: Head, slot: int, entry_bytes: int, store_bytes: int) -> bool:
     """Whether the process that has just appended an entry at `slot` should write a snapshot."""
     # The log itself chooses the writer, so no election is needed. If that process dies, the
     # snapshot stays due, and the author of a later entry is chosen.
     if head.slot - head.snapshot_slot >= SNAPSHOT_SLOTS:
         return slot % (SNAPSHOT_SLOTS // ATTEMPTS_PER_INTERVAL) == 0
-    interval_bytes = max(SNAPSHOT_BYTES, store_bytes)
+    interval_bytes = bytes_between_snapshots(store_bytes)
     is_due = head.log_bytes - head.snapshot_log_bytes >= interval_bytes
     return is_due and head.log_bytes % (interval_bytes // ATTEMPTS_PER_INTERVAL) < entry_bytes
 
@@ -63,7 +69,7 @@ class SnapshotUpload:
         part = next(self._remaining, None)
         if part is None:
             return False
-        await table.write_part(self.id, self.parts, state_machine.encode(part))
+        await table.write_part(self.id, self.parts, zlib.compress(state_machine.encode(part), 1))
         self.parts += 1
         return True
 
@@ -82,13 +88,13 @@ async def load(table: LogTable, head: Head) -> StoreCopy | None:
     try:
         if (data := await table.read_part(id, 0)) is None:
             return None
-        chain, epoch, header = _decode_first_part(data)
+        chain, epoch, header = _decode_first_part(zlib.decompress(data))
         restorer = Restorer(header)
         for part in range(1, head.snapshot_parts):
             if (data := await table.read_part(id, part)) is None:
                 return None
-            restorer.add(state_machine.decode_chunk(data))
-    except DECODE_ERRORS as error:
+            restorer.add(state_machine.decode_chunk(zlib.decompress(data)))
+    except (*DECODE_ERRORS, zlib.error) as error:
         raise newer_log(f"a snapshot that this version cannot decode ({error})") from None
     return StoreCopy(restorer.finish(), chain, epoch, head)
 

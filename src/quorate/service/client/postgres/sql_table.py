@@ -1,18 +1,21 @@
 """The log of a store in PostgreSQL's tables: the statements behind `table.LogTable`.
 
 Values are written into the statements, which is safe because they are numbers, hexadecimal digits,
-and names that `PostgresUrl` or `notifications` restrict to letters, digits and `_.-`.
+and names that `PostgresUrl` or `notifications` restrict to letters, digits and `_.-`. Numbers are
+quoted, so that pg_stat_statements sees one statement whatever their size.
 """
 
 from __future__ import annotations
 
+import binascii
 import functools
 import logging
-import secrets
+import re
 import struct
 from collections.abc import Callable, Collection
 
 import msgspec
+from psycopg.pq.abc import PGresult
 
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreFull
 from quorate.service.client.postgres import schema
@@ -21,6 +24,7 @@ from quorate.service.client.postgres.connection import (
     StatementFailed,
     connect,
     read_only_server,
+    rows_of,
 )
 from quorate.service.client.postgres.entries import FORMAT
 from quorate.service.client.postgres.notifications import POLL_MAX_S
@@ -33,28 +37,33 @@ from quorate.service.client.postgres.table import (
     LogTable,
     SnapshotId,
     StoreMissing,
+    TablesLocked,
     Tail,
 )
-from quorate.service.postgres_url import PostgresUrl
+from quorate.service.postgres_url import DEFAULT_SCHEMA, PostgresUrl
 
 log = logging.getLogger("quorate")
 
-# The database's default may be a stricter level. Concurrent appends would then fail with
-# serialization errors, and a reader that had waited for `quorate_reclaim` would see empty tables.
-_BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED"
-# A statement takes its snapshot before the function that it calls has locked any table. If a read
-# began while `quorate_reclaim` was rewriting the tables, it would wait, and then see none of the
-# new rows: the store would seem to be missing. So the waiting is done by an earlier statement.
-_BEGIN_READ = f"{_BEGIN};LOCK quorate_head IN ACCESS SHARE MODE"
+LOCK_TIMEOUT_MS = 1_250
+"""How long the server waits for each lock. A server does not notice that a waiting session's client
+has left. So without a limit, each retry would add a session, until the application could no longer
+log in. Locking a row takes up to two waits, which together are less than `connection.SILENCE_S`."""
+SHORT_READ_BYTES = 32 << 10
+"""The most entries for a plain query. Their text fits the buffers of any socket."""
+
+_STORE = "current_setting('quorate.store')"
+_SLOT = "current_setting('quorate.slot')::bigint"
+_WRITER = "current_setting('quorate.writer')::bigint"
+_PART = "current_setting('quorate.part')::integer"
+_SLOT_NUMBER = re.compile(r"[0-9]{1,19}")
 _ROW_HEADER = struct.Struct(">qqi")
-_decode_tail = msgspec.json.Decoder(tuple[Head, str]).decode
+_decode_head = msgspec.json.Decoder(Head).decode
 
 _INSUFFICIENT_PRIVILEGE = "42501"
-_NO_SCHEMA = "3F000"
 _READ_ONLY = "25006"
 _DISK_FULL = "53100"
 _LOCK_TIMEOUT = "55P03"
-_UNDEFINED = "42P01", "42883"
+_UNDEFINED = "3F000", "42P01", "42883"  # a schema, a table, a function
 _FROM_EXECUTION = _INSUFFICIENT_PRIVILEGE, _READ_ONLY, _DISK_FULL, _LOCK_TIMEOUT, *_UNDEFINED
 """Errors that come from the server, in order with the results. A pooler's own error may replace
 results that the server has produced, so it proves nothing about what was committed."""
@@ -65,16 +74,24 @@ class SqlTable(LogTable):
 
     Attributes:
         connection: The connection.
+        schema: The quoted name of the schema.
     """
 
-    def __init__(self, connection: PostgresConnection, store: str) -> None:
+    def __init__(self, connection: PostgresConnection, url: PostgresUrl) -> None:
         self.connection = connection
-        self.can_listen = False
+        self.schema = schema.quoted(url.schema)
+        # Behind a pooler, LISTEN succeeds, but in a session that other clients use next.
+        self.can_listen = not connection.is_pooled
         self.on_notification: Callable[[str, int], None] = lambda *_: None
         self.on_lost: Callable[[], None] = lambda: None
-        self._name = store
-        self._store = f"'{store}'"
+        self._url = url
+        self._store = url.store
         self._channels = frozenset[str]()
+        # The database's default may be a stricter level, at which concurrent appends would fail.
+        self._begin = (
+            "BEGIN ISOLATION LEVEL READ COMMITTED",
+            f"SET LOCAL lock_timeout = {LOCK_TIMEOUT_MS}",
+        )
         connection.on_lost = lambda: self.on_lost()
         connection.on_notification = self._on_notification
 
@@ -85,14 +102,14 @@ class SqlTable(LogTable):
         statements = self._subscribe(listen)
         if append is not None:
             statements.append(self._append_sql(append))
-        # The read follows the commit. In the same transaction, a long result would have to be sent
-        # while the head is locked, and a client that had stopped reading would block all others.
+        # The read follows the commit. In the same transaction, its result would have to be sent
+        # while the head is locked, and would include an entry that is not durable yet.
         if statements:
-            statements = [_BEGIN, *statements, "COMMIT"]
-        read = f"SELECT quorate_read({self._store}, {_number(after)})"
+            statements = [*self._begin, *statements, "COMMIT"]
+        read = self._function("read", self._store, after, SHORT_READ_BYTES)
         try:
-            request = ";".join((*statements, _BEGIN_READ, read, "COMMIT"))
-            results = await self.connection.execute(request)
+            request = (*statements, *self._begin, f"SELECT encode({read}, 'hex')", "COMMIT")
+            results = await self.connection.execute(";".join(request))
         except StatementFailed as error:
             # AppendFailed lets the caller report that the write did not happen, or send it again.
             # If the commit or the read after it fails, the entry may be in the log nevertheless,
@@ -103,139 +120,160 @@ class SqlTable(LogTable):
                     raise AppendFailed(self._explain(error)) from None
                 await self.connection.execute("ROLLBACK")  # this also undoes LISTEN and UNLISTEN
                 self._channels = former_channels
-                raise HeadBusy(error) from None
+                raise HeadBusy(self._explain(error)) from None
             raise self._explain(error) from None
         appended = 0 if append is None else int(results[len(statements) - 2].get_value(0, 0) or 0)
-        if (found := results[-2].get_value(0, 0)) is None:
+        text = results[-2].get_value(0, 0)
+        found = None if text is None else binascii.unhexlify(text)
+        if found == b"":
+            found = await self._read_long(
+                f"{self.schema}.quorate_read({_STORE}, {_SLOT}, NULL)", slot=after
+            )
+        if found is None:
             return Tail(None, [])
-        head, packed = _decode_tail(found)
-        return Tail(head, _unpack_rows(bytes.fromhex(packed)), appended)
+        end = found.index(b"]") + 1
+        return Tail(_decode_head(found[:end]), _unpack_rows(found, end), appended)
 
     async def notify(self, channels: Collection[str], slot: int) -> None:
-        await self._call(";".join(f"NOTIFY {self._quoted(each)}, '{slot}'" for each in channels))
+        names = self._array(channels)
+        await self.query(f"SELECT pg_notify(name, '{slot}') FROM unnest('{names}'::text[]) name")
 
     async def clock_ms(self) -> int:
-        return int(await self._call("SELECT quorate_clock()") or 0)
+        return int(await self._call("clock") or 0)
 
     async def write_part(self, snapshot: SnapshotId, part: int, data: bytes) -> None:
-        values = f"{self._store}, {snapshot.slot}, {snapshot.writer}, {part}, {_bytes(data)}"
-        await self._call(f"INSERT INTO quorate_snapshot VALUES ({values})")
+        values = _literals(self._store, *snapshot, part)
+        statement = f"SELECT {self.schema}.quorate_write_part({values}, $1, '{LOCK_TIMEOUT_MS}')"
+        await self._execute(statement, data)
 
     async def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
-        found = await self._call(
-            "SELECT encode(data, 'hex') FROM quorate_snapshot WHERE (store, slot, writer, part) = "
-            f"({self._store}, {snapshot.slot}, {snapshot.writer}, {part})"
+        return await self._read_long(
+            f"(SELECT data FROM {self.schema}.quorate_snapshot "
+            f"WHERE (store, slot, writer, part) = ({_STORE}, {_SLOT}, {_WRITER}, {_PART}))",
+            slot=snapshot.slot,
+            writer=snapshot.writer,
+            part=part,
         )
-        return None if found is None else bytes.fromhex(found)
 
     async def create(self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int) -> bool:
-        values = f"{self._store}, {FORMAT}, {grace_ms}, {epoch}, {now_ms}, {writer}, {parts}"
-        return await self._call(f"SELECT quorate_create({values})") == "t"
+        values = self._store, FORMAT, grace_ms, epoch, now_ms, writer, parts
+        return await self._call("create", *values) == "t"
 
     async def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:
-        values = f"{self._store}, {snapshot.slot}, {chain}, {snapshot.writer}, {parts}"
-        if await self._call(f"SELECT quorate_publish({values})") == "t":
-            await self._call("SELECT quorate_reclaim()")
+        await self._call("publish", self._store, snapshot.slot, chain, snapshot.writer, parts)
 
     def close(self) -> None:
         self.connection.close()
 
+    async def try_write(self) -> None:
+        """Do what an append needs, without changing the store. Raises RequestFailed."""
+        await self._call("try_write", self._store)
+
+    async def query(self, statement: str) -> list[tuple[str | None, ...]]:
+        """Execute a statement in a transaction of its own, and return its rows as text."""
+        return rows_of((await self._execute(";".join((*self._begin, statement, "COMMIT"))))[-2])
+
     async def check_tables(self, *, may_create: bool) -> None:
         """Create the tables if that is allowed. Raises RequestFailed unless they are usable."""
-        tables, keys, privileges = await self._count_objects()
+        tables, keys, is_allowed = await self._count_objects()
         if not tables and may_create:
             await self._create_tables()
-            tables, keys, privileges = await self._count_objects()
+            tables, keys, is_allowed = await self._count_objects()
         # pg_restore creates the primary keys after it has loaded all rows. Before that, a store
         # would appear to be missing, and creating it would make the restore fail.
         if keys < len(schema.TABLES):
             raise self._tables_missing()
-        if privileges < len(schema.TABLES) * len(schema.PRIVILEGES):
+        if not is_allowed:
             user = self.connection.user
-            raise self._denied(f"role {user} lacks privileges on Quorate's tables")
+            raise self._denied(f"role {user} lacks privileges in the schema {self._url.schema}")
 
-    async def probe_notifications(self) -> None:
-        """Set `can_listen`, and log once if notifications do not work."""
-        # Behind a pooler, LISTEN succeeds, but in a session that other clients use next. Even a
-        # test notification may arrive, if the pooler happens to choose the same session for it.
-        if not self.connection.is_pooled:
-            channel = f"quorate_probe_{secrets.token_hex(8)}"
-            heard: list[str] = []
-            self.connection.on_notification = lambda name, _: heard.append(name)
-            try:
-                await self.connection.execute(f"LISTEN {channel}; NOTIFY {channel}")
-                await self.connection.execute(f"UNLISTEN {channel}")
-            except StatementFailed:
-                heard.clear()
-            self.connection.on_notification = self._on_notification
-            self.can_listen = channel in heard
-        if not self.can_listen:
-            _warn_about_polling(self.connection.endpoint)
+    async def _read_long(self, expression: str, **values: int | None) -> bytes | None:
+        """Evaluate an expression of type bytea, which reads the store and `values` as settings."""
+        # A server that sends a long result to a paused client waits in the middle of the query. It
+        # would keep its snapshot and its table locks, and so hold back VACUUM in the whole
+        # database. A cursor WITH HOLD is evaluated at the commit, and sent afterwards. Its values
+        # are settings, because pg_stat_statements may tell cursors apart by their constants.
+        settings = ", ".join(
+            f"set_config('quorate.{name}', '{value}', true)"
+            for name, value in {"store": self._store, **values}.items()
+        )
+        statements = (
+            *self._begin,
+            f"SELECT {settings}",
+            f"DECLARE quorate_result BINARY CURSOR WITH HOLD FOR SELECT {expression}",
+            "COMMIT",
+            "FETCH quorate_result",
+            "CLOSE quorate_result",
+        )
+        return (await self._execute(";".join(statements)))[-2].get_value(0, 0)
 
     def _subscribe(self, channels: frozenset[str] | None) -> list[str]:
         """The statements after which the session listens to exactly these channels."""
-        if channels is None or channels is self._channels or not self.can_listen:
+        if channels is None or channels == self._channels or not self.can_listen:
             return []
         before, self._channels = self._channels, channels
-        return [
-            *(f"UNLISTEN {self._quoted(each)}" for each in before - channels),
-            *(f"LISTEN {self._quoted(each)}" for each in channels - before),
-        ]
+        changes = self._array(channels - before), self._array(before - channels)
+        return [f"SELECT {self._function('listen', *changes)}"]
 
-    def _channel(self, channel: str) -> str:
+    def _array(self, channels: Collection[str]) -> str:
         """Channels belong to the database, and their names have at most 63 bytes."""
-        return f"quorate.{self._name[:40]}.{channel}"
-
-    def _quoted(self, channel: str) -> str:
-        return f'"{self._channel(channel)}"'
+        return "{" + ",".join(f"quorate.{self._store[:40]}.{each}" for each in channels) + "}"
 
     def _on_notification(self, channel: str, payload: str) -> None:
-        if payload.isdecimal():
+        if _SLOT_NUMBER.fullmatch(payload):  # any role of the database can send any payload
             self.on_notification(channel.rpartition(".")[2], int(payload))
 
     def _append_sql(self, append: Append) -> str:
         conditions = append.new_epoch, append.only_after, append.deadline_ms, append.now_max_ms
-        channels = ",".join(map(self._channel, append.channels))
         return (
-            f"SELECT quorate_append({self._store}, {FORMAT}, {append.epoch}, "
-            f"{_bytes(append.entry)}, {', '.join(map(_number, conditions))}, '{{{channels}}}')"
+            f"SELECT {self.schema}.quorate_append({_literals(self._store, FORMAT, append.epoch)}, "
+            f"decode('{append.entry.hex()}', 'hex'), "
+            f"{_literals(*conditions, self._array(append.channels))})"
         )
 
-    async def _call(self, sql: str) -> str | None:
-        """Execute a statement in a transaction of its own, and return its first value, if any."""
+    def _function(self, name: str, *arguments: str | int | None) -> str:
+        return f"{self.schema}.quorate_{name}({_literals(*arguments)})"
+
+    async def _call(self, name: str, *arguments: str | int) -> str | None:
+        """Call a function in a transaction of its own, and return its result as text."""
+        return (await self.query(f"SELECT {self._function(name, *arguments)}"))[0][0]
+
+    async def _execute(self, sql: str, parameter: bytes | None = None) -> list[PGresult]:
         try:
-            rows = await self.connection.query(f"{_BEGIN}; {sql}; COMMIT")
+            return await self.connection.execute(sql, parameter)
         except StatementFailed as error:
             raise self._explain(error) from None
-        return rows[0][0] if rows else None
 
-    async def _count_objects(self) -> tuple[int, int, int]:
-        """How many of the tables, of their primary keys, and of the needed privileges exist."""
-        found = await self._call(
-            "SELECT concat_ws(' ', count(DISTINCT to_regclass(name)), "
-            "count(DISTINCT to_regclass(name || '_pkey')), "
-            "count(*) FILTER (WHERE has_table_privilege(to_regclass(name), privilege))) "
-            f"FROM unnest(ARRAY{list(schema.TABLES)}) name, "
-            f"unnest(ARRAY{list(schema.PRIVILEGES)}) privilege"
+    async def _count_objects(self) -> tuple[int, int, bool]:
+        """How many of the tables and of their primary keys exist, and whether all can be used."""
+        namespace = f"to_regnamespace('{self.schema}')"
+        ((tables, keys, is_allowed),) = await self.query(
+            "SELECT count(DISTINCT tables.oid), count(DISTINCT indexrelid), "
+            "bool_and(has_table_privilege(tables.oid, privilege)) "
+            f"AND has_schema_privilege({namespace}, 'USAGE') "
+            "FROM pg_class tables LEFT JOIN pg_index ON indrelid = tables.oid AND indisprimary, "
+            f"unnest(ARRAY{list(schema.PRIVILEGES)}) privilege "
+            f"WHERE relnamespace = {namespace} AND relname IN {schema.TABLES}"
         )
-        tables, keys, privileges = map(int, (found or "").split())
-        return tables, keys, privileges
+        return int(tables or 0), int(keys or 0), is_allowed == "t"
 
     async def _create_tables(self) -> None:
         # IF NOT EXISTS does not see a table that another transaction is creating.
         lock = "SELECT pg_advisory_xact_lock(hashtext('quorate_head'))"
+        script = schema.create_sql(self._url.schema)
         try:
-            await self.connection.execute(f"{_BEGIN}; {lock}; {schema.SCHEMA_SQL} COMMIT")
+            await self.connection.execute(";".join((*self._begin, lock, script, "COMMIT")))
         except StatementFailed as error:
             await self.connection.execute("ROLLBACK")
-            if (await self._count_objects())[0]:  # another role was faster
+            if (await self._count_objects())[0]:  # another process was faster
                 return
-            if error.sqlstate not in (_INSUFFICIENT_PRIVILEGE, _NO_SCHEMA):
+            if error.sqlstate != _INSUFFICIENT_PRIVILEGE:
                 raise self._explain(error) from None
             raise PermissionDenied(
-                f"cannot create Quorate's tables as role {self.connection.user}: {error}; run the "
-                "SQL that `quorate schema` prints as a role that may create tables, or in Django "
-                "`manage.py migrate`"
+                f"role {self.connection.user} cannot create Quorate's tables in the schema "
+                f"{self._url.schema}: {error}; have an administrator run the SQL that "
+                f"`{self._schema_command()}` prints, or add ?schema=NAME to the URL for a schema "
+                "in which this role may create tables"
             ) from None
         log.info("created Quorate's tables in PostgreSQL at %s", self.connection.endpoint)
 
@@ -246,30 +284,42 @@ class SqlTable(LogTable):
             return self._denied(str(error))
         if error.sqlstate == _DISK_FULL:
             return StoreFull(f"{error}; free space on the database's disk")
+        if error.sqlstate == _LOCK_TIMEOUT:
+            return TablesLocked(f"{error}; `quorate doctor` names the session that has the lock")
         return self._tables_missing() if error.sqlstate in _UNDEFINED else error
 
     def _denied(self, cause: str) -> PermissionDenied:
-        grant = schema.grant_sql(self.connection.user)
-        return PermissionDenied(f"{cause}; as the owner of the tables, run: {grant}")
+        advice = f"as the owner of the tables, run the SQL that `{self._schema_command()}` prints"
+        return PermissionDenied(f"{cause}; {advice}")
+
+    def _schema_command(self) -> str:
+        name = "" if self._url.schema == DEFAULT_SCHEMA else f" {self._url.schema}"
+        return f"quorate schema{name} --grant {self.connection.user}"
 
     def _tables_missing(self) -> StoreMissing:
         return StoreMissing(
-            f"Quorate's tables in PostgreSQL at {self.connection.endpoint} are missing or "
-            "incomplete; wait if a restore is in progress, and otherwise check the name of the "
-            "database, or run the SQL that `quorate schema` prints"
+            f"Quorate's tables in the schema {self._url.schema} at {self.connection.endpoint} are "
+            "missing or incomplete; wait if a restore is in progress, and otherwise check the "
+            f"name of the database, or run the SQL that `{self._schema_command()}` prints"
         )
 
 
-async def open_table(url: PostgresUrl, may_create: bool, *, listens: bool = True) -> SqlTable:
+async def open_table(url: PostgresUrl, may_create: bool) -> SqlTable:
     """Connect to the log of the store that a URL names. Raises RequestFailed."""
-    table = SqlTable(await connect(url), url.store)
+    table = SqlTable(await connect(url), url)
     try:
         await table.check_tables(may_create=may_create)
-        if listens:
-            await table.probe_notifications()
     except BaseException:
         table.close()
         raise
+    return table
+
+
+async def open_table_to_follow(url: PostgresUrl, may_create: bool) -> SqlTable:
+    """Like `open_table`, and log once if the process has to poll."""
+    table = await open_table(url, may_create)
+    if not table.can_listen:
+        _warn_about_polling(table.connection.endpoint)
     return table
 
 
@@ -284,9 +334,9 @@ def _warn_about_polling(endpoint: str) -> None:
     )
 
 
-def _unpack_rows(packed: bytes) -> list[LogRow]:
+def _unpack_rows(packed: bytes, start: int) -> list[LogRow]:
     rows = []
-    end = 0
+    end = start
     while end < len(packed):
         chain, now_ms, size = _ROW_HEADER.unpack_from(packed, end)
         end += _ROW_HEADER.size + size
@@ -294,9 +344,5 @@ def _unpack_rows(packed: bytes) -> list[LogRow]:
     return rows
 
 
-def _number(value: int | None) -> str:
-    return "NULL" if value is None else str(value)
-
-
-def _bytes(data: bytes) -> str:
-    return f"decode('{data.hex()}', 'hex')"
+def _literals(*values: str | int | None) -> str:
+    return ", ".join("NULL" if value is None else f"'{value}'" for value in values)

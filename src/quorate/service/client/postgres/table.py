@@ -26,6 +26,10 @@ class ReadOnlyServer(Unavailable):
     """The server is a standby, or is read-only for another reason."""
 
 
+class TablesLocked(Unavailable):
+    """A statement has timed out waiting for a lock that another session holds."""
+
+
 class AppendFailed(Exception):
     """The database has raised an error, and has certainly not appended the entry."""
 
@@ -146,7 +150,9 @@ class SnapshotId(NamedTuple):
 class LogTable(Protocol):
     """One connection to the log of one store. Calls must not overlap.
 
-    Each call takes one round trip, and holds no lock in the database while it waits for the client.
+    Each call takes one round trip, or two for a long read. It holds no lock and no snapshot in the
+    database while it waits for the client.
+
     After a call has raised RequestFailed, it may or may not have had its effect, and the connection
     must be closed.
 

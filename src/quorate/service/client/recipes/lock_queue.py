@@ -81,6 +81,26 @@ class QueueEntry(msgspec.Struct, frozen=True):
     holds: bool
 
 
+class GracePeriod(Unavailable):
+    """The store has failed over, and cannot tell yet whether a lock is free.
+
+    Attributes:
+        remaining_s: Seconds until it can.
+    """
+
+    remaining_s = 0.0
+
+    @classmethod
+    def of(cls, name: str, remaining_s: float) -> GracePeriod:
+        """Return the error for a lock."""
+        error = cls(
+            f"the database has failed over, and cannot tell for {math.ceil(remaining_s)} s whether "
+            f"lock {name!r} is free"
+        )
+        error.remaining_s = remaining_s
+        return error
+
+
 class LockSpec:
     """The validated arguments of `lock` or `semaphore`."""
 
@@ -157,7 +177,7 @@ class Contender:
         Raises:
             TimeoutError: If the lock is not free in time, or a limited wait would deadlock.
             UsageError: If an unlimited wait would deadlock, because `own` takes all permits.
-            Unavailable: If the store did not respond.
+            Unavailable: If the store did not respond, or its grace period outlasts the call.
         """
         store = self.spec.store
         wait_s = self._wait_s = self.spec.wait_s if wait_s is None else wait_s
@@ -167,8 +187,7 @@ class Contender:
         limit = asyncio.timeout(max(wait_s, store.timeout) if is_limited else None)
         try:
             async with limit:
-                while not await self._queue(deadline, own):
-                    self.lost_place = True
+                while not await self._attempt(deadline, own, limit):
                     await self.release()
         except BaseException as error:
             # Leave the queue on any failure, including cancellation. An abandoned key would be
@@ -186,6 +205,27 @@ class Contender:
         if self.lease is not None:
             await self.lease.end()
 
+    async def _attempt(
+        self, deadline: float | None, own: Sequence[LeasedKey], limit: asyncio.Timeout
+    ) -> bool:
+        """Queue once. Returns False if the contender has to queue again."""
+        try:
+            is_held = await self._queue(deadline, own)
+        except GracePeriod as grace:
+            # After a failover, the queue may look empty only because the holder's key was lost.
+            # That holder relies on its last renewal for less than the grace period: see
+            # `postgres.breaks`. The contender waits outside the queue, because others would take
+            # its key for that of a holder.
+            ends_at = asyncio.get_running_loop().time() + grace.remaining_s
+            if ends_at >= (limit.when() or math.inf):
+                raise
+            self._saw_holder = False
+            await self.release()
+            await asyncio.sleep(grace.remaining_s)
+            return False
+        self.lost_place |= not is_held
+        return is_held
+
     async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
         """Join the queue and wait for the lock. Returns False if the lease expired first."""
         spec = self.spec
@@ -193,9 +233,10 @@ class Contender:
         self.lease = lease
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
+        if queued.ttl_ms:
+            raise GracePeriod.of(spec.name, queued.ttl_ms / 1000)
         store_id = queued.store_id
-        grace_ends = clock.now() + queued.ttl_ms / 1000
-        if queued.position >= spec.permits or queued.ttl_ms:
+        if queued.position >= spec.permits:
             self._saw_holder = True
             if deadline is not None and deadline <= asyncio.get_running_loop().time():
                 raise self._timed_out()
@@ -207,7 +248,6 @@ class Contender:
                 )
             try:
                 async with asyncio.timeout_at(deadline):
-                    await self._wait_out_grace(lease, grace_ends)
                     store_id = await self._wait_until_first(lease, queued)
             except LockLost:
                 return False
@@ -238,15 +278,6 @@ class Contender:
             item = await self.spec.store.get(lease.key)
             taken += item is not None and item.value == lease.value
         return taken >= self.spec.permits
-
-    async def _wait_out_grace(self, lease: LeasedKey, grace_ends: float) -> None:
-        """Wait until the grace period after a failover has ended, or the lease has expired."""
-        # The queue may look empty only because the failover has lost the holder's key. That holder
-        # relies on its last renewal for less than the grace period: see `postgres.breaks`.
-        if (remaining_s := grace_ends - clock.now()) > 0:
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(remaining_s):
-                    await lease.expired.wait()
 
     async def _wait_until_first(self, lease: LeasedKey, queued: WriteResult) -> int:
         """Wait until fewer than `permits` keys are ahead, and return the id of the store.

@@ -123,7 +123,7 @@ class PendingWrite(msgspec.Struct, eq=False):
                 if self.in_flight > 0:
                     self.future.set_exception(OutcomeUnknown(why, self.resolve))
                 elif self.last_error is Code.OVERLOADED:
-                    self.future.set_exception(Overloaded("the leader is overloaded; retry later"))
+                    self.future.set_exception(Overloaded("the store is overloaded; retry later"))
                 else:
                     self.future.set_exception(failure(why))
 
@@ -401,7 +401,7 @@ class ClientSession:
         earliest = math.inf
         for call in calls:
             if call.deadline <= now or call.future.done():
-                known = "the request was not sent" if self._sent else "no leader was reached"
+                known = "the request was not sent" if self._sent else "the store was not reached"
                 call.fail(failure(f"{known}: {why}"))
             else:
                 self.waiting.append(call)

@@ -22,7 +22,8 @@ import pytest
 
 from campaigns.live_faults import check_logs
 from campaigns.postgres.ledger import Damage, Ledger
-from quorate import Client
+from quorate import Client, Unavailable
+from support.servers.footprint import bounded_footprint
 from support.servers.postgres import Postgres, Standby, dump, restore, role_url
 from support.servers.server import Database
 from support.servers.wire import Wire
@@ -33,19 +34,20 @@ pytestmark = pytest.mark.slow
 GRACE_S = 3
 WORKERS = {"a", "b", "c"}
 WITHOUT_THE_RULES = """
+from quorate.service.client.postgres import follower
 from quorate.service.client.postgres.store_copy import StoreCopy
-from quorate.service.client.recipes.lock_queue import Contender
 from unittest import mock
 
-mock.patch.object(Contender, "_wait_out_grace", mock.AsyncMock()).start()
+mock.patch.object(follower, "_with_grace", lambda _, results, __: results).start()
 mock.patch.object(StoreCopy, "_apply_break", mock.Mock()).start()
 """
 
 
 class Loss(Protocol):
-    """A way to lose writes. `ports` are those of all servers that clients may need."""
+    """A way to lose writes. `ports` are those of all `servers` that clients may need."""
 
     ports: Sequence[int]
+    servers: Sequence[Postgres]
 
     def begin(self) -> None:
         """What is written from now on will be lost."""
@@ -61,6 +63,7 @@ class Failover:
         self._primary = server
         self._standby = stack.enter_context(Standby(server))
         self.ports = server.port, self._standby.port
+        self.servers = server, self._standby
 
     def begin(self) -> None:
         self._standby.catch_up()
@@ -77,6 +80,7 @@ class RestoreInPlace:
     def __init__(self, server: Postgres, stores: list[Database], _: contextlib.ExitStack) -> None:
         self._sources = self._targets = stores
         self.ports: Sequence[int] = (server.port,)
+        self.servers: Sequence[Postgres] = (server,)
 
     def begin(self) -> None:
         self._files = list(map(dump, self._sources))
@@ -97,6 +101,7 @@ class RestoreElsewhere(RestoreInPlace):
         new = stack.enter_context(Postgres())
         self._targets = [new.create_role_database() for _ in stores]
         self.ports = server.port, new.port
+        self.servers = server, new
 
     def strike(self) -> None:
         self._former.kill()
@@ -164,6 +169,7 @@ def test_holders_share_neither_a_lock_nor_a_token_after_a_loss(
     # machine is. Its successor does not wait for the period.
     stores = [create_store(server, grace_s) for grace_s in (GRACE_S, HANG_S, GRACE_S, HANG_S)]
     loss: Loss = LOSSES[kind](server, stores, stack)
+    stack.enter_context(bounded_footprint(*loss.servers, processes=len(WORKERS) + 5))
     ledgers = [
         stack.enter_context(contextlib.closing(Ledger(tmp_path / f"{name}.db")))
         for name in ("staged", "control", "busy")
@@ -184,8 +190,11 @@ def test_holders_share_neither_a_lock_nor_a_token_after_a_loss(
     assert staged.succeed() == Damage()
     assert ledgers[0].writers_since(0) == {"successor"}
     assert control.succeed() == Damage(overlapping_holds=1, repeated_tokens=1, doubled_rows=1)
-    with Client(role_url(stores[3], *loss.ports), timeout=HANG_S) as client:
-        assert not client.lock("ledger").acquire(timeout=1)
+    with (
+        Client(role_url(stores[3], *loss.ports), timeout=HANG_S / 2) as client,
+        pytest.raises(Unavailable, match="cannot tell"),
+    ):
+        client.lock("ledger").acquire(timeout=1)
     await_rows_of_all_workers(busy)
     assert busy.damage() == Damage()
     check_logs(tmp_path)

@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from quorate import AsyncClient, OutcomeUnknown, Unavailable
+from support.servers.footprint import bounded_footprint
 from support.servers.postgres import Postgres, Standby, role_url
 from support.waiting import HANG_S, eventually
 
@@ -52,6 +53,9 @@ def test_acknowledged_writes_and_held_locks_survive(stall_s: float) -> None:
     with Postgres(synchronous_commit="off") as primary:
         database = primary.create_role_database()
         database.sql("CHECKPOINT")
-        with Standby(primary, synchronous=True) as standby:
+        with (
+            Standby(primary, synchronous=True) as standby,
+            bounded_footprint(primary, standby, processes=1),
+        ):
             url = f"{role_url(database, primary.port, standby.port)}?failover_grace={HANG_S}"
             asyncio.run(fail_over(url, primary, standby, stall_s))

@@ -138,12 +138,16 @@ class ModelServer:
         tables: The data. A failover replaces it.
         can_listen: False to act like a pooler.
         requests: How many requests it has executed.
+        logins: How many sessions have begun.
+        sessions: How many of them are open.
     """
 
     def __init__(self, *, can_listen: bool = True) -> None:
         self.tables = Tables()
         self.can_listen = can_listen
         self.requests = 0
+        self.logins = 0
+        self.sessions = 0
         self._listening: dict[asyncio.StreamWriter, frozenset[str]] = {}
 
     async def serve(self) -> None:
@@ -153,11 +157,14 @@ class ModelServer:
             await server.serve_forever()
 
     async def _session(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        self.logins += 1
+        self.sessions += 1
         with contextlib.closing(writer), contextlib.suppress(OSError, EOFError):
             while True:
                 name, args = await _receive(reader)
                 _send(writer, ("result", self._execute(writer, name, args)))
         self._listening.pop(writer, None)
+        self.sessions -= 1
 
     def _execute(self, writer: asyncio.StreamWriter, name: str, args: tuple[Any, ...]) -> Any:
         self.requests += 1
