@@ -23,6 +23,7 @@ from quorate._platform import local_sockets
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
+from quorate.service.api import folder_layout
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.folder_layout import LOCK_FILE, SOCKET
 from quorate.service.client.rpc import folder_launcher
@@ -193,6 +194,23 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
             assert client.put("colour", "green") == 1
     finally:
         os.close(os.open(pipe, os.O_WRONLY | os.O_NONBLOCK))  # raises if the process has ended
+
+
+def test_one_client_of_a_process_starts_a_server_while_another_client_is_slow(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def start_slowly(folder: str) -> None:
+        started.append(folder)
+        if len(started) == 1:  # a further client gives up waiting for the lock in the meantime
+            folder_launcher._start_server_once(folder)
+
+    started: list[str] = []
+    monkeypatch.setattr(folder_launcher, "start_server", start_slowly)
+    monkeypatch.setattr(folder_layout, "LOCK_ATTEMPTS", 1)
+    with folder_layout.lock_directory(tmp_path):
+        for count in (1, 2):
+            folder_launcher._start_server_once(str(tmp_path))
+            assert len(started) == count
 
 
 def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(

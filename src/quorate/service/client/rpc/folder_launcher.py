@@ -13,12 +13,14 @@ import errno
 import os
 import subprocess
 import sys
+import threading
 from pathlib import Path
 
 from quorate._platform import local_sockets
 from quorate._platform.files import make_private_directory
 from quorate._platform.processes import NO_CONSOLE, python
 from quorate._util.files import check_links
+from quorate._util.fork import PerProcess
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, data_directories, lock_directory
@@ -29,6 +31,9 @@ ATTEMPTS = 3
 RETRY_S = 0.02
 POLL_S = 3.0
 """The interval at which a client that has started a process checks whether it serves the folder."""
+
+_bypass: PerProcess[threading.Lock] = PerProcess()
+"""Held by the client of this process that starts a server without the lock of the directory."""
 
 
 def check_can_launch(folder: str) -> None:
@@ -69,12 +74,26 @@ def _start_server_once(folder: str) -> None:
     except OSError as error:
         raise OSError(f"cannot use the folder {folder}: {error.strerror}") from error
     with lock:
-        # A client that held the lock has started the process, unless that client hangs.
-        if not (lock.contended and lock.acquired):
-            is_new = not data_directories(Path(folder))
-            start_server(folder)
-            if is_new and data_directories(Path(folder)):
-                log_new_store(folder)
+        if not lock.contended:
+            _start_and_log(folder)
+        elif not lock.acquired:
+            # The client that has the lock hangs, or its process is slow to start. If each waiting
+            # client then started a process, 50 of them would slow each other down so much that
+            # none would start in time. So only one client of this process does, and the others
+            # retry their connections.
+            bypass = _bypass.get_or_create(threading.Lock)
+            if bypass.acquire(blocking=False):
+                try:
+                    _start_and_log(folder)
+                finally:
+                    bypass.release()
+
+
+def _start_and_log(folder: str) -> None:
+    is_new = not data_directories(Path(folder))
+    start_server(folder)
+    if is_new and data_directories(Path(folder)):
+        log_new_store(folder)
 
 
 def module_command(module: str) -> tuple[list[str], dict[str, str]]:
