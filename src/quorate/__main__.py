@@ -33,11 +33,9 @@ def _restart_with_fixed_hashes() -> None:
     command = [sys.executable, *sys.orig_argv[1:]]
     # numpy would start threads for linear algebra, which none of these commands does.
     environment = {"OPENBLAS_NUM_THREADS": "1"} | os.environ | {"PYTHONHASHSEED": "0"}
-    if os.name == "nt":  # there, exec returns to the caller at once, with exit code 0
-        import subprocess
+    from quorate._platform.processes import replace_program
 
-        sys.exit(subprocess.call(command, env=environment))
-    os.execve(sys.executable, command, environment)
+    replace_program(command, environment)
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from quorate.workbench import display
 
 STREAMS = (("ascii", 20), ("cp1252", 40), ("latin-1", 80), ("utf-8", 200), ("ascii", 80))
 
-TEXTS = ["schlüssel → 🔑", "a file caf\udce9.py, whose name is in Latin-1"]
+TEXTS = ["größe", "schlüssel → 🔑", "a file caf\udce9.py, whose name is in Latin-1"]
 LONG = "_".join(["a_property_with_a_name"] * 4)
 PROTOCOL = f"""
 from quorate.workbench import Actor
@@ -102,7 +102,7 @@ def test_json_keeps_every_character_in_any_encoding(monkeypatch: pytest.MonkeyPa
             for data in TEXTS:
                 terminal.print_json({"key": data})
             out.flush()
-        lines = out.detach().getvalue().decode(encoding).replace("}\n{", "}\0{").split("\0")
+        lines = out.detach().getvalue().decode().replace("}\n{", "}\0{").split("\0")
         assert [json.loads(line)["key"] for line in lines] == TEXTS
 
 

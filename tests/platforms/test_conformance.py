@@ -35,6 +35,12 @@ def paxos(tmp_path: Path) -> Iterator[str]:
 
 
 @pytest.fixture
+def pbft(tmp_path: Path) -> Iterator[str]:
+    with LocalCluster(tmp_path / "cluster", port=0, protocol="pbft") as cluster:
+        yield str(cluster.cluster_file)
+
+
+@pytest.fixture
 def database() -> Iterator[str]:
     """A new store. The tests can start a server only on Linux, and are given one elsewhere."""
     with contextlib.ExitStack() as stack:
@@ -45,7 +51,7 @@ def database() -> Iterator[str]:
         yield f"{url}?store=s{secrets.token_hex(4)}&failover_grace={HANG_S}"
 
 
-@pytest.mark.parametrize("name", ["folder", "postgres", "paxos"])
+@pytest.mark.parametrize("name", ["folder", "postgres", "paxos", "pbft"])
 def test_the_recipes_keep_their_promises(
     name: str, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
@@ -57,7 +63,7 @@ def test_a_store_in_postgresql_is_examined_and_moved_to_a_folder(
     database: str, folder: str, tmp_path: Path
 ) -> None:
     output_of(tmp_path, *QUORATE, "put", "colour", "green", "--endpoints", database, *TIMEOUT)
-    output_of(tmp_path, *QUORATE, "doctor", "--endpoints", database, *TIMEOUT)
+    output_of(tmp_path, *QUORATE, "doctor", "--endpoints", database)
     output_of(tmp_path, *QUORATE, "backup", "store.backup", "--endpoints", database, *TIMEOUT)
     output_of(tmp_path, *QUORATE, "restore", "store.backup", folder)
     assert "green" in output_of(

@@ -15,9 +15,9 @@ from pathlib import Path
 import psutil
 import pytest
 
-from quorate import Client
-from quorate._platform import file_locks, files
-from quorate.service.api.folder_layout import LOCK_FILE, data_directories
+from quorate import Client, Fenced, fence_file
+from quorate._platform import file_locks, files, local_sockets, processes
+from quorate.service.api.folder_layout import LOCK_FILE, SOCKET, data_directories
 from quorate.service.replication.snapshots import SAVING_FILE
 from support.meta.source import BLOCK
 from support.paths import ROOT
@@ -74,6 +74,31 @@ def test_a_server_that_hangs_is_replaced(directory: Path) -> None:
         server.suspend()
         assert client.get("colour").value == b"green"
         wait_until(lambda: not is_running(server))
+
+
+def test_a_server_accepts_more_clients_than_select_can_watch_on_windows(directory: Path) -> None:
+    processes.raise_file_limit()
+    with Client(directory, timeout=HANG_S) as client, contextlib.ExitStack() as connections:
+        client.put("colour", "green")
+        for _ in range(600):
+            connection = local_sockets._connect(directory / SOCKET, HANG_S)
+            assert connections.enter_context(connection).recv(1)  # the server's greeting
+        assert client.get("colour").value == b"green"
+
+
+def test_a_former_holder_cannot_write_a_fenced_file(directory: Path) -> None:
+    report = directory / "report.csv"
+    with (
+        Client(directory / "store", timeout=HANG_S) as client,
+        client.lock("former", ttl=HANG_S) as former,
+        client.lock("new", ttl=HANG_S) as new,
+    ):
+        for lock in (former, new):
+            with fence_file(report, lock):
+                report.write_text(lock.name)
+        with pytest.raises(Fenced), fence_file(report, former):
+            report.write_text("late")
+    assert report.read_text() == "new"
 
 
 class Writers:

@@ -8,7 +8,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import Any
+from typing import Any, NoReturn
 
 FILES_MAX = 65_536
 CAN_FORK = sys.platform != "win32"
@@ -63,6 +63,26 @@ def detach() -> None:
         except PermissionError:  # the job does not allow that
             _started = subprocess.Popen(command, creationflags=flags, **options)
         os._exit(0)
+
+
+def replace_program(command: list[str], environment: dict[str, str]) -> NoReturn:
+    """Run a command in place of this program, so that the caller gets the command's exit code."""
+    if sys.platform == "win32":  # there, exec returns to the caller at once, with exit code 0
+        sys.exit(subprocess.call(command, env=environment))
+    os.execve(command[0], command, environment)
+
+
+def exit_by_sigint() -> None:
+    """Terminate by SIGINT, as other programs do after Ctrl-C.
+
+    Shells report this as exit code 130, and also abort the script that ran the command. Windows
+    cannot do it, and PID 1 of a container ignores the signal, so this function may return.
+    """
+    if sys.platform != "win32":
+        with contextlib.suppress(OSError):
+            sys.stdout.flush()
+        signal.signal(signal.SIGINT, signal.SIG_DFL)
+        os.kill(os.getpid(), signal.SIGINT)
 
 
 def enter_directory(directory: Path) -> Path:
@@ -132,6 +152,15 @@ def ask_to_stop(process: subprocess.Popen[bytes]) -> None:
     else:
         process.terminate()
     resume(process)
+
+
+def limit_memory(size_bytes: int) -> None:
+    """On Linux, let allocations fail beyond this size. Other systems enforce no such limit."""
+    if sys.platform == "linux":
+        import resource
+
+        with contextlib.suppress(ValueError):  # the hard limit is lower already
+            resource.setrlimit(resource.RLIMIT_DATA, (size_bytes, size_bytes))
 
 
 def raise_file_limit() -> int:

@@ -3,45 +3,29 @@
 from __future__ import annotations
 
 import asyncio
+import selectors
 import socket
 import sys
 from collections.abc import Callable
-from typing import Any
 
 STDIN_POLL_S = 0.1
 
 if sys.platform == "win32":
     from quorate._platform import win32
 
-    CLIENT_GONE = 64, 1236, 10054  # ERROR_NETNAME_DELETED, ERROR_CONNECTION_ABORTED, WSAECONNRESET
+    class _UnlimitedSelector(selectors.SelectSelector):
+        """Python's own `select` fails with more than 512 sockets."""
 
-    class _Proactor(asyncio.IocpProactor):
-        """Keeps accepting connections after one has failed.
-
-        If a client resets its connection before it is accepted, as a killed one does, asyncio takes
-        that for an error of the listening socket, and closes that socket for good.
-        """
-
-        def accept(self, listener: socket.socket) -> asyncio.Future[Any]:
-            return asyncio.ensure_future(self._accept_next(listener))
-
-        async def _accept_next(self, listener: socket.socket) -> Any:
-            while True:
-                try:
-                    connection, address = await super().accept(listener)
-                    # asyncio does not turn off Nagle's algorithm for the sockets that it accepts.
-                    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                except OSError as error:
-                    if error.winerror not in CLIENT_GONE:
-                        raise
-                else:
-                    return connection, address
+        _select = staticmethod(win32.select)
 
 
 def new_event_loop() -> asyncio.AbstractEventLoop:
     """Create the best event loop for a server."""
-    if sys.platform == "win32":  # the selector loop fails with more than 512 sockets
-        return asyncio.ProactorEventLoop(_Proactor())
+    if sys.platform == "win32":
+        # Not the default loop. If reading is resumed, paused and resumed within one iteration, as
+        # a busy server does, that loop starts two reads into one buffer, and corrupts the stream.
+        # It also closes a listening socket for good if a client is gone before it is accepted.
+        return asyncio.SelectorEventLoop(_UnlimitedSelector())
     try:
         import uvloop
     except ImportError:  # asyncio's loop is slower, but otherwise the same

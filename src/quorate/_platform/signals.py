@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import signal
 import sys
@@ -24,6 +23,8 @@ runs the handler only afterwards, so a program that waited without a limit would
 
 def add_handler(number: int, callback: Callable[[], object]) -> None:
     """Like `add_signal_handler` of the running event loop, which the loops of Windows lack."""
+    import asyncio  # not at the top: the workbench starts faster without it
+
     loop = asyncio.get_running_loop()
     if sys.platform == "win32":
 

@@ -10,8 +10,10 @@ import contextlib
 import ctypes
 import errno
 import functools
+import math
 import os
-from ctypes import byref, c_void_p
+from collections.abc import Collection
+from ctypes import byref, c_size_t, c_void_p
 from ctypes.wintypes import BOOL, DWORD, HANDLE, LPWSTR
 from typing import Any
 
@@ -225,6 +227,21 @@ def try_lock_byte(fd: int, offset: int, *, shared: bool) -> bool:
 def unlock_byte(fd: int, offset: int) -> None:
     """Unlock one byte of a file, if this descriptor has locked it."""
     _library("kernel32").UnlockFileEx(_handle(fd), 0, 1, 0, _at(offset))
+
+
+def select(
+    readers: Collection[int], writers: Collection[int], _: object, timeout_s: float | None
+) -> tuple[list[int], list[int], list[int]]:
+    """Like `select.select`, for any number of sockets. One that cannot connect is writable."""
+    # An fd_set is a count that is followed by the sockets, so it can have any size.
+    sets = [(c_size_t * (1 + len(fds)))(len(fds), *fds) for fds in (readers, writers, writers)]
+    limit = None
+    if timeout_s is not None:
+        limit = (ctypes.c_long * 2)(*divmod(math.ceil(timeout_s * 1e6), 1_000_000))
+    if _library("ws2_32").select(0, *sets, limit) < 0:
+        raise ctypes.WinError(ctypes.get_last_error())
+    readable, writable, failed = (each[1 : 1 + each[0]] for each in sets)
+    return readable, writable + failed, []
 
 
 def is_pipe_closed(fd: int) -> bool:

@@ -5,6 +5,7 @@ Colour is used only on terminals, and not if NO_COLOR is set. All other text is 
 
 from __future__ import annotations
 
+import codecs
 import json
 import os
 import shutil
@@ -165,11 +166,12 @@ def warn(text: str) -> None:
 
 
 def print_json(data: Any) -> None:
-    """Print data on stdout as JSON; in ASCII if stdout cannot encode a character, as with a path
-    that is not valid text."""
+    """Print data on stdout as JSON, which readers expect in UTF-8. So it is in ASCII if stdout has
+    another encoding, as a pipe on Windows does, or if a path is not valid text."""
+    is_utf8 = codecs.lookup(getattr(sys.stdout, "encoding", None) or "utf-8").name == "utf-8"
     try:
         text = msgspec.json.format(msgspec.json.encode(data)).decode()
-        text.encode(getattr(sys.stdout, "encoding", None) or "utf-8")
+        text.encode("utf-8" if is_utf8 else "ascii")
     except UnicodeEncodeError:
         text = json.dumps(msgspec.to_builtins(data, str_keys=True), indent=2)
     print(escaped_json(text))

@@ -43,8 +43,10 @@ def main() -> None:
     """Run the command line of this process, and exit."""
     streams.prepare()
     code = run(sys.argv[1:])
-    if code == INTERRUPTED and os.name == "posix":
-        _exit_by_sigint()
+    if code == INTERRUPTED:
+        from quorate._platform.processes import exit_by_sigint
+
+        exit_by_sigint()
     gc.freeze()  # otherwise Python would run a full garbage collection before it exits
     sys.exit(code)
 
@@ -195,18 +197,6 @@ def _user_location(error: BaseException) -> str:
             line = f", line {frame.lineno}" if frame.lineno else ""
             return f" in {frame.filename}{line}, in {frame.name}{notes}"
     return ""
-
-
-def _exit_by_sigint() -> None:
-    """Terminate by SIGINT, as other programs do after Ctrl-C.
-
-    Shells report this as exit code 130, and also abort the script that ran the command. PID 1 of
-    a container ignores the signal, so this function may return.
-    """
-    with contextlib.suppress(OSError):
-        sys.stdout.flush()
-    signal.signal(signal.SIGINT, signal.SIG_DFL)
-    os.kill(os.getpid(), signal.SIGINT)
 
 
 def _fail(message: str, code: int) -> int:

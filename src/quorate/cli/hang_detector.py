@@ -76,7 +76,7 @@ def watch() -> None:
 @contextlib.contextmanager
 def detect_hangs() -> Iterator[None]:
     """Raise UsageError if the user's code hangs, here or in a worker that has called `watch`."""
-    if threading.current_thread() is not threading.main_thread() or sys.platform == "win32":
+    if threading.current_thread() is not threading.main_thread() or not hasattr(signal, "SIGALRM"):
         yield  # only the main thread gets signals
         return
     handlers = {number: signal.getsignal(number) for number in (signal.SIGVTALRM, signal.SIGALRM)}

@@ -85,8 +85,11 @@ def test_a_restarted_command_returns_its_exit_code_also_on_windows(
     monkeypatch.delenv("PYTHONHASHSEED", raising=False)
     monkeypatch.setattr("sys.flags", SimpleNamespace(hash_randomization=1))
     monkeypatch.setattr("sys.argv", ["quorate", "check", "paxos"])
-    monkeypatch.setattr("subprocess.call", lambda *_, env: 1 + int(env["PYTHONHASHSEED"]))
-    monkeypatch.setattr("os.name", "nt")
+    monkeypatch.setattr(
+        "quorate._platform.processes.subprocess.call",
+        lambda *_, env: 1 + int(env["PYTHONHASHSEED"]),
+    )
+    monkeypatch.setattr("sys.platform", "win32")
     with pytest.raises(SystemExit) as ended:
         main()
     monkeypatch.undo()

@@ -12,7 +12,6 @@ import logging
 import multiprocessing
 import os
 import signal
-import sys
 import time
 from collections.abc import Callable
 from multiprocessing.connection import Connection
@@ -20,6 +19,7 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
+from quorate._platform.processes import limit_memory
 from quorate._util import terminal
 from quorate.cli.hang_detector import detect_hangs
 from quorate.cli.workbench.shrink_report import print_shrunk
@@ -135,11 +135,7 @@ def _serve(connection: Connection, columns: int) -> None:
     for stream in (1, 2):  # a print in a handler would run a million times, and corrupt --json
         os.dup2(nowhere, stream)
     logging.disable()
-    if sys.platform == "linux":
-        import resource
-
-        with contextlib.suppress(ValueError):  # the hard limit is lower already
-            resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_MAX_BYTES, MEMORY_MAX_BYTES))
+    limit_memory(MEMORY_MAX_BYTES)
     while True:
         function, arguments = connection.recv()
         try:
