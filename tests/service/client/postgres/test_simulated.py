@@ -465,3 +465,31 @@ async def test_a_rejected_login_is_an_outage_only_once_the_store_has_worked(worl
                 await a.put("x")
             assert "leader" not in str(caught.value)
         await a.put("x")
+
+
+@simulate(seeds=1)
+async def test_a_disk_that_was_rolled_back_is_a_break_for_a_process_that_saw_more(
+    world: World,
+) -> None:
+    """To the database, that looks like a restart."""
+    with database(world) as server:
+        (a,) = await started(world, "a")
+        before = (await a(a.client.info)).store_id
+        earlier = server.tables.backup()
+        earlier.head = server.tables.head
+        await a.acquire(60)
+        fail_over(world, server, earlier)
+        await asyncio.sleep(1)
+        assert (await a(a.client.info)).store_id > before
+
+
+@simulate(seeds=1)
+async def test_a_failover_does_not_shorten_the_lease_of_a_key(world: World) -> None:
+    with database(world) as server:
+        (a,) = await started(world, "a")
+        await a.put("session", ttl=100)
+        fail_over(world, server, server.tables.backup())
+        await asyncio.sleep(1)
+        await a(a.client.info)
+        await asyncio.sleep(2 * GRACE_S)
+        assert await a.get("session")

@@ -311,7 +311,28 @@ async def test_an_empty_queue_is_not_trusted_during_the_grace_period(world: Worl
     """A failover may have lost the key of a holder that still relies on its lease."""
     core = scripted_core()
     core.grace_ms = 10_000
-    core.read_queue.return_value = RangeResult((MINE,))
-    contender, started = Contender(LockSpec(core, "a", TTL_S)), world.now
-    await contender.acquire()
-    assert world.now - started == pytest.approx(10, abs=0.1)
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    acquiring = asyncio.create_task(contender.acquire())
+    await asyncio.sleep(1)
+    assert core.revoke.call_count == 1
+    core.grace_ms = 0
+    await acquiring
+    assert (round(world.now), contender.held, contender.lost_place) == (10, True, False)
+
+
+@simulate(seeds=1)
+async def test_a_grace_period_is_never_reported_as_another_holder(world: World) -> None:
+    core = scripted_core()
+    core.grace_ms = 10_000
+    with pytest.raises(Unavailable, match="cannot tell for 10 s") as caught:
+        await Contender(LockSpec(core, "a", TTL_S, wait=0)).acquire()
+    assert (round(world.now), caught.value.remaining_s) == (0, 10)  # type: ignore[attr-defined]
+
+    core.grace_ms = 1_000
+    contender = Contender(LockSpec(core, "a", TTL_S))
+    acquiring = asyncio.create_task(contender.acquire(wait_s=0))
+    contender._saw_holder = True  # before the failover
+    await asyncio.sleep(0.5)
+    core.grant_s = 60
+    with pytest.raises(Unavailable, match="timed out"):
+        await acquiring
