@@ -45,6 +45,7 @@ VARIES = (
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),
     (re.compile(r"(^seed \d+ .*\n)+", re.MULTILINE), "seed # …\n"),
     (re.compile(r"(?<=last run\n)─+|\d{4}-\d\d-\d\d(?= )|\S+(?= ago$)", re.MULTILINE), "#"),  # jobs
+    (re.compile(r"(?<=:\d\d )[+-]\d{4}\b"), "#"),  # the offset of a time zone
     (re.compile(r"^ *\d+ (?=[> ] +\S)", re.MULTILINE), "# "),  # numbers of source lines
     # In a live run, times and the order of simultaneous steps.
     (re.compile(r"(\$ quorate replay .*\.trace\n)(step .*\n(.+\n)*)?"), r"\1"),

@@ -31,7 +31,10 @@ MAY_IMPORT: dict[str, set[str]] = {
     "_platform": set(),
     "_util": set(),
     "_version": set(),
-    "contrib": {"cli", "service.api", "service.client", "service.sql", "testing.isolation"},
+    "contrib": {
+        *("cli", "service.api", "service.client", "service.location", "service.sql"),
+        "testing.isolation",
+    },
     "errors": set(),
     "kernel": set(),
     "properties": {"kernel"},

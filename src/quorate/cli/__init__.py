@@ -82,6 +82,7 @@ def run(arguments: Sequence[str]) -> int:
 def _dispatch(words: list[str]) -> int:
     name, arguments = split_command(words)
     if name in all_commands():
+        _check_subcommand(name, arguments)
         return _invoke(name, arguments)
     if not words or name in HELP_FLAGS:
         print_main_help()
@@ -100,6 +101,16 @@ def _dispatch(words: list[str]) -> int:
         hint = f"Did you mean '{similar[0]}'?" if similar else "See: quorate --help"
         raise UsageError(f"No such command '{name}'. {hint}")
     return 0
+
+
+def _check_subcommand(name: str, arguments: list[str]) -> None:
+    """Raise UsageError for a word after a command that takes only subcommands, as `jobs` does."""
+    if name == "jobs" and arguments and not arguments[0].startswith("-"):
+        others = [each.split()[1] for each in all_commands() if each.startswith(f"{name} ")]
+        raise UsageError(
+            f"No such command '{name} {arguments[0]}'. `quorate {name}` alone lists them, and its "
+            f"subcommands are {', '.join(others)}"
+        )
 
 
 def _invoke(name: str, arguments: list[str]) -> int:

@@ -57,22 +57,30 @@ Where = NativeWhere | EtcdUrl | PostgresUrl | UrlSource
 Location = str | list[str] | ConnectionString
 """A `NativeWhere` that no longer depends on the environment. A string is an absolute path."""
 
+_default_folder = DEFAULT_FOLDER
+
 
 def split_endpoints(text: str) -> list[str]:
     """Split a list of addresses that are separated by commas, spaces or quotes."""
     return re.split(r"""[\s,;'"]+""", text.strip(STRAY_CHARACTERS))
 
 
+def set_project_directory(directory: str | os.PathLike[str]) -> None:
+    """Keep the default folder in this directory, whatever the working directory is."""
+    global _default_folder
+    _default_folder = os.path.abspath(os.path.join(directory, DEFAULT_FOLDER))
+
+
 def default_location() -> str:
-    """Return $QUORATE, or ./.quorate if it is unset. Raises UsageError if it is empty."""
-    where = os.environ.get("QUORATE", DEFAULT_FOLDER)
+    """Return $QUORATE, or the default folder if it is unset. Raises UsageError if it is empty."""
+    where = os.environ.get("QUORATE", _default_folder)
     # An empty value is usually a deployment mistake, such as a missing secret. If we fell back to
     # the default folder, each host would use a private store, and all of them would acquire the
     # same lock at once.
     if not where.strip(STRAY_CHARACTERS):
         raise UsageError(
             "QUORATE is set but empty; set it to the addresses of the replicas or to a folder, "
-            f"or unset it to use the folder {DEFAULT_FOLDER}"
+            f"or unset it to use the folder {_default_folder}"
         )
     return where
 
@@ -90,7 +98,7 @@ def _warn_in_container() -> None:
             "QUORATE is not set, so this container uses its own store in %s, and its locks and "
             "jobs do not exclude other containers. Set QUORATE to the store that they share, or "
             "to that path if this is intended",
-            os.path.abspath(DEFAULT_FOLDER),
+            os.path.abspath(_default_folder),
         )
 
 

@@ -18,6 +18,7 @@ from quorate.service.client.jobs.context import (
     StopReason,
     StopSignal,
 )
+from quorate.service.client.jobs.schedule import timestamp_of
 from quorate.service.client.jobs.state import Run
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 
@@ -80,6 +81,7 @@ def job_run(
     *,
     scheduled: datetime | None = None,
     attempt: int = 1,
+    last_success: datetime | None = None,
     stop_after: int | None = None,
 ) -> JobRun:
     """Build a `JobRun` with which a test can call a scheduled job. This needs no store.
@@ -91,6 +93,7 @@ def job_run(
         name: The name of the job, and of its lock.
         scheduled: The scheduled time, with a time zone. The default is the current time in UTC.
         attempt: The number of the attempt, from 1.
+        last_success: The scheduled time of the last successful run, if there has been one.
         stop_after: How many times `should_stop` or `sleep` lets the function continue before it is
             told to stop. With None, only `stop_run` does that.
 
@@ -109,15 +112,13 @@ def job_run(
         ('nightly/2026-05-01T03:00Z', False, True)
     """
     scheduled = datetime.now(UTC) if scheduled is None else scheduled
-    if not isinstance(scheduled, datetime):
-        raise InvalidType(f"scheduled must be a datetime, got {type(scheduled).__name__}")
-    if scheduled.utcoffset() is None:
-        raise InvalidValue(f"scheduled must have a time zone, got {scheduled}; pass tzinfo=")
+    run_id = Run(timestamp_of(scheduled, "scheduled")).id(name)
     if as_int(attempt, "attempt") < 1:
         raise InvalidValue(f"attempt must be at least 1, got {attempt}")
     signal = _ScriptedSignal(name, stop_after)
-    run_id = Run(scheduled.timestamp()).id(name)
-    return JobRun(signal, id=run_id, scheduled=scheduled, attempt=attempt)
+    return JobRun(
+        signal, id=run_id, scheduled=scheduled, attempt=attempt, last_success=last_success
+    )
 
 
 def singleton_run(name: str = "test", *, stop_after: int | None = None) -> SingletonRun:

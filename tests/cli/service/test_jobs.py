@@ -7,13 +7,15 @@ import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from quorate import Client
+from quorate import Client, JobKind, JobStatus, RunOutcome, RunRecord
 from quorate.cli import BAD_ARGUMENTS
+from quorate.cli.service.jobs import _job_row
 from support.cli.runner import Quorate
 from support.waiting import HANG_S, wait_until
 
@@ -120,3 +122,20 @@ def test_an_operator_sees_and_steers_jobs(
     assert "job 'mailer' has no worker, so it does not run" in problems()
     jobs("forget", "mailer")
     assert "mailer" not in jobs()
+
+
+def test_an_unknown_subcommand_is_answered_with_the_known_ones(quorate: Quorate) -> None:
+    code, _, error = quorate("jobs", "run", "nightly")
+    assert (code, "trigger" in error) == (BAD_ARGUMENTS, True)
+
+
+def test_a_singleton_that_runs_again_is_not_shown_as_failed() -> None:
+    now = datetime.now(UTC)
+    lost = RunRecord(id="", scheduled=now, ended=now, outcome=RunOutcome.FAILED)
+    fields: dict[str, Any] = dict.fromkeys(("holder", "next_time"))
+    fields |= {"name": "mailer", "schedule": "", "tz": "UTC", "paused": False, "workers": 1}
+    for since, outcome in (now, "restarted"), (None, "failed"):
+        job = JobStatus(
+            kind=JobKind.SINGLETON, running_since=since, last_run=lost, failures=1, **fields
+        )
+        assert _job_row(job)[-1].startswith(outcome)

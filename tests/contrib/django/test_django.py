@@ -235,3 +235,49 @@ def test_a_script_with_the_argument_test_keeps_its_real_store(tmp_path: Path) ->
     subprocess.run([sys.executable, "-c", program], cwd=tmp_path, check=True, timeout=120)
     with Client(tmp_path / "store", timeout=60) as client:
         assert client.get("stage") is not None
+
+
+OVERRIDE = """
+from django.test import override_settings
+from quorate.contrib.django import client
+
+client.put("colour", "green")
+with override_settings(QUORATE={"ENDPOINTS": "./store", "NAMESPACE": "other", "TIMEOUT": 59}):
+    print(client.get("colour"), "timeout=59>" in repr(client))
+with override_settings(QUORATE={"ENDPOINTS": "./another", "TIMEOUT": 60}):
+    print(client.get("colour"))
+print(client.get("colour").value.decode())
+"""
+
+
+@pytest.mark.slow
+def test_the_client_follows_override_settings(tmp_path: Path) -> None:
+    assert run_with_django(OVERRIDE, tmp_path) == ["None True", "None", "green"]
+
+
+IN_BASE_DIR = """
+import os, sys, django
+from django.conf import settings
+
+settings.configure(INSTALLED_APPS=["quorate.contrib.django"], BASE_DIR=sys.argv[1])
+django.setup()
+from quorate.contrib.django import client, conf
+
+conf.export_settings()
+print(client, os.environ["QUORATE"])
+"""
+
+
+def test_the_default_store_is_in_base_dir_whatever_the_working_directory(tmp_path: Path) -> None:
+    environment = {name: value for name, value in os.environ.items() if name != "QUORATE"}
+    command = [sys.executable, "-c", IN_BASE_DIR, tmp_path / "shop"]
+    printed = subprocess.check_output(command, cwd=tmp_path, env=environment, text=True)
+    assert printed.count(str(tmp_path / "shop" / ".quorate")) == 2
+
+
+def test_quorate_worker_names_the_command_for_django(tmp_path: Path) -> None:
+    (tmp_path / "jobs.py").write_text("from django.contrib.auth.models import User")
+    command = [sys.executable, "-m", "quorate", "worker", "jobs:client"]
+    ran = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+    assert "quorate_worker" in ran.stderr
+    assert "Traceback" not in ran.stderr

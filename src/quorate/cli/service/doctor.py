@@ -10,6 +10,7 @@ from quorate._util import terminal
 from quorate._util.parameters import Argument
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, Namespace, require_store
+from quorate.cli.units import time_option
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.admin.store_admin import admin_of
@@ -30,6 +31,7 @@ def doctor_command(
     url: Url = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
+    timeout: Annotated[float, time_option("How long to wait for the list of jobs.")] = 5.0,
     json: terminal.Json = False,
 ) -> int:
     """Diagnose problems and suggest how to fix them. Exits with 1 if any problem is found.
@@ -61,7 +63,7 @@ def doctor_command(
     if examination.is_available and asyncio.run(admin.check_retired()):
         findings.append(retired_finding())
     elif examination.is_available:
-        findings += asyncio.run(examine_jobs(endpoints, namespace))
+        findings += asyncio.run(examine_jobs(endpoints, namespace, timeout))
     if json:
         terminal.print_json(findings)
     elif findings:

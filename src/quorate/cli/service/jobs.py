@@ -53,7 +53,7 @@ def jobs_command(
 
 def show_command(
     name: Name,
-    limit: Annotated[int, Option(min=1, help="Records to show; the last 100 are kept.")] = 20,
+    limit: Annotated[int, Option(min=1, help="Records to show; up to 100 are kept.")] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
@@ -170,7 +170,10 @@ def _job_row(job: JobStatus) -> tuple[str, ...]:
     if job.last_run is not None:
         streak = f" {job.failures}×" if job.failures > 1 else ""
         is_failure = job.last_run.outcome is RunOutcome.FAILED
-        last = f"{job.last_run.outcome}{streak if is_failure else ''}\n{_ago(job.last_run.ended)}"
+        outcome = f"{job.last_run.outcome}{streak if is_failure else ''}"
+        if is_failure and job.kind is JobKind.SINGLETON and job.running_since is not None:
+            outcome = f"restarted{streak}"
+        last = f"{outcome}\n{_ago(job.last_run.ended)}"
     next_time = _time(job.next_time, _zone(job)).replace(" ", "\n", 1)
     return escaped(job.name), _schedule(job), _state(job), next_time, last
 
@@ -208,9 +211,9 @@ def _state(job: JobStatus) -> str:
 def _time(time: datetime | None, tz: str) -> str:
     if time is None:
         return ""
-    if tz:  # the schedule names the zone, which may be unknown on this machine
+    if tz not in ("", "UTC"):  # the zone may be unknown on this machine
         with contextlib.suppress(ZoneInfoNotFoundError, ValueError, OSError):
-            return f"{time.astimezone(UTC if tz == 'UTC' else ZoneInfo(tz)):%Y-%m-%d %H:%M:%S}"
+            return f"{time.astimezone(ZoneInfo(tz)):%Y-%m-%d %H:%M:%S %z}"
     return f"{time:%Y-%m-%d %H:%M:%S} UTC"
 
 

@@ -22,6 +22,8 @@ from quorate.service.client.namespaces import NAMESPACE_VARIABLE, checked_namesp
 from quorate.service.client.sync_client import Client, async_client_of
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
+DJANGO_NOT_SET_UP = "AppRegistryNotReady", "ImproperlyConfigured"
+IN_DJANGO = "in a Django project, run `python manage.py quorate_worker`, which sets Django up"
 EXAMPLE = "for `client = quorate.Client()` in app.py, use app:client"
 
 
@@ -95,6 +97,8 @@ def _import_client(target: str) -> Client | AsyncClient:
                 f"no module named {module_name!r} in {os.getcwd()} or among the installed "
                 "packages: start the worker in the directory of your project"
             ) from None
+        if type(error).__name__ in DJANGO_NOT_SET_UP:
+            raise UsageError(IN_DJANGO) from None
         traceback.print_exception(error)  # the mistake is in the user's code
         raise UsageError(f"cannot import {module_name!r}: {error}") from None
     clients = {
@@ -102,6 +106,8 @@ def _import_client(target: str) -> Client | AsyncClient:
         for each, value in vars(module).items()
         if issubclass(type(value), Client | AsyncClient)  # isinstance would evaluate lazy proxies
     }
+    if name not in clients and "quorate.contrib.django" in sys.modules:
+        raise UsageError(IN_DJANGO)
     if name not in clients:
         found = " or ".join(f"{module_name}:{each}" for each in clients)
         advice = f"try {found}" if found else "create one at the top level of the module"

@@ -9,13 +9,16 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.apps import AppConfig
+from django.conf import settings
+from django.core.signals import setting_changed
 from django.db import connections
 from django.utils.module_loading import autodiscover_modules
 
-from quorate.contrib.django.conf import store_is_in_database
+from quorate.contrib.django.conf import reconfigure, store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import scheduler_of
 from quorate.service.client.sync_client import async_client_of
+from quorate.service.location import set_project_directory
 
 
 class QuorateConfig(AppConfig):
@@ -26,6 +29,10 @@ class QuorateConfig(AppConfig):
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
+        # Django works from any directory. If the store did not, a command that cron starts in the
+        # home directory would get a store of its own, and every lock in it.
+        if (base_dir := getattr(settings, "BASE_DIR", None)) is not None:
+            set_project_directory(base_dir)
         # A test runner would start too late: by then, Django has imported the project's models and
         # jobs, and any of them may have opened a mirror or written to the production store.
         if _is_test_command():
@@ -48,7 +55,16 @@ class QuorateConfig(AppConfig):
 
         hold_locks_until_commit()
         scheduler_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
+        setting_changed.connect(_on_setting_changed)
         autodiscover_modules("jobs")
+
+
+def _on_setting_changed(setting: str, **_: Any) -> None:
+    """Follow `override_settings`."""
+    from quorate.contrib.django import client
+
+    if setting == "QUORATE":
+        reconfigure(client)
 
 
 def _is_test_command() -> bool:

@@ -13,9 +13,11 @@ from django.core.exceptions import ImproperlyConfigured
 
 from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
+from quorate.service.client.async_client import core_of
 from quorate.service.client.core import TEST_STORE_VARIABLE
 from quorate.service.client.namespaces import NAMESPACE_VARIABLE
-from quorate.service.client.sync_client import Client
+from quorate.service.client.sync_client import Client, async_client_of, loop_of
+from quorate.service.location import default_location
 
 if TYPE_CHECKING:
     from quorate.service.sql.two_phase.coordinator import Coordinator
@@ -33,6 +35,14 @@ def create_client() -> Client:
 
     known = ["database", "schema", *inspect.signature(Client).parameters]
     return _create("QUORATE", create, known, '{"DATABASE": "default"}')
+
+
+def reconfigure(client: Client) -> None:
+    """Close a client, and let it continue with the present settings. It keeps its jobs."""
+    wanted = core_of(async_client_of(create_client()))
+    client.close()
+    core_of(async_client_of(client)).adopt_settings(wanted)
+    loop_of(client).reopen()
 
 
 def _store(endpoints: Any, database: Any, schema: Any) -> Any:
@@ -59,6 +69,8 @@ def export_settings() -> None:
     endpoints = _store(options.get("ENDPOINTS"), options.get("DATABASE"), options.get("SCHEMA"))
     if callable(endpoints):
         endpoints = endpoints()
+    elif endpoints is None and hasattr(settings, "BASE_DIR"):
+        endpoints = default_location()
     namespace = options.get("NAMESPACE")
     if isinstance(endpoints, str | os.PathLike):
         os.environ["QUORATE"] = os.fspath(endpoints)

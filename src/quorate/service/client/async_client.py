@@ -10,6 +10,7 @@ import contextlib
 import functools
 import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
 
@@ -1106,6 +1107,7 @@ class AsyncClient:
         expression: str,
         *,
         tz: str = "UTC",
+        jitter: Duration = 0.0,
         name: str = "",
         ttl: Duration = 10.0,
         attempts: int = 8,
@@ -1128,6 +1130,8 @@ class AsyncClient:
                 is the last day of the month, and `mon#2` its second Monday. Or a nickname, such as
                 `@daily`.
             tz: The time zone of the expression, such as "Europe/Berlin".
+            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
+                not start together. The delay follows from the job's name, and never changes.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
             attempts: The maximum number of attempts per run. By default, retries go on for about
@@ -1163,6 +1167,7 @@ class AsyncClient:
             JobKind.SCHEDULE,
             cron=as_str(expression, "expression"),
             tz=str(tz),  # `str` of a ZoneInfo is its name
+            jitter_s=seconds(jitter, "jitter"),
             attempts=as_int(attempts, "attempts"),
             backoff_s=seconds(backoff, "backoff"),
             catch_up=as_int(catch_up, "catch_up"),
@@ -1176,6 +1181,8 @@ class AsyncClient:
         self,
         interval: Duration,
         *,
+        start_at: datetime | None = None,
+        jitter: Duration = 0.0,
         run_at_start: bool = False,
         name: str = "",
         ttl: Duration = 10.0,
@@ -1188,12 +1195,16 @@ class AsyncClient:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that one of many processes runs it at regular intervals.
 
-        Runs are aligned to multiples of the interval since the Unix epoch, so a job with an
-        interval of five minutes runs at 12:00, 12:05 and so on, regardless of when its processes
-        started. In every other respect, this works like `cron`.
+        Runs are aligned to multiples of the interval since `start_at`, or else since 1970. So a
+        job with an interval of five minutes runs at 12:00, 12:05 and so on, regardless of when its
+        processes started. In every other respect, this works like `cron`.
 
         Args:
             interval: Seconds from one scheduled time to the next.
+            start_at: The first scheduled time, with a time zone. Write a fixed time, because all
+                workers must agree on it. Times before the job first has a worker are not run.
+            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
+                not start together. The delay follows from the job's name, and never changes.
             run_at_start: Also run the job when a worker starts, unless the job is paused. Workers
                 that start at the same time share one such run.
             name: The name of the job, unique in the cluster. The default is the function's name.
@@ -1224,6 +1235,7 @@ class AsyncClient:
             ... async def exchange_rates():
             ...     print("fetching")
         """
+        from quorate.service.client.jobs.schedule import timestamp_of
         from quorate.service.client.jobs.state import Definition
 
         if callable(interval):
@@ -1231,6 +1243,8 @@ class AsyncClient:
         definition = Definition(
             JobKind.SCHEDULE,
             interval_s=seconds(interval, "interval"),
+            start=0.0 if start_at is None else timestamp_of(start_at, "start_at"),
+            jitter_s=seconds(jitter, "jitter"),
             attempts=as_int(attempts, "attempts"),
             backoff_s=seconds(backoff, "backoff"),
             catch_up=as_int(catch_up, "catch_up"),

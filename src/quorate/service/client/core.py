@@ -188,6 +188,13 @@ class ClientCore:
         if TEST_STORE_VARIABLE in os.environ:
             self._locate(None)
 
+    def adopt_settings(self, other: ClientCore) -> None:
+        """For tests: like `reset`, and use the store, timeout and namespace of another core."""
+        self._endpoints = other._endpoints
+        self.timeout = other.timeout
+        self._namespace = other._namespace
+        self.reset()
+
     def when_closed(self) -> asyncio.Future[None]:
         """A future for `asyncio.wait` that is done when the client has been closed."""
         return self._bind().when_closed()

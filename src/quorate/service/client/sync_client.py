@@ -7,6 +7,7 @@ import contextlib
 import functools
 import inspect
 from collections.abc import AsyncIterator, Callable, Iterable
+from datetime import datetime
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
 
@@ -1113,6 +1114,7 @@ class Client:
         expression: str,
         *,
         tz: str = "UTC",
+        jitter: Duration = 0.0,
         name: str = "",
         ttl: Duration = 10.0,
         attempts: int = 8,
@@ -1135,6 +1137,8 @@ class Client:
                 is the last day of the month, and `mon#2` its second Monday. Or a nickname, such as
                 `@daily`.
             tz: The time zone of the expression, such as "Europe/Berlin".
+            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
+                not start together. The delay follows from the job's name, and never changes.
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
             attempts: The maximum number of attempts per run. By default, retries go on for about
@@ -1165,6 +1169,7 @@ class Client:
         return self._async.cron(
             expression,
             tz=tz,
+            jitter=jitter,
             name=name,
             ttl=ttl,
             attempts=attempts,
@@ -1179,6 +1184,8 @@ class Client:
         self,
         interval: Duration,
         *,
+        start_at: datetime | None = None,
+        jitter: Duration = 0.0,
         run_at_start: bool = False,
         name: str = "",
         ttl: Duration = 10.0,
@@ -1191,12 +1198,16 @@ class Client:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that one of many processes runs it at regular intervals.
 
-        Runs are aligned to multiples of the interval since the Unix epoch, so a job with an
-        interval of five minutes runs at 12:00, 12:05 and so on, regardless of when its processes
-        started. In every other respect, this works like `cron`.
+        Runs are aligned to multiples of the interval since `start_at`, or else since 1970. So a
+        job with an interval of five minutes runs at 12:00, 12:05 and so on, regardless of when its
+        processes started. In every other respect, this works like `cron`.
 
         Args:
             interval: Seconds from one scheduled time to the next.
+            start_at: The first scheduled time, with a time zone. Write a fixed time, because all
+                workers must agree on it. Times before the job first has a worker are not run.
+            jitter: Delay all times by up to this many seconds, so that jobs with one schedule do
+                not start together. The delay follows from the job's name, and never changes.
             run_at_start: Also run the job when a worker starts, unless the job is paused. Workers
                 that start at the same time share one such run.
             name: The name of the job, unique in the cluster. The default is the function's name.
@@ -1229,6 +1240,8 @@ class Client:
         """
         return self._async.every(
             interval,
+            start_at=start_at,
+            jitter=jitter,
             run_at_start=run_at_start,
             name=name,
             ttl=ttl,

@@ -55,7 +55,7 @@ class Jobs:
             timeout: Seconds to wait for the response. None uses the client's timeout.
 
         Returns:
-            Up to 100 records, newest first.
+            Up to 100 records, or 20 on PostgreSQL, newest first.
 
         Raises:
             UsageError: If the job does not exist.

@@ -39,6 +39,7 @@ class PostgresDatabase(StoreTarget):
     """
 
     aligns_renewals = True
+    job_records_max = 20  # 12 kB, so that 1,000 jobs leave most of the default quota free
     remedies = {  # noqa: RUF012 (the base class declares it read-only)
         HealthReason.UNAUTHENTICATED: "then restart this program",
         HealthReason.PERMISSION_DENIED: "then restart this program",

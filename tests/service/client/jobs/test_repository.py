@@ -8,8 +8,8 @@ from unittest import mock
 
 import pytest
 
-from quorate import JobKind, Unavailable
-from quorate.service.client.jobs.state import Definition, JobState
+from quorate import JobKind, RunOutcome, Unavailable
+from quorate.service.client.jobs.state import Definition, JobState, Run
 from quorate.testing import World, simulate
 from support.service.client.jobs.memory_store import MemoryStore
 
@@ -74,3 +74,22 @@ def test_a_record_that_has_been_deleted_is_left_out() -> None:
     assert (len(store.records), store.state.new_records) == (1, [])
     del store.values[store.repository.record(0)]
     assert store.records == []
+
+
+def test_a_store_that_keeps_fewer_records_drops_those_of_the_store_that_it_came_from() -> None:
+    store = MemoryStore(JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0))
+
+    def record(count: int) -> list[float]:
+        def finish(state: JobState) -> None:
+            state.runs.append(run := Run(state.recorded, started=0))
+            state.finish(run, RunOutcome.DONE, "", 0)
+
+        for _ in range(count):
+            asyncio.run(store.repository.update(finish))
+        return [each.scheduled.timestamp() for each in store.records]
+
+    assert record(110) == list(range(10, 110))
+    store.target.job_records_max = 20
+    assert record(1) == list(range(91, 111))
+    assert record(100) == list(range(191, 211))
+    assert len(store.values) == 1 + 20

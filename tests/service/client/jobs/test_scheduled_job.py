@@ -7,6 +7,7 @@ import contextlib
 import itertools
 import random
 import time
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -304,3 +305,34 @@ async def test_runs_in_two_namespaces_have_different_ids(world: World) -> None:
         oldest = [(await client.jobs.runs("report"))[-1].id for client in clients]
     assert [each.partition("/")[0] for each in oldest] == ["staging", "live"]
     assert set(oldest) <= set(ids)
+
+
+@simulate(seeds=1)
+async def test_an_interval_begins_at_its_start_and_all_workers_agree_on_its_jitter(
+    world: World,
+) -> None:
+    start = round(time.time()) + 3 * PERIOD_S + 1
+    office = Office(world)
+    office.hire("w1", "w2", start_at=datetime.fromtimestamp(start, UTC), jitter=PERIOD_S / 2)
+    await eventually(lambda: len(office.started) == 3)
+    assert start < office.times[0] < start + PERIOD_S / 2
+    assert office.times == pytest.approx(
+        [office.times[0] + n * PERIOD_S for n in range(3)], abs=1e-4
+    )
+    next_time = (await office.status()).next_time
+    assert next_time is not None
+    assert (next_time.timestamp() - office.times[0] + 0.001) % PERIOD_S < 0.002
+
+
+@simulate(seeds=1)
+async def test_a_run_knows_the_last_one_that_has_succeeded_in_any_worker(world: World) -> None:
+    known: list[float | None] = []
+
+    async def fails_the_second_time(run: JobRun) -> None:
+        known.append(run.last_success and run.last_success.timestamp())
+        assert len(known) != 2
+
+    office = Office(world, fails_the_second_time)
+    office.hire("w1", "w2", attempts=1)
+    await eventually(lambda: len(known) == 4)
+    assert known == [None, office.times[0], office.times[0], office.times[2]]

@@ -212,3 +212,15 @@ def test_workers_that_start_together_request_one_run(
     state.start_requested, state.is_paused = requested, is_paused
     state.request_at_start(worker_started=4, now=6)
     assert (len(state.runs), state.start_requested) == (runs, 6 if runs else requested)
+
+
+def test_jitter_spreads_jobs_with_one_schedule() -> None:
+    definition = Definition(JobKind.SCHEDULE, cron="@hourly", jitter_s=600)
+    delays = [JobState(f"job-{n}", definition, 1, 0, 0).next_scheduled() for n in range(100)]
+    assert {delay // 60 for delay in delays} == set(range(10))
+
+
+@pytest.mark.parametrize("jitter_s", [-1, 1e6])
+def test_jitter_must_be_in_range(jitter_s: float) -> None:
+    with pytest.raises(ValueError, match="jitter must be from 0"):
+        Definition(JobKind.SCHEDULE, cron="@hourly", jitter_s=jitter_s).validate()

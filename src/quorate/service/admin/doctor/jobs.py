@@ -17,10 +17,12 @@ FAILURES_MIN = 2
 """The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
-async def examine_jobs(where: Where, namespace: str | None = None) -> list[Finding]:
+async def examine_jobs(
+    where: Where, namespace: str | None = None, timeout_s: float = 5.0
+) -> list[Finding]:
     """Return the problems of the background work in a store, or in one of its namespaces."""
     try:
-        async with AsyncClient(where, namespace=namespace) as client:
+        async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
             jobs = await client.jobs.list()
             statuses = await read_statuses(core_of(client))
             return [*diagnose_jobs(jobs, client.namespace), *diagnose_statuses(statuses)]
@@ -72,8 +74,9 @@ def _without_worker(job: JobStatus, argument: str) -> Finding:
     return Finding(
         FindingCode.JOB_WITHOUT_WORKER,
         f"job {job.name!r} has no worker, so it does not run",
-        "start a process that registers the job, for example with `quorate worker`; if the job "
-        f"was removed or renamed, run `quorate jobs forget {argument}`",
+        "start a process that registers the job, for example with `quorate worker` or, in Django, "
+        "`manage.py quorate_worker`; if the job was removed or renamed, "
+        f"run `quorate jobs forget {argument}`",
     )
 
 

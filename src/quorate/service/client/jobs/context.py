@@ -131,13 +131,24 @@ class JobRun(RunContext):
             different for each run.
         scheduled: The scheduled time of the run, in the job's time zone.
         attempt: The number of this attempt, from 1. A graceful shutdown does not increase it.
+        last_success: The scheduled time of the job's last successful run, in whichever process;
+            None if there has been none. Use it to process all that has happened since.
     """
 
-    def __init__(self, signal: StopSignal, *, id: str, scheduled: datetime, attempt: int) -> None:
+    def __init__(
+        self,
+        signal: StopSignal,
+        *,
+        id: str,
+        scheduled: datetime,
+        attempt: int,
+        last_success: datetime | None,
+    ) -> None:
         super().__init__(signal)
         self.id = id
         self.scheduled = scheduled
         self.attempt = attempt
+        self.last_success = last_success
 
     def __repr__(self) -> str:
         return f"<JobRun {self.id}, attempt {self.attempt}>"

@@ -11,6 +11,7 @@ import asyncio
 import logging
 import math
 from collections.abc import Callable, Mapping
+from itertools import takewhile
 from typing import TypeVar
 
 import msgspec
@@ -26,7 +27,7 @@ from quorate.service.client.recipes.lease import key_prefix
 log = logging.getLogger("quorate")
 
 HISTORY_MAX = 100
-"""How many records are kept. One transaction deletes them all, and etcd allows 128 operations."""
+"""The size of the ring. One transaction deletes all records, and etcd allows 128 operations."""
 RETRY_S = 0.1
 
 T = TypeVar("T")
@@ -54,7 +55,8 @@ class JobRepository:
     def records_in(self, values: Mapping[bytes, bytes], limit: int) -> list[RunRecord]:
         """The latest records in a snapshot of the job's keys, newest first."""
         numbers = range(decode_state(values[self.state]).recorded)[::-1][:limit]
-        found = [(key, values[key]) for key in map(self.record, numbers) if key in values]
+        keys = takewhile(values.__contains__, map(self.record, numbers))
+        found = [(key, values[key]) for key in keys]
         records: list[RunRecord] = decode_valid(found, RunRecord)
         return records
 
@@ -112,7 +114,11 @@ class JobRepository:
     def _encode(self, state: JobState) -> tuple[bytes, dict[bytes, bytes | None]]:
         """The value of a state, and the writes that store it with its new records."""
         writes: dict[bytes, bytes | None] = {}
+        kept = min(self._store.target.job_records_max, HISTORY_MAX)
         for record in state.new_records:
+            # The ring has the same size on every store, so that a store can be moved.
+            if state.recorded >= kept:
+                writes[self.record(state.recorded - kept)] = None
             writes[self.record(state.recorded)] = msgspec.json.encode(record)
             state.recorded += 1
         state.new_records = []

@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from cronsim import CronSim, CronSimError
 
-from quorate.errors import InvalidValue
+from quorate.errors import InvalidType, InvalidValue
 
 DAY_S = 86_400
 NICKNAMES = {
@@ -41,21 +41,38 @@ class Schedule(Protocol):
 
 
 class IntervalSchedule:
-    """The multiples of an interval, which is rounded to milliseconds."""
+    """A start, and the multiples of an interval after it. Both are rounded to milliseconds."""
 
     zone = UTC
 
-    def __init__(self, interval_s: float) -> None:
+    def __init__(self, interval_s: float, start: float = 0.0) -> None:
+        self._start_ms = round(start * 1000)
         self._interval_ms = round(interval_s * 1000)
         if self._interval_ms < 1:
             raise InvalidValue(f"interval must be at least 0.001 seconds, got {interval_s}")
 
     def times_after(self, moment: float) -> Iterator[float]:
         """All times after `moment`, in order."""
-        for number in count(int(moment * 1000 // self._interval_ms)):
-            time = number * self._interval_ms / 1000
+        first = max(int((moment * 1000 - self._start_ms) // self._interval_ms), 0)
+        for number in count(first):
+            time = (self._start_ms + number * self._interval_ms) / 1000
             if time > moment:
                 yield time
+
+
+class DelayedSchedule:
+    """The times of another schedule, each later by the same number of milliseconds."""
+
+    def __init__(self, schedule: Schedule, delay_ms: int) -> None:
+        self.zone = schedule.zone
+        self._schedule = schedule
+        self._delay_ms = delay_ms
+
+    def times_after(self, moment: float) -> Iterator[float]:
+        """All times after `moment`, in order."""
+        for time in self._schedule.times_after(moment - (self._delay_ms + 1) / 1000):
+            if (delayed := (round(time * 1000) + self._delay_ms) / 1000) > moment:
+                yield delayed
 
 
 class CronSchedule:
@@ -119,6 +136,15 @@ class CronSchedule:
 
 parse_cron = lru_cache(CronSchedule)
 """The schedule of an expression and a time zone, which is parsed only once."""
+
+
+def timestamp_of(time: datetime, name: str) -> float:
+    """Convert the argument with this name. Raises InvalidType or InvalidValue."""
+    if not isinstance(time, datetime):
+        raise InvalidType(f"{name} must be a datetime, got {type(time).__name__}")
+    if time.utcoffset() is None:
+        raise InvalidValue(f"{name} must have a time zone, got {time}; pass tzinfo=")
+    return time.timestamp()
 
 
 def times_between(schedule: Schedule, after: float, until: float) -> Iterator[float]:

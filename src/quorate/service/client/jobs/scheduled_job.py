@@ -18,6 +18,7 @@ from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.context import JobRun, StopReason
 from quorate.service.client.jobs.invocation import describe
+from quorate.service.client.jobs.schedule import Schedule
 from quorate.service.client.jobs.state import WORKER_LOST, JobState, Run
 from quorate.service.client.jobs.status import RunOutcome
 from quorate.service.client.jobs.worker import LockHold, Worker, first_of
@@ -56,15 +57,14 @@ class ScheduledJob:
             # since. With its last comparison, this worker would take the job's state for that of a
             # wrong clock, rewind it, and run times that already have an outcome.
             await self._clock.synchronize(force=cached.is_in_the_future(self._clock.now()))
-            run = await self._worker.repository.update(lambda state: self._claim(state, hold))
+            run, state = await self._worker.repository.update(
+                lambda state: (self._claim(state, hold), state)
+            )
             if run is None:
                 return
-            scheduled = datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone)
-            context = JobRun(
-                hold.signal, id=cached.id_of(run), scheduled=scheduled, attempt=run.attempts
-            )
+            context = _context_of(run, state, hold)
             if run.attempt is not None and run.attempt.token == hold.token:
-                await self._attempt(hold, context)
+                await self._attempt(hold, context, state.schedule)
             else:
                 log.error("job %r: run %s failed: %s", self._name, context.id, WORKER_LOST)
                 await self._worker.report_failure(context, LockLost(WORKER_LOST))
@@ -109,11 +109,12 @@ class ScheduledJob:
             state.finish(run, RunOutcome.FAILED, WORKER_LOST, now)
         return run
 
-    async def _attempt(self, hold: LockHold, context: JobRun) -> None:
+    async def _attempt(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
         """Call the function, and record its outcome."""
         log.info("job %r: starting run %s, attempt %d", self._name, context.id, context.attempt)
         started = time.monotonic()
-        error = await self._worker.call(hold, context, self._watch_duration(hold, context))
+        watching = self._watch_duration(hold, context, schedule)
+        error = await self._worker.call(hold, context, watching)
         match hold.interruption:
             case None if error is None:
                 elapsed_s = time.monotonic() - started
@@ -150,12 +151,12 @@ class ScheduledJob:
         if context.attempt >= attempts:
             await self._worker.report_failure(context, error)
 
-    async def _watch_duration(self, hold: LockHold, context: JobRun) -> None:
+    async def _watch_duration(self, hold: LockHold, context: JobRun, schedule: Schedule) -> None:
         """Enforce the time limit. Without one, warn about a run that delays the next run."""
         limit_s = self._definition.time_limit_s
         if limit_s is None:
             now = self._clock.now()
-            await asyncio.sleep(next(self._definition.schedule.times_after(now)) - now)
+            await asyncio.sleep(next(schedule.times_after(now)) - now)
             self._worker.health.duration.report(
                 HealthReason.RUN_OVERDUE,
                 f"run {context.id} is still executing and is delaying the next run",
@@ -171,6 +172,18 @@ class ScheduledJob:
             hold.cancel(StopReason.TIME_LIMIT)
         with contextlib.suppress(ServiceError):
             await self._worker.update_run(hold, JobState.mark_overdue)
+
+
+def _context_of(run: Run, state: JobState, hold: LockHold) -> JobRun:
+    zone = state.schedule.zone
+    last = state.last_success
+    return JobRun(
+        hold.signal,
+        id=state.id_of(run),
+        scheduled=datetime.fromtimestamp(run.scheduled, zone),
+        attempt=run.attempts,
+        last_success=None if last is None else datetime.fromtimestamp(last, zone),
+    )
 
 
 def _due_at(state: JobState) -> float:

@@ -82,8 +82,9 @@ class Scheduler:
     def _add(self, spec: JobSpec) -> None:
         if self._is_running:
             raise UsageError(
-                f"cannot add job {spec.name!r} while jobs are running; "
-                "decorate the function before calling run() or start()"
+                f"cannot add job {spec.name!r} while jobs are running; decorate the function "
+                "before calling run() or start(). For schedules that come and go at run time, "
+                "use the tasks of a quorate.sql.Outbox"
             )
         if spec.name in self._specs:
             raise InvalidValue(f"a job named {spec.name!r} already exists; pass a different name=")

@@ -10,6 +10,7 @@ Transitions are idempotent, so a write whose outcome is unknown can be retried.
 from __future__ import annotations
 
 import math
+import zlib
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from itertools import groupby, islice
@@ -22,6 +23,7 @@ from quorate.service.api.errors import LockLost
 from quorate.service.api.values import qualified_name
 from quorate.service.client.jobs.schedule import (
     DAY_S,
+    DelayedSchedule,
     IntervalSchedule,
     Schedule,
     latest_times,
@@ -38,6 +40,7 @@ FUTURE_MAX_S = DAY_S
 """A cursor further in the future than this is rewound: a clock was wrong, or is wrong now."""
 LEAP_MAX_S = 60.0
 """The same limit if the cursor jumped there over missed times, which suggests a clock jump."""
+JITTER_MAX_S = DAY_S
 REASON_MAX = 500
 
 MISSED = "missed: no worker was available, or an earlier run had not finished"
@@ -57,12 +60,14 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
     catch_up: int = 1
     time_limit_s: float | None = None
     max_delay_s: float | None = None
+    start: float = 0.0
+    jitter_s: float = 0.0
 
     @property
     def schedule(self) -> Schedule:
-        """The times of a scheduled job."""
+        """The times of a scheduled job, without its jitter."""
         if self.interval_s is not None:
-            return IntervalSchedule(self.interval_s)
+            return IntervalSchedule(self.interval_s, self.start)
         return parse_cron(self.cron, self.tz)
 
     @property
@@ -84,6 +89,10 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
             raise InvalidValue(f"catch_up must be in 0..{CATCH_UP_MAX}, got {self.catch_up}")
         if self.backoff_s < 0:
             raise InvalidValue(f"backoff must be at least 0 seconds, got {self.backoff_s}")
+        if not 0 <= self.jitter_s <= JITTER_MAX_S:
+            raise InvalidValue(
+                f"jitter must be from 0 to {JITTER_MAX_S} seconds, got {self.jitter_s:g}"
+            )
         for option, limit_s in ("time_limit", self.time_limit_s), ("max_delay", self.max_delay_s):
             if limit_s is not None and limit_s <= 0:
                 raise InvalidValue(f"{option} must be positive or None, got {limit_s}")
@@ -160,6 +169,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         new_records: The records that are to be written with this state. Never stored in it.
         start_requested: When a starting worker last requested a run; see `request_at_start`.
         namespace: The namespace of the worker that created the job; "" if it had none.
+        last_success: The scheduled time of the last run that was done.
     """
 
     name: str
@@ -178,6 +188,16 @@ class JobState(msgspec.Struct, omit_defaults=True):
     new_records: list[RunRecord] = []
     start_requested: float = 0.0
     namespace: str = ""
+    last_success: float | None = None
+
+    @property
+    def schedule(self) -> Schedule:
+        """The times of a scheduled job. The jitter follows from the name, so all workers agree."""
+        schedule = self.definition.schedule
+        if not (jitter_ms := round(self.definition.jitter_s * 1000)):
+            return schedule
+        name = qualified_name(self.namespace, self.name).encode(errors="replace")
+        return DelayedSchedule(schedule, zlib.crc32(name) % jitter_ms)
 
     def id_of(self, run: Run) -> str:
         """The idempotency key of a run: the same for every attempt, and unique to the run."""
@@ -232,7 +252,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     def next_scheduled(self) -> float:
         """The first time beyond the cursor."""
-        return next(self.definition.schedule.times_after(self.cursor))
+        return next(self.schedule.times_after(self.cursor))
 
     def collect(self, now: float) -> None:
         """Advance the cursor to `now`. Each time passed is queued or recorded as skipped."""
@@ -244,7 +264,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._collect_until(now, now)
 
     def _collect_until(self, until: float, now: float) -> None:
-        schedule = self.definition.schedule
+        schedule = self.schedule
         keep = 0 if self.is_paused else max(self.definition.catch_up, 1)
         latest = latest_times(schedule, keep + 1, self.cursor, until)
         if not latest:
@@ -373,6 +393,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._cancel_refund(run)
         self.runs.remove(run)
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
+        if outcome is RunOutcome.DONE:
+            self.last_success = run.scheduled
         record = RunRecord(
             id=self.id_of(run),
             scheduled=as_datetime(run.scheduled),

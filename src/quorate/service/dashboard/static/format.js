@@ -31,11 +31,11 @@ export const relative = (time) =>
   age(time) < 0 ? `in ${duration(-age(time))}` : `${duration(age(time))} ago`;
 
 /** The local time of day, with the date unless that is today. */
-export function clock(time) {
+export function clock(time, options = {}) {
   const date = dateOf(time);
   const isToday = date.toDateString() === new Date().toDateString();
   const day = isToday ? {} : { month: "short", day: "numeric" };
-  return date.toLocaleTimeString([], { ...day, hourCycle: "h23" });
+  return date.toLocaleTimeString([], { ...day, ...options, hourCycle: "h23" });
 }
 
 export const processName = ({ host, pid, since }) =>

@@ -41,7 +41,7 @@ export class Jobs extends Panel {
       [stateOf(status), note(workersOf(status))],
       bars(runs),
       last && [`${outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
-      status.next_time && [dueText(status.next_time), note(format.clock(status.next_time))],
+      status.next_time && [dueText(status.next_time), note(format.clock(status.next_time, { timeZoneName: "short" }))],
       this.#buttons(status, may_control),
     ];
     const details = html("tr", { class: "details" }, html("td", { colspan: HEADINGS.length }, history(runs)));

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
@@ -29,6 +30,7 @@ class MemoryStore:
     def __init__(self, state: JobState) -> None:
         core: Any = self
         self.health = HealthRegistry()
+        self.target = SimpleNamespace(job_records_max=100)
         self.repository = JobRepository(core, state.name)
         self.values = {self.repository.state: msgspec.json.encode(state)}
         self.revision = 1
@@ -47,11 +49,11 @@ class MemoryStore:
     async def get(self, key: bytes, timeout: float) -> Item | None:
         return Item(key, self.values[key], 1, self.revision, 1) if key in self.values else None
 
-    async def commit(self, reads: dict[bytes, int], writes: dict[bytes, bytes], _: int) -> bool:
+    async def commit(self, reads: dict[bytes, int], writes: dict[bytes, Any], _: int) -> bool:
         self.commits += 1
         is_current = set(reads.values()) == {self.revision}
         if is_current and self.lost_responses[:1] != [False]:
-            self.values |= writes
+            self.values = {key: it for key, it in (self.values | writes).items() if it is not None}
             self.revision += 1
         if self.lost_responses:
             del self.lost_responses[0]
