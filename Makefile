@@ -60,7 +60,7 @@ MUTATION := $(addprefix nightly-mutation-,store replication paxos pbft recipes j
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
-	nightly-ablation nightly-walks nightly-package nightly-windows first-hour
+	nightly-ablation nightly-walks nightly-labs nightly-package nightly-windows first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -101,6 +101,8 @@ nightly-windows: $(READY) # ARGS=tests/platforms/test_commands.py runs only thos
 	QUORATE_SEEDS=1 PYTHONPATH=tests $(PY) -m campaigns.windows $(or $(ARGS),tests/platforms)
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors
+nightly-labs: $(READY) # ARGS=paxos grades only the solutions of that lab
+	PYTHONPATH=tests $(PY) -m campaigns.labs $(ARGS)
 nightly-walks: $(READY) # QUORATE_WALKS=100 is a short form
 	$(PY) -m benchmarks.campaigns walks
 nightly-ablation: $(READY) # QUORATE_MUTANT_SECONDS=1 is a short form

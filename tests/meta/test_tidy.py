@@ -89,8 +89,12 @@ def test_no_file_mentions_a_machine_or_unfinished_business() -> None:
 
 
 def test_helpers_are_not_among_the_tests() -> None:
-    """Helpers belong in tests/support, and runs that last minutes in tests/campaigns."""
+    """Helpers belong in tests/support, and runs that last minutes in tests/campaigns.
+
+    A solution of a lab is no helper: nothing imports it, and the tests beside it grade the file.
+    """
     modules = [path for path in tracked() if path.suffix == ".py" and TESTS in path.parents]
+    modules = [path for path in modules if "\nWORLDS = LAB.solution(" not in path.read_text()]
     among_tests = [path for path in modules if {SUPPORT, CAMPAIGNS}.isdisjoint(path.parents)]
     assert among_tests
     assert [path for path in among_tests if not path.name.startswith(("test_", "conftest"))] == []

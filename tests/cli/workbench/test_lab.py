@@ -72,7 +72,7 @@ def test_a_typo_gets_advice(quorate: Quorate, words: tuple[str, ...], advice: st
 def test_a_failure_is_shrunk_saved_for_the_playground_and_reported(quorate: Quorate) -> None:
     edit(SENDS, "print('debug'); ctx.send(self.receiver, Data(m.item))")
     edit(DELIVERS, "ctx.output(Deliver(src, m.item))")
-    report = grade(quorate, "--junit", "grades.xml", "--stage", "all-schedules")
+    report = grade(quorate, "--junit", "grades.xml", "--stage", "model-check")
     (stage,) = report["stages"]
     assert (stage["mark"], stage["violated"], report["score"]) == ("failed", "no duplication", 0)
     path = Path(stage["trace"])
@@ -86,10 +86,10 @@ def test_a_failure_is_shrunk_saved_for_the_playground_and_reported(quorate: Quor
 @pytest.mark.slow
 def test_stages_after_a_failure_are_skipped_and_earn_nothing(quorate: Quorate) -> None:
     report = grade(quorate, "--junit", "grades.xml")
-    assert [stage["mark"] for stage in report["stages"]] == ["failed", *["skipped"] * 4]
-    assert (report["score"], report["max_score"]) == (0, 5)
+    assert [stage["mark"] for stage in report["stages"]] == ["failed", *["skipped"] * 5]
+    assert (report["score"], report["max_score"]) == (0, 6)
     suite = ElementTree.parse("grades.xml").getroot()[0]
-    assert [suite.get(count) for count in ("tests", "failures", "skipped")] == ["5", "1", "4"]
+    assert [suite.get(count) for count in ("tests", "failures", "skipped")] == ["6", "1", "5"]
 
 
 @pytest.mark.slow
@@ -121,6 +121,6 @@ def test_an_endless_loop_fails_a_stage(quorate: Quorate) -> None:
 @pytest.mark.slow
 def test_a_solution_of_another_lab_fails_every_stage(quorate: Quorate) -> None:
     report = grade(quorate, "--lab", "paxos", "--keep-going")
-    assert (report["lab"], report["max_score"]) == ("paxos", 6)
+    assert (report["lab"], report["max_score"]) == ("paxos", 8)
     assert all("reliable_link" in stage["detail"] for stage in report["stages"])
     assert {stage["mark"] for stage in report["stages"]} == {"failed"}

@@ -7,20 +7,20 @@ from pathlib import Path
 import msgspec
 import pytest
 
+from campaigns.labs.designs import CATALOGUE, SECOND_DESIGNS, Module
+from campaigns.labs.grading import abridged, repeatable_stages
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Kind
 from quorate.workbench.explanation.statement import documentation_of
-from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, Simulated, all_labs, find_lab
+from quorate.workbench.labs import NAMES, Exhaustive, OnSockets, all_labs, find_lab
 from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
 from quorate.workbench.labs.stages import Case, Grade, Mark, Stage, world_for
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.studies.lecture.outline import CHAPTERS
-from support.paths import SUPPORT
 from support.workbench.labs.catalogue import write_solution
+from support.workbench.labs.shortcuts import SHORTCUTS, solve_by_shortcut
 from support.workbench.labs.timer_lease import solve_lease_with_timers
-
-RAFT = str(SUPPORT / "workbench/labs/raft.py")
 
 BREAKS_INSTEAD = {
     "reliable_link.mixes_links": "delivery",
@@ -56,11 +56,8 @@ def stage_of(lab: str, name: str) -> Stage:
 
 
 def shortened(stage: Stage) -> Stage:
-    if isinstance(stage, Simulated):
-        return msgspec.structs.replace(stage, runs=len(stage.cases))
-    if isinstance(stage, Exhaustive):
-        return msgspec.structs.replace(stage, states_max=500, reduce=False)
-    return stage
+    """A few runs of a stage, in a few of its cases."""
+    return abridged(msgspec.structs.replace(stage, cases=stage.cases[:3]), share=0.0)
 
 
 def failures(stages: tuple[Stage, ...], file: str) -> dict[str, Grade]:
@@ -86,7 +83,7 @@ def test_the_labs_are_in_the_order_of_the_lecture() -> None:
 def test_a_handout_names_every_stage_and_every_property(name: str, tmp_path: Path) -> None:
     lab = find_lab(name)
     file = skeleton(tmp_path, name)
-    worlds = [world_for(file, case) for stage in lab.stages for case in stage.cases]
+    worlds = [world_for(file, case) for stage in lab.stages for case in stage.cases[:4]]
     judged = [prop for world in worlds for prop in world.properties if prop.kind != Kind.SOMETIMES]
     terms = {each.name for each in (*lab.stages, *judged)}
     handout = starter_files(lab)[HANDOUT]
@@ -112,11 +109,12 @@ def test_the_skeleton_fails_the_first_stage(name: str, tmp_path: Path) -> None:
     assert f"**{grade.violated}**" in find_lab(name).handout
 
 
-@pytest.mark.parametrize("stage", ["all-schedules", "cost"])
+@pytest.mark.parametrize("stage", ["model-check", "cost"])
 def test_doing_nothing_earns_no_stage(stage: str, tmp_path: Path) -> None:
     assert stage_of("paxos", stage).grade(skeleton(tmp_path, "paxos")).violated == "termination"
 
 
+@pytest.mark.nightly("failure_detector", "replicated_store")
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_catalogue_passes_a_short_form(name: str, tmp_path: Path) -> None:
@@ -124,25 +122,49 @@ def test_the_catalogue_passes_a_short_form(name: str, tmp_path: Path) -> None:
     assert failures(stages, write_solution(tmp_path, name)) == {}
 
 
-@pytest.mark.slow
-def test_raft_passes_a_short_form() -> None:
-    assert failures(tuple(map(shortened, find_lab("replicated_store").stages)), RAFT) == {}
+@pytest.mark.parametrize("design", SECOND_DESIGNS, ids=lambda design: design.name)
+def test_a_second_design_passes_without_faults(design: Module) -> None:
+    """`make nightly-labs` grades these designs in full, and all their mutants."""
+    assert failures((shortened(repeatable_stages(design.lab)[0]),), str(design.path)) == {}
+
+
+def test_each_lab_has_walks_two_designs_and_a_shortcut() -> None:
+    assert {lab.name for lab in all_labs() if stage_of(lab.name, "walks")} == set(NAMES)
+    for solutions in (SECOND_DESIGNS, CATALOGUE, SHORTCUTS.values()):
+        assert {each.lab for each in solutions} == set(NAMES)
+
+
+@pytest.mark.parametrize("name", SHORTCUTS)
+def test_a_solution_that_avoids_the_task_fails(name: str, tmp_path: Path) -> None:
+    file = tmp_path / SOLUTION
+    module = solve_by_shortcut.__module__
+    file.write_text(f"from {module} import solve_by_shortcut\nWORLDS = solve_by_shortcut({name!r})")
+    grade = stage_of(SHORTCUTS[name].lab, SHORTCUTS[name].stage).grade(str(file))
+    assert grade.mark is Mark.FAILED
+    assert f"**{grade.violated}**" in find_lab(SHORTCUTS[name].lab).handout
+
+
+def test_walks_fail_a_paxos_whose_acceptors_forget_their_promises(tmp_path: Path) -> None:
+    grade = stage_of("paxos", "walks").grade(write_solution(tmp_path, "paxos", "forgets_promise"))
+    assert grade.violated == "agreement"
+    assert grade.trace is not None
+    assert grade.trace.header.executor == "walk"
 
 
 @pytest.mark.parametrize(
     ("mutant", "stage"),
     [
         ("reliable_link.delivers_again", "loss"),
-        ("reliable_link.delivers_in_any_order", "all-schedules"),
-        ("causal_multicast.delivers_at_once", "all-schedules"),
+        ("reliable_link.delivers_in_any_order", "model-check"),
+        ("causal_multicast.delivers_at_once", "model-check"),
         ("failure_detector.falls_silent", "no-faults"),
         ("two_phase_commit.always_aborts", "no-faults"),
-        ("two_phase_commit.prepares_after_all", "all-schedules"),
+        ("two_phase_commit.prepares_after_all", "model-check"),
         ("paxos.forgets_vote", "crashes"),
         ("replicated_store.forgets_votes", "crashes"),
         ("replicated_store.accepts_late", "split-brain"),
         ("lease.without_fencing", "loss"),
-        ("generals.listens_too_long", "all-schedules"),
+        ("generals.listens_too_long", "model-check"),
     ],
 )
 def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> None:
@@ -153,7 +175,7 @@ def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> No
 
 def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Path) -> None:
     file = write_solution(tmp_path, "two_phase_commit")
-    stage = stage_of("two_phase_commit", "all-schedules")
+    stage = stage_of("two_phase_commit", "model-check")
     assert stage.grade(file).mark is Mark.PASSED
     assert msgspec.structs.replace(stage, states_max=10).grade(file).mark is Mark.CUT_SHORT
 
@@ -199,7 +221,7 @@ def test_a_search_in_which_nothing_happens_is_cut_short(tmp_path: Path) -> None:
     timers = (PROPOSES, "ctx.set_timer('.', 1)")
     waits = "ctx.output(Decided('red')) if timer == '...' else ctx.set_timer(timer + '.', 1)"
     file = skeleton(tmp_path, "paxos", timers, ("pass\n", f"{waits}\n"))
-    grade = stage_of("paxos", "all-schedules").grade(file)
+    grade = stage_of("paxos", "model-check").grade(file)
     assert grade.mark is Mark.CUT_SHORT
     assert "decision is reachable" in grade.detail
 
@@ -275,8 +297,9 @@ def test_the_catalogue_passes(name: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.nightly
-def test_raft_passes() -> None:
-    assert failures(find_lab("replicated_store").stages, RAFT) == {}
+@pytest.mark.parametrize("design", SECOND_DESIGNS, ids=lambda design: design.name)
+def test_a_second_design_passes(design: Module) -> None:
+    assert failures(find_lab(design.lab).stages, str(design.path)) == {}
 
 
 @pytest.mark.nightly

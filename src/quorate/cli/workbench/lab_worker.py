@@ -187,7 +187,7 @@ def _grade(file: str, name: str) -> StageReport:
 
 def _shrink(trace: Trace) -> Shrunk | None:
     """Shrink a simulated run. The checker's runs are as short as possible already."""
-    if trace.header.executor != "sim" or trace.header.violated is None:
+    if trace.header.executor == "check" or trace.header.violated is None:
         return None
     try:
         return shrink(trace, steps_max=SHRINK_STEPS_MAX)

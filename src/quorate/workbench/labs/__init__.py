@@ -11,14 +11,15 @@ from pathlib import Path
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, limited, with_inputs
+from quorate.workbench.labs.harness import Stopped, limited, stopping, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 __all__ = [
     "Case", "Exhaustive", "Lab", "MessageCost", "OnSockets", "Roles", "Simulated", "Stopped",
-    "all_labs", "crashing", "find_lab", "limited", "lossy", "no_faults", "with_inputs",
+    "Walks", "all_labs", "crashing", "find_lab", "limited", "lossy", "no_faults", "stopping",
+    "with_inputs",
 ]  # fmt: skip
 
 NAMES = (

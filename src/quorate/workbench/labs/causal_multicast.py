@@ -18,7 +18,7 @@ from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.harness import limited
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 HANDOUT = """
     In a group chat, a reply must never appear before the message that it replies
@@ -188,8 +188,13 @@ LAB = Lab(
             faults=lossy,
             runs=80,
         ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order.",
+            walks=200,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="n1 multicasts two texts, and n2 one.",
             cases=(Case("small"),),
         ),

@@ -23,7 +23,7 @@ from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import Stopped, with_view
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
 
 HANDOUT = """
@@ -191,6 +191,11 @@ def _slow(draw: random.Random) -> Faults:
     return Faults(delay_us=(1_000, draw.choice((1, 4, 8)) * 1_000_000), unsafe_ms=40_000)
 
 
+def _sluggish(draw: random.Random) -> Faults:
+    """Delays that only just exceed the usual first timeouts, and go on doing so."""
+    return Faults(delay_us=(1_000, draw.randrange(200_000, 500_000)), unsafe_ms=20_000)
+
+
 def _stopping(draw: random.Random) -> Faults:
     return msgspec.structs.replace(crashing(draw), stop_rate=draw.choice((0.0, 0.5)))
 
@@ -220,6 +225,12 @@ LAB = Lab(
             runs=20,
         ),
         Simulated(
+            name="jitter",
+            summary="Each message takes a random time of up to some tenths of a second, forever.",
+            faults=_sluggish,
+            runs=12,
+        ),
+        Simulated(
             name="slow-network",
             summary="Each message takes a random time of up to several seconds, forever.",
             faults=_slow,
@@ -230,6 +241,13 @@ LAB = Lab(
             summary="Nodes also crash. Some restart, and some stay down.",
             faults=_stopping,
             runs=60,
+        ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order, with up to three crashes. A detector "
+            "may then suspect anyone, but must not raise an exception.",
+            walks=60,
+            crashes=3,
         ),
         MessageCost(
             name="cost",

@@ -12,7 +12,7 @@ from quorate.workbench.labs.fault_models import no_faults
 from quorate.workbench.labs.harness import Stopped, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults, Timing, simulate
 
 HANDOUT = """
@@ -34,6 +34,7 @@ HANDOUT = """
     ## Fault model
 
     The system is synchronous. All generals start together, and no message is lost.
+    Messages from one general to another arrive in the order in which they were sent.
     A message that is sent in a round, even at its very beginning, arrives before
     that round ends. To count rounds, use a single timer of `round_ms`, and set it
     again when it expires: the model checker ends a round by letting every pending
@@ -173,7 +174,7 @@ def silent(roles: Roles, order: str = "attack", traitor: str = "p3", real: bool 
 
 def _synchronous(draw: random.Random) -> Faults:
     delay_us = draw.choice(((500, 2_000), (0, 90_000), (50_000, 90_000)))
-    return Faults(timing=Timing.SYNCHRONOUS, delay_us=delay_us, unsafe_ms=2_000)
+    return Faults(fifo=True, timing=Timing.SYNCHRONOUS, delay_us=delay_us, unsafe_ms=2_000)
 
 
 def _cases(world: str, *traitors: str) -> tuple[Case, ...]:
@@ -215,8 +216,14 @@ LAB = Lab(
             faults=_synchronous,
             runs=280,
         ),
+        Walks(
+            name="walks",
+            summary="Lies and the messages of a round come in any order.",
+            cases=_cases("main", COMMANDER, *LIEUTENANTS),
+            walks=40,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="Everything that the commander, or the lieutenant p3, can do as a traitor.",
             cases=_cases("main", COMMANDER, "p3"),
         ),

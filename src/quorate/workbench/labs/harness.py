@@ -14,12 +14,14 @@ from quorate.kernel import (
     CancelTimer,
     Effect,
     Event,
+    Ignore,
     Map,
     NodeId,
     Output,
     Property,
     Send,
     SetTimer,
+    Stable,
     Timeout,
     Timer,
     View,
@@ -35,6 +37,25 @@ class Stopped(Actor):
     Attributes:
         me: The name of that node.
     """
+
+
+def stopping(actor: Actor, steps: int) -> Actor:
+    """Let an actor crash for good after some steps.
+
+    A design that waits for whichever node went first, such as a lock without expiry or a leader
+    that is never replaced, survives every node that is down from the start, but not this.
+
+    Args:
+        actor: One of the student's actors.
+        steps: How many events it handles, including its start.
+
+    Returns:
+        An actor of a subclass with the same name, or `Stopped` if `steps` is 0.
+    """
+    if not steps:
+        return Stopped(actor.me)
+    made: Actor = _stopping_class(type(actor))(**msgspec.structs.asdict(actor), steps_left=steps)
+    return made
 
 
 def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Property:
@@ -102,6 +123,24 @@ def never_early(actor: Actor) -> Actor:
     """
     made: Actor = _never_early_class(type(actor))(**msgspec.structs.asdict(actor))
     return made
+
+
+@functools.cache
+def _stopping_class(base: type[Actor]) -> Any:
+    def step(self: Any, event: Event) -> tuple[Actor, tuple[Effect, ...]]:
+        if not self.steps_left:
+            return self, (Ignore("this node is down for good"),)
+        self = msgspec.structs.replace(self, steps_left=self.steps_left - 1)
+        stepped: tuple[Actor, tuple[Effect, ...]] = plan_of(type(self)).step(self, event)
+        return stepped
+
+    return msgspec.defstruct(
+        base.__name__,
+        [("steps_left", Stable[int], 0)],
+        bases=(base,),
+        module=base.__module__,
+        namespace={"step": step},
+    )
 
 
 @functools.cache

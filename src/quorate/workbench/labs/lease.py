@@ -6,13 +6,13 @@ import random
 
 import msgspec
 
-from quorate.kernel import Clocks, NodeId, View, World, always
+from quorate.kernel import Clocks, NodeId, View, World, always, eventually
 from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, limited, never_early
+from quorate.workbench.labs.harness import limited, never_early, stopping
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
 
 HANDOUT = """
@@ -46,9 +46,9 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time. Every node
     may pause, so its timers may expire late. It may also crash, and then restarts
-    with only its `Stable` fields. One acceptor may be down for good. In the end, the
-    other nodes are up and messages get through. Without faults, a message takes at
-    most 2 ms.
+    with only its `Stable` fields. One acceptor or one client may go down for good, at
+    any moment. In the end, the other nodes are up and messages get through. Without
+    faults, a message takes at most 2 ms.
 
     Clocks run at slightly different speeds, and show unrelated times. A clock may
     start again after a crash, so do not keep a time in a `Stable` field.
@@ -64,7 +64,12 @@ HANDOUT = """
       token.
     - **tokens are genuine** (invariant): a client uses only tokens with its own
       name, and the resource writes only tokens that were used.
-    - **every client gets its turn** (liveness): a write of every client is accepted.
+    - **every client gets its turn** (liveness): a write of every running client is
+      accepted.
+    - **a majority grants** (invariant, only with two acceptors down from the start):
+      no client emits `Used`.
+    - **the acceptors suffice** (liveness, only with the resource down from the
+      start): some client emits `Used`.
 
     ## Hints
 
@@ -126,6 +131,7 @@ LONG_TERM_MS = 3_000
 DRIFT_PPM = 20_000
 CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
 """Time in the checker: one term passes at some point. Only the simulator lets clocks drift."""
+WALK_CLOCKS = Clocks(tick_ms=TERM_MS // 4, ticks=10_000, drift_ppm=DRIFT_PPM)
 
 
 def _are_genuine(view: View) -> bool:
@@ -138,14 +144,15 @@ def _are_genuine(view: View) -> bool:
 
 
 def _world(
-    roles: Roles, clients: int, acceptors: tuple[NodeId, ...], term_ms: int, drift_ppm: int
+    roles: Roles, clients: int, acceptors: tuple[NodeId, ...], term_ms: int, down: str = ""
 ) -> World:
     names = [f"c{number}" for number in range(1, clients + 1)]
-    lease_ms = lease.lease_ms(term_ms, drift_ppm)
+    lease_ms = lease.lease_ms(term_ms, DRIFT_PPM)
 
     def all_wrote(view: View) -> bool:
-        """Once faults have ceased, the resource has performed a write of every client."""
-        return {output.token.proposer for _, output in view.outputs(lease.Written)} >= set(names)
+        """Once faults have ceased, the resource has performed a write of every running client."""
+        writers = {output.token.proposer for _, output in view.outputs(lease.Written)}
+        return writers >= set(names) - {down}
 
     return World(
         processes=(
@@ -168,22 +175,60 @@ def _world(
 
 
 def world(
-    roles: Roles, clients: int = 3, down: str = "", crashing: str = "", long_terms: bool = False
+    roles: Roles,
+    clients: int = 3,
+    down: str = "",
+    after: int = 0,
+    crashing: str = "",
+    long_terms: bool = False,
 ) -> World:
     """Clients c1…, three acceptors and r.
 
-    `down`: an acceptor that has crashed before the start. `crashing`: only the nodes whose names
+    `down`: a node that stops for good `after` some steps. `crashing`: only the nodes whose names
     begin with this may crash or pause. `long_terms`: a grant lasts 3 s instead of 200 ms.
     """
-    base = _world(roles, clients, ACCEPTORS, LONG_TERM_MS if long_terms else TERM_MS, DRIFT_PPM)
-    actors = tuple(Stopped(down) if actor.me == down else actor for actor in base.processes)
+    base = _world(roles, clients, ACCEPTORS, LONG_TERM_MS if long_terms else TERM_MS, down)
+    actors = tuple(stopping(each, after) if each.me == down else each for each in base.processes)
     crashable = frozenset(actor.me for actor in actors if actor.me.startswith(crashing))
     return msgspec.structs.replace(base, processes=actors, crashable=crashable)
 
 
+def ticking(roles: Roles) -> World:
+    """The main world, with clocks for walks."""
+    return msgspec.structs.replace(world(roles), clocks=WALK_CLOCKS)
+
+
+def minority(roles: Roles, up: str = "a1") -> World:
+    """Only the acceptor `up` runs, so nobody may get the lease."""
+
+    def is_unused(view: View) -> bool:
+        """No client acts as the holder without the grants of a majority of the acceptors."""
+        return not view.outputs(lease.Used)
+
+    base = world(roles)
+    down = set(ACCEPTORS) - {up}
+    return msgspec.structs.replace(
+        base,
+        processes=tuple(stopping(each, 0) if each.me in down else each for each in base.processes),
+        properties=(always("a majority grants", is_unused),),
+    )
+
+
+def without_resource(roles: Roles) -> World:
+    """The resource is down, which must not keep the acceptors from granting the lease."""
+
+    def is_used(view: View) -> bool:
+        """Some client gets the lease from the acceptors, without the help of the resource."""
+        return bool(view.outputs(lease.Used))
+
+    base = world(roles, down="r")
+    granted = eventually("the acceptors suffice", is_used)
+    return msgspec.structs.replace(base, properties=(*base.properties[:-1], granted))
+
+
 def small(roles: Roles, crashes: str = "a1") -> World:
     """Two clients and one acceptor, for the checker. `crashes`: the node that may crash once."""
-    base = _world(roles, 2, ACCEPTORS[:1], TERM_MS, DRIFT_PPM)
+    base = _world(roles, 2, ACCEPTORS[:1], TERM_MS)
     actors = (limited(actor, timeouts=3) for actor in base.processes)
     return msgspec.structs.replace(
         base,
@@ -204,6 +249,17 @@ def _with_clocks(model: FaultModel) -> FaultModel:
     return draw_faults
 
 
+def _quiet(draw: random.Random) -> Faults:
+    """No faults, but some seconds for a client to act, even if no property waits for that."""
+    return msgspec.structs.replace(_with_clocks(no_faults)(draw), unsafe_ms=3_000)
+
+
+_STOPS = tuple(
+    Case(settings={"down": node, "after": steps})
+    for node in ("c1", "c2", "c3", *ACCEPTORS)
+    for steps in (0, 1, 2, 3, 4, 6, 9)
+)
+
 LAB = Lab(
     name="lease",
     title="A lease with a fence",
@@ -212,7 +268,13 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("client", "acceptor", "resource"),
-    worlds={"main": world, "small": small},
+    worlds={
+        "main": world,
+        "ticking": ticking,
+        "minority": minority,
+        "without_resource": without_resource,
+        "small": small,
+    },
     stages=(
         Simulated(
             name="no-faults",
@@ -239,16 +301,38 @@ LAB = Lab(
             runs=150,
         ),
         Simulated(
+            name="stops",
+            summary="One acceptor or one client, which may be the holder, goes down for good.",
+            cases=_STOPS,
+            faults=_with_clocks(no_faults),
+            runs=2 * len(_STOPS),
+        ),
+        Simulated(
+            name="majority",
+            summary="Two acceptors, or the resource, are down from the start.",
+            cases=(*(Case("minority", {"up": up}) for up in ACCEPTORS), Case("without_resource")),
+            faults=_quiet,
+            runs=4,
+        ),
+        Simulated(
             name="long-terms",
             summary="The faults of the stage loss, with grants that last 3 s.",
             cases=(Case(settings={"long_terms": True}),),
             faults=_with_clocks(lossy),
             runs=40,
         ),
+        Walks(
+            name="walks",
+            summary="Messages come in any order and timers at any time after they are due, with up "
+            "to three crashes.",
+            cases=(Case("ticking"),),
+            walks=600,
+            crashes=3,
+        ),
         Exhaustive(
-            name="all-schedules",
-            summary="Two clients, one acceptor, and one crash of the acceptor or the resource.",
-            cases=(Case("small"), Case("small", {"crashes": "r"})),
+            name="model-check",
+            summary="Two clients, one acceptor, and one crash of any role.",
+            cases=tuple(Case("small", {"crashes": node}) for node in ("a1", "r", "c1")),
             states_max=300_000,
         ),
         MessageCost(

@@ -7,10 +7,10 @@ import msgspec
 from quorate.kernel import Actor, NodeId, Send, Start, View, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, limited, with_inputs
+from quorate.workbench.labs.harness import limited, stopping, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 HANDOUT = """
     Several nodes each propose a value, and all of them must decide on the same one.
@@ -31,8 +31,9 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time. Every node
     may crash at any moment, and then restarts with only its `Stable` fields. One
-    acceptor or one proposer may be down for good. In the end, the other nodes are
-    up and messages get through. Without faults, a message takes at most 2 ms.
+    acceptor or one proposer may go down for good, at any moment. In the end, the
+    other nodes are up and messages get through. Without faults, a message takes at
+    most 2 ms.
 
     ## Properties
 
@@ -91,8 +92,8 @@ ACCEPTORS = ("a1", "a2", "a3")
 VALUES = {"p1": "red", "p2": "green", "p3": "blue"}
 
 
-def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
-    """Proposers p1… and three acceptors. `down`: a node that has crashed before the start."""
+def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> World:
+    """Proposers p1… and three acceptors. `down`: a node that stops for good `after` some steps."""
     values = dict(list(VALUES.items())[:proposers])
     running = {name: value for name, value in values.items() if name != down}
 
@@ -100,13 +101,14 @@ def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
         """Once faults have ceased, every running proposer decides."""
         return running.keys() <= {node for node, _ in view.outputs(consensus.Decided)}
 
-    proposals = [(name, consensus.Proposed(value)) for name, value in running.items()]
+    heard = values if after else running
+    proposals = [(name, consensus.Proposed(value)) for name, value in heard.items()]
     actors = (
         *(roles.create("proposer", me, acceptors=ACCEPTORS, value=values[me]) for me in values),
         *(roles.create("acceptor", me, acceptors=ACCEPTORS) for me in ACCEPTORS),
     )
     return World(
-        processes=tuple(Stopped(down) if actor.me == down else actor for actor in actors),
+        processes=tuple(stopping(actor, after) if actor.me == down else actor for actor in actors),
         properties=(
             consensus.agreement,
             with_inputs(consensus.validity, proposals),
@@ -118,6 +120,7 @@ def world(roles: Roles, proposers: int = 3, down: str = "") -> World:
 
 SCENES: dict[str, dict[NodeId, tuple[int, tuple[NodeId, ...]]]] = {
     "crash": {"p1": (0, ("a3",)), "p2": (0, ("a1",))},
+    "restart": {"p1": (0, ("a3",)), "p2": (0, ())},
     "retries": {"p1": (1, ("a3",)), "p2": (1, ("a1",))},
     "three": {"p1": (0, ("a1",)), "p2": (0, ()), "p3": (0, ("a1",))},
     "triangle": {"p1": (1, ("a3",)), "p2": (0, ("a1",)), "p3": (1, ("a2",))},
@@ -126,7 +129,7 @@ SCENES: dict[str, dict[NodeId, tuple[int, tuple[NodeId, ...]]]] = {
 
 
 def small(roles: Roles, scene: str = "crash") -> World:
-    """One of `SCENES`, for the checker. Only the scene "crash" has a crash."""
+    """One of `SCENES`, for the checker. Any node crashes in "crash", and p2 in "restart"."""
     limits = SCENES[scene]
     base = world(roles, proposers=len(limits))
 
@@ -141,18 +144,19 @@ def small(roles: Roles, scene: str = "crash") -> World:
         base,
         processes=tuple(map(limit, base.processes)),
         properties=(*base.properties[:-1], consensus.decision),
-        crashes=int(scene == "crash"),
+        crashes=int(scene in ("crash", "restart")),
+        crashable=frozenset({"p2"}) if scene == "restart" else None,
         bounds=("some links lose everything", "one crash, or at most one retry per proposer"),
     )
 
 
-_CASES = (
-    Case(),
-    Case(settings={"down": "a1"}),
-    Case(),
-    Case(settings={"down": "p1"}),
-    Case(),
-    Case(settings={"down": "a3"}),
+_CASES = tuple(
+    case for node in (*ACCEPTORS, *VALUES) for case in (Case(), Case(settings={"down": node}))
+)
+_STOPS = tuple(
+    Case(settings={"down": node, "after": steps})
+    for node in (*VALUES, *ACCEPTORS)
+    for steps in (1, 2, 3, 4, 6)
 )
 
 LAB = Lab(
@@ -185,8 +189,22 @@ LAB = Lab(
             faults=crashing,
             runs=800,
         ),
+        Simulated(
+            name="stops",
+            summary="One node goes down for good in the middle of the protocol.",
+            cases=_STOPS,
+            faults=no_faults,
+            runs=4 * len(_STOPS),
+        ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order, with up to three crashes.",
+            cases=(Case(), Case(settings={"proposers": 2})),
+            walks=900,
+            crashes=3,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="Two or three proposers, with retries or with one crash at any point.",
             cases=tuple(Case("small", {"scene": scene}) for scene in SCENES),
             states_max=1_500_000,

@@ -25,7 +25,7 @@ from quorate.runtime.signing import rewritten
 from quorate.workbench.labs.fault_models import no_faults
 from quorate.workbench.labs.harness import Stopped, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults, simulate
 
 HANDOUT = """
@@ -62,7 +62,7 @@ HANDOUT = """
     Clients may sign, and replicas may not. `ctx.sign(message)` returns a `Signed[…]`
     with the fields `signer` and `content`, which can be a field of your messages. The
     traitor signs in its own name. In some runs, the clients are in league with it: they
-    do not run your code either, and it has their keys.
+    do not run your code either, may send any of those messages, and it has their keys.
 
     ## Properties
 
@@ -194,7 +194,10 @@ def _signed_by(traitor: NodeId, proof: Proof) -> Proof:
 
 
 def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, colluding: bool) -> World:
-    """Let the traitor send each observed message to all correct nodes of its receiver's role."""
+    """Let the traitor send each observed message to all correct nodes of its receiver's role.
+
+    Clients that are in league with it repeat their own messages, and c1 also votes like a replica.
+    """
     faulty = (traitor, *OPERATIONS) if colluding else (traitor,)
     lies: dict[NodeId, dict[tuple[NodeId, Message], None]] = {name: {} for name in faulty}
     for src, receiver, message in observed:
@@ -202,6 +205,8 @@ def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, collud
         for to in REPLICAS if receiver in REPLICAS else OPERATIONS:
             if to not in faulty:
                 lies[traitor][to, lie] = None
+                if colluding and src in REPLICAS[1:]:
+                    lies["c1"][to, lie] = None
         if colluding and src in OPERATIONS and receiver not in faulty:
             lies[src][receiver, message] = None
     return replace(
@@ -297,12 +302,17 @@ LAB = Lab(
             faults=_late,
             runs=120,
         ),
+        Walks(
+            name="walks",
+            summary="Messages and the lies of the primary or of a backup come in any order.",
+            cases=_cases(PRIMARY, "r4"),
+            walks=250,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="Everything that a lying primary can do with the first sequence number.",
             cases=(Case("small"),),
             states_max=30_000,
-            reduce=True,
         ),
         MessageCost(
             name="cost",

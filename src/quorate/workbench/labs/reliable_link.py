@@ -18,7 +18,7 @@ from quorate.properties import link
 from quorate.workbench.labs.fault_models import lossy, no_faults
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 HANDOUT = """
     Networks lose, duplicate and reorder messages. Build a link that hides this, as
@@ -178,8 +178,13 @@ LAB = Lab(
             faults=lossy,
             runs=150,
         ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order.",
+            walks=150,
+        ),
         Exhaustive(
-            name="all-schedules", summary="One sender with four items.", cases=(Case("small"),)
+            name="model-check", summary="One sender with four items.", cases=(Case("small"),)
         ),
         MessageCost(
             name="cost",

@@ -11,10 +11,10 @@ from quorate.properties.history.models import TextRegister
 from quorate.properties.linearizable import Called, History, Returned, answered, linearizable
 from quorate.properties.log import log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, limited
+from quorate.workbench.labs.harness import limited, stopping
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
 
 HANDOUT = """
@@ -46,9 +46,9 @@ HANDOUT = """
 
     Messages may be lost, duplicated, reordered and delayed for any time, including
     those of clients. Replicas may crash at any moment, and then restart with only
-    their `Stable` fields. One replica may be down for good. In the end, the others
-    are up and messages get through. Clients do not crash. Without faults, a message
-    takes at most 2 ms.
+    their `Stable` fields. One replica may go down for good, at any moment. In the
+    end, the others are up and messages get through. Clients do not crash. Without
+    faults, a message takes at most 2 ms.
 
     ## Properties
 
@@ -167,10 +167,13 @@ def _replica(roles: Roles, name: NodeId) -> Actor:
     return roles.create("replica", name, replicas=REPLICAS)
 
 
-def world(roles: Roles, clients: int = 3, requests: int = 6, down: str = "") -> World:
-    """Three replicas, and clients c1…. `down`: a replica that has crashed before the start."""
+def world(
+    roles: Roles, clients: int = 3, requests: int = 6, down: str = "", after: int = 0
+) -> World:
+    """Three replicas, and clients c1…. `down`: one that stops for good `after` some steps."""
+    replicas = (_replica(roles, name) for name in REPLICAS)
     return _world(
-        [Stopped(name) if name == down else _replica(roles, name) for name in REPLICAS],
+        [stopping(each, after) if each.me == down else each for each in replicas],
         [Client(f"c{n + 1}", requests, n == 1, n % len(REPLICAS)) for n in range(clients)],
     )
 
@@ -230,6 +233,9 @@ _CASES = (
     Case(),
     Case(settings={"down": "n3"}),
 )
+_STOPS = tuple(
+    Case(settings={"down": node, "after": steps}) for node in REPLICAS for steps in (3, 8, 20, 50)
+)
 
 LAB = Lab(
     name="replicated_store",
@@ -261,6 +267,13 @@ LAB = Lab(
             runs=150,
         ),
         Simulated(
+            name="stops",
+            summary="One replica, which may be the leader, goes down for good during the run.",
+            cases=_STOPS,
+            faults=no_faults,
+            runs=3 * len(_STOPS),
+        ),
+        Simulated(
             name="split-brain",
             summary="n1 and n2 cannot reach each other. Both reach n3, which crashes often, and "
             "whose timers never expire; here only the invariants must hold. Every third run has a "
@@ -269,8 +282,14 @@ LAB = Lab(
             faults=_late_and_restarting,
             runs=150,
         ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order, with up to three crashes.",
+            walks=1_200,
+            crashes=3,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="One append and one read, at two replicas that may both try to lead.",
             cases=(Case("small"),),
             states_max=50_000,

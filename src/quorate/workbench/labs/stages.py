@@ -3,18 +3,23 @@
 from __future__ import annotations
 
 import enum
+import itertools
 import random
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 
 import msgspec
 
-from quorate.errors import ProtocolBug
-from quorate.kernel import Header, Kind, NodeId, Output, Trace, World
+from quorate.errors import ProtocolBug, UsageError
+from quorate.kernel import Clocks, Header, Kind, NodeId, Output, Trace, World
 from quorate.protocols import build_world
 from quorate.workbench.labs.fault_models import FaultModel, no_faults
 from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
 from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.sim.editable_trace import is_timed
+from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
+from quorate.workbench.sim.walk_schedulers import take_walk
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import build_diagram
 
@@ -27,7 +32,14 @@ FURTHER_SEEDS = 8
 FURTHER_STEPS = 10_000
 """No more seeds are tried once the failing runs have taken this many steps in all."""
 
+FURTHER_WALKS = 300
+"""How many more walks are tried after an exception, in the hope of a violated property."""
+
+WALK_CLOCKS = Clocks(tick_ms=50, ticks=10_000, drift_ppm=0)
+"""Time in the walks of a solution that reads a clock, unless the lab's world has clocks."""
+
 COST_SEEDS = 5
+STEP_FAILS = "no step fails "
 
 
 class Mark(enum.StrEnum):
@@ -140,6 +152,66 @@ class Simulated(Stage, frozen=True, kw_only=True):
         return f"{self.runs:,} simulated runs"
 
 
+class Walks(Stage, frozen=True, kw_only=True):
+    """A stage that tests the invariants in short runs without time, as `quorate simulate` does.
+
+    A walk may stop a round at any step, so it finds bugs that need several changes of leader, which
+    timed runs rarely reach and the model checker cannot afford. The stage also simulates the world
+    "main" once without faults, so that a solution that does nothing fails.
+
+    Attributes:
+        name: The name of the stage in reports, and for `--stage`.
+        summary: What happens in the stage, for the handout.
+        cases: The configurations. A synchronous one must have the network `ROUNDS`.
+        walks: The number of walks in each configuration. Their seeds are fixed.
+        crashes: The most crashes in a walk, if the limit of the world, which is meant for the model
+            checker, is too low.
+    """
+
+    walks: int
+    crashes: int = 0
+
+    def grade(self, file: str) -> Grade:
+        progress = _without_faults(file)
+        if not progress.mark.passes:
+            return progress
+        exception: Grade | None = None
+        further = 0
+        for case, walk in self._walks(file):
+            # An exception is often a late effect of a broken invariant, which explains more.
+            is_exception = str(walk.violated).startswith(STEP_FAILS)
+            if walk.violated and not (is_exception and exception):
+                grade = violation(walk.violated, walk.trace(header_for(file, case, "walk")))
+                if not is_exception:
+                    return grade
+                exception = grade
+            further += exception is not None
+            if further > FURTHER_WALKS:
+                break
+        return exception or Grade(Mark.PASSED, f"no violation in {self.extent()}")
+
+    def _walks(self, file: str) -> Iterator[tuple[Case, Walk]]:
+        worlds = [(case, self._world(file, case)) for case in self.cases]
+        for seed, (case, world) in itertools.product(range(self.walks), worlds):
+            with _rejecting_shared_state(world):
+                walk = take_walk(world, seed, Allowance(max(world.crashes, self.crashes)))
+            yield case, walk
+
+    def _world(self, file: str, case: Case) -> World:
+        world = world_for(file, case)
+        if world.clocks is None and is_timed(world):
+            world = msgspec.structs.replace(world, clocks=WALK_CLOCKS)
+        if not is_walkable(world):
+            raise UsageError(
+                f"stage {self.name} requires a world that is asynchronous or runs in rounds, got "
+                f"the synchronous world {case.world}"
+            )
+        return world
+
+    def extent(self) -> str:
+        return f"{self.walks * len(self.cases):,} walks"
+
+
 class Exhaustive(Stage, frozen=True, kw_only=True):
     """A stage that model-checks the invariants: it explores every schedule of a small world.
 
@@ -165,8 +237,7 @@ class Exhaustive(Stage, frozen=True, kw_only=True):
         # Imported here because the checker needs numpy, which listing and starting labs do not.
         from quorate.workbench.modelcheck import Status, check
 
-        # A solution that does nothing satisfies every invariant, and must not get credit for that.
-        progress = Simulated(name=self.name, summary="", faults=no_faults, runs=1).grade(file)
+        progress = _without_faults(file)
         if not progress.mark.passes:
             return progress
         states = 0
@@ -276,19 +347,29 @@ def header_for(file: str, case: Case, executor: str) -> Header:
 
 def violation(name: str | None, trace: Trace | None) -> Grade:
     """Return the grade for a violated property, or for an exception in a handler."""
-    error = str(name).removeprefix("no step fails ")
+    error = str(name).removeprefix(STEP_FAILS)
     detail = f"violates {name}" if error == name else f"a handler raised an exception {error}"
     return Grade(Mark.FAILED, detail, name, trace)
 
 
+def _without_faults(file: str) -> Grade:
+    """Require progress in one run: a solution that does nothing satisfies every invariant."""
+    return Simulated(name="", summary="", faults=no_faults, runs=1).grade(file)
+
+
 def _simulate(world: World, seed: int, faults: Faults, header: Header | None = None) -> Run:
+    with _rejecting_shared_state(world):
+        return simulate(world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX)
+
+
+@contextmanager
+def _rejecting_shared_state(world: World) -> Iterator[None]:
     with watch_shared_state(world):
-        run = simulate(world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX)
+        yield
     # All nodes of a run share one Python process. Nodes that agree through a global variable would
     # pass every stage, and fail on separate machines.
     for warning in shared_state_warnings(world):
         raise ProtocolBug(warning)
-    return run
 
 
 def _too_long(run: Run) -> Grade:

@@ -10,7 +10,7 @@ from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
-from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated
+from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 
 HANDOUT = """
     A transaction has changed data on several nodes. Either all of them commit it,
@@ -177,8 +177,15 @@ LAB = Lab(
             faults=crashing,
             runs=600,
         ),
+        Walks(
+            name="walks",
+            summary="Messages and timers come in any order, with up to three crashes.",
+            cases=(Case(), Case(settings={"votes_no": "rm2"})),
+            walks=400,
+            crashes=3,
+        ),
         Exhaustive(
-            name="all-schedules",
+            name="model-check",
             summary="Two participants, and one crash at any point.",
             cases=(Case("small"), Case("small", {"votes_no": "rm2"})),
         ),
