@@ -167,7 +167,7 @@ def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
     ("name", "pattern"),
     [("paxos", "*.wal"), ("paxos", "*.state"), ("pbft", "*.state"), ("pbft", "*.changes")],
 )
-def test_the_file_of_a_later_format_is_refused_and_left_alone(
+def test_the_file_of_a_later_format_is_rejected_and_left_alone(
     name: str, pattern: str, tmp_path: Path
 ) -> None:
     def data() -> dict[Path, bytes]:

@@ -127,7 +127,7 @@ def test_a_step_does_not_change_the_actor_before_it() -> None:
 @pytest.mark.parametrize(
     "after_ms", [-1, 1.5, True, "5", None, (5, 3), (1, 2, 3), (0.5, 1), [1, 2]]
 )
-def test_a_timer_runs_out_after_whole_ms_or_a_range_of_them(after_ms: Any) -> None:
+def test_a_timer_expires_after_whole_ms_or_a_range_of_them(after_ms: Any) -> None:
     ctx = Context("n")
     ctx.set_timer("tick", 100)
     ctx.set_timer(("silence", "n2"), (100, 200))
@@ -235,7 +235,7 @@ def test_a_message_without_a_handler_is_reported() -> None:
     assert effects == (Ignore("no handler for Unknown"),)
 
 
-def test_a_context_kept_beyond_its_step_refuses_to_be_used() -> None:
+def test_a_context_kept_beyond_its_step_rejects_to_be_used() -> None:
     LEAKED.clear()
     Counter("n").step(receive(Leak()))
     with pytest.raises(UsageError, match="ctx"):
@@ -316,7 +316,7 @@ class Plain:
     ],
     ids=str,
 )
-def test_a_field_that_may_hold_a_mutable_value_is_refused_by_class_and_name(kind: Any) -> None:
+def test_a_field_that_may_hold_a_mutable_value_is_rejected_by_class_and_name(kind: Any) -> None:
     broken = msgspec.defstruct("Broken", [("field", kind)], bases=(Actor,))
     with pytest.raises(UsageError, match=r"^Broken\.field .*frozenset"):
         broken("n", None).step(Start())
@@ -366,7 +366,7 @@ class Loose(Message, frozen=True):
     items: list[int]
 
 
-def test_a_message_that_may_hold_a_mutable_value_is_refused() -> None:
+def test_a_message_that_may_hold_a_mutable_value_is_rejected() -> None:
     class Reader(Actor):
         def on_loose(self, ctx: Context, src: NodeId, m: Loose) -> None: ...
 
@@ -378,7 +378,7 @@ class Wrapped(Message, frozen=True):
     contents: tuple[Message, ...]
 
 
-def test_a_message_with_a_field_for_any_message_is_refused() -> None:
+def test_a_message_with_a_field_for_any_message_is_rejected() -> None:
     """Otherwise, neither a trace nor a node could know which message it reads."""
 
     class Reader(Actor):
@@ -426,7 +426,7 @@ def test_generic_fields_have_the_types_of_the_subclass() -> None:
     assert hints_of(Adder)["last"] == Stable[Parcel[Add] | None]
 
 
-def test_a_handler_without_a_message_annotation_is_refused_by_name() -> None:
+def test_a_handler_without_a_message_annotation_is_rejected_by_name() -> None:
     class Bare(Actor):
         def on_add(self, ctx: Context, src: NodeId, m) -> None: ...  # type: ignore[no-untyped-def]
 
@@ -438,7 +438,7 @@ def test_a_handler_without_a_message_annotation_is_refused_by_name() -> None:
             kind("n").step(Start())
 
 
-def test_two_handlers_for_one_message_are_refused() -> None:
+def test_two_handlers_for_one_message_are_rejected() -> None:
     class Twice(Actor):
         def on_add(self, ctx: Context, src: NodeId, m: Add) -> None: ...
 
@@ -471,14 +471,14 @@ def test_a_message_cannot_be_called_start() -> None:
         Worker("n").step(Start())
 
 
-def test_a_field_that_hides_a_method_of_every_actor_is_refused() -> None:
+def test_a_field_that_hides_a_method_of_every_actor_is_rejected() -> None:
     broken = msgspec.defstruct("Broken", [("step", int)], bases=(Actor,))
     with pytest.raises(UsageError, match=r"^Broken\.step .*Actor"):
         plan_of(broken)
 
 
 @pytest.mark.parametrize("name", ["step", "restart"])
-def test_a_helper_that_hides_a_method_of_every_actor_is_refused(name: str) -> None:
+def test_a_helper_that_hides_a_method_of_every_actor_is_rejected(name: str) -> None:
     """Otherwise, a crash would call it, or the kernel in place of the actor's handlers."""
 
     def helper(self: Actor) -> None:

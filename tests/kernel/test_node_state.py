@@ -90,7 +90,7 @@ def test_a_crash_cannot_lose_more_than_was_written(crash: Crash) -> None:
         wrote("write", "write", "force", "write").crash(crash)
 
 
-def test_a_timer_runs_out_once_and_a_choice_is_made_once() -> None:
+def test_a_timer_expires_once_and_a_choice_is_made_once() -> None:
     node = NodeState(Scribe("n"))
     for effect in (SetTimer("t", (1, 1)), SetTimer("t", (5, 9)), Choose("coin", (0, 1))):
         node.perform("n", effect)
@@ -101,7 +101,7 @@ def test_a_timer_runs_out_once_and_a_choice_is_made_once() -> None:
     assert node.use("n", Receive("m", Ask(1)))
 
 
-def test_a_timer_does_not_run_out_after_its_cancellation_or_a_crash() -> None:
+def test_a_timer_does_not_expire_after_its_cancellation_or_a_crash() -> None:
     node = NodeState(Scribe("n"))
     node.perform("n", SetTimer("t", (1, 1)))
     node.perform("n", CancelTimer("t"))

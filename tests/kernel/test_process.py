@@ -108,7 +108,7 @@ def test_a_step_does_not_change_the_process_before_it() -> None:
     assert process == pair()
 
 
-def test_a_process_refuses_an_event_without_an_address() -> None:
+def test_a_process_rejects_an_event_without_an_address() -> None:
     with pytest.raises(UsageError, match=r"Receive.*For\("):
         pair().step(Receive("x", Ask(1)))
 
@@ -168,7 +168,7 @@ def test_only_the_role_that_runs_an_instance_sees_its_outputs() -> None:
     assert outputs == [By("r", Emit(Learned(10)))]
 
 
-def test_a_role_with_the_name_of_an_instance_is_refused() -> None:
+def test_a_role_with_the_name_of_an_instance_is_rejected() -> None:
     process = Process("node", (Helper("h"), Requester("h.example", "h")))
     with pytest.raises(UsageError, match=r"'h'.*on_instance_output"):
         process.step(For("h.example", Start()))

@@ -115,22 +115,22 @@ def test_weights_count_towards_the_threshold() -> None:
 
 
 @pytest.mark.parametrize("count", [0, 4])
-def test_a_threshold_that_no_set_or_every_set_reaches_is_refused(count: int) -> None:
+def test_a_threshold_that_no_set_or_every_set_reaches_is_rejected(count: int) -> None:
     with pytest.raises(UsageError, match=rf"count.*\(3\).* {count}$"):
         Threshold(named(3), count)
 
 
-def test_too_few_nodes_for_the_byzantine_faults_are_refused() -> None:
+def test_too_few_nodes_for_the_byzantine_faults_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"faults=2.*\b7\b"):
         Byzantine(named(6), 2)
 
 
-def test_weights_that_do_not_fit_the_nodes_are_refused() -> None:
+def test_weights_that_do_not_fit_the_nodes_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"weights.*\b3\b.*\b2$"):
         Weighted(named(3), (1, 1), 2)
 
 
 @pytest.mark.parametrize("width", [0, 4])
-def test_a_grid_whose_rows_are_not_whole_is_refused(width: int) -> None:
+def test_a_grid_whose_rows_are_not_whole_is_rejected(width: int) -> None:
     with pytest.raises(UsageError, match=rf"width.*\(6\).* {width}$"):
         Grid(named(6), width)

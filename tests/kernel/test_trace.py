@@ -184,14 +184,14 @@ def test_a_missing_trace_is_named(tmp_path: Path) -> None:
         read_header(tmp_path / "none.json")
 
 
-def test_a_file_that_is_not_a_trace_is_refused(tmp_path: Path) -> None:
+def test_a_file_that_is_not_a_trace_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "notes.txt"
     path.write_text("hello\n")
     with pytest.raises(UsageError, match=r"notes\.txt"):
         read_header(path)
 
 
-def test_a_trace_of_another_format_is_refused(tmp_path: Path) -> None:
+def test_a_trace_of_another_format_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "trace.json"
     Trace(Header(format=99, protocol="p", executor="sim"), ()).write(path)
     with pytest.raises(UsageError, match=r"\b99\b"):
@@ -209,7 +209,7 @@ def test_a_trace_of_another_format_is_refused(tmp_path: Path) -> None:
         '{"at_us":1,"node":"\udcff","event":7,"digest":""}',
     ],
 )
-def test_a_damaged_record_is_refused_by_its_line(tmp_path: Path, line: str) -> None:
+def test_a_damaged_record_is_rejected_by_its_line(tmp_path: Path, line: str) -> None:
     path = tmp_path / "trace.json"
     sample().write(path)
     lines = path.read_text().splitlines()

@@ -43,7 +43,7 @@ class Content(Message, frozen=True):
     value: int
 
 
-def test_two_roles_of_one_name_are_refused() -> None:
+def test_two_roles_of_one_name_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"roles.*'a'"):
         World(processes=(Actor("a"), Process("n", (Actor("b"), Actor("a")))), properties=())
 
@@ -54,12 +54,12 @@ def test_a_node_that_may_fail_must_exist(faults: dict[str, Any]) -> None:
         World(processes=(Actor("a"),), properties=(), **faults)
 
 
-def test_a_node_with_the_name_of_an_instance_is_refused() -> None:
+def test_a_node_with_the_name_of_an_instance_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"instance.*'db'|'db'.*instance"):
         World(processes=(Actor("db"), Actor("db.example")), properties=())
 
 
-def test_a_node_with_the_name_of_a_role_is_refused() -> None:
+def test_a_node_with_the_name_of_a_role_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"roles.*'b'"):
         World(processes=(Process("n", (Actor("a"), Actor("b"))), Actor("b")), properties=())
     with pytest.raises(UsageError, match=r"roles.*'n'"):
@@ -126,12 +126,12 @@ class Idle(Actor):
         ({"properties": (always("p", bool), always("p", bool))}, r"properties .*'p'"),
     ],
 )
-def test_an_invalid_world_is_refused(fields: dict[str, Any], said: str) -> None:
+def test_an_invalid_world_is_rejected(fields: dict[str, Any], said: str) -> None:
     with pytest.raises(UsageError, match=said):
         World(**{"processes": (Idle("a"),), "properties": (), **fields})
 
 
-def test_a_handler_that_would_never_run_is_refused() -> None:
+def test_a_handler_that_would_never_run_is_rejected() -> None:
     class Later(Actor):
         async def on_start(self, ctx: Context, recovered: bool) -> None:  # type: ignore[override]
             pass

@@ -83,7 +83,7 @@ def last_totals(verdict: Verdict) -> tuple[int, int]:
     )
 
 
-def test_money_is_lost_if_the_bank_crashes_before_it_answers() -> None:
+def test_money_is_lost_if_the_bank_crashes_before_it_responds() -> None:
     verdict = judged(BALANCE)
     assert (verdict.verdict, last_totals(verdict)) == ("violated", (300, 0))
     assert verdict.trace is not None

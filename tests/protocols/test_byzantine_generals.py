@@ -210,13 +210,13 @@ def test_four_generals_are_searched_to_the_end() -> None:
 
 
 @pytest.mark.parametrize("settings", [{"generals": 1}, {"faults": -1}, {"generals": 0}])
-def test_invalid_numbers_are_refused(settings: dict[str, int]) -> None:
+def test_invalid_numbers_are_rejected(settings: dict[str, int]) -> None:
     for name in ("byzantine_generals", "signed_generals"):
         with pytest.raises(UsageError, match=r"^(generals|faults) "):
             build_world(name, "main", settings)
 
 
-def test_too_many_messages_are_refused() -> None:
+def test_too_many_messages_are_rejected() -> None:
     with pytest.raises(UsageError, match="8,659"):
         build_world("byzantine_generals", "main", {"generals": 8, "faults": 5})
 

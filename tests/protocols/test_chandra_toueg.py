@@ -87,7 +87,7 @@ def test_an_acknowledgement_of_another_round_does_not_count() -> None:
     assert (after, effects) == (before, (Ignore("not the current stage"),))
 
 
-def test_a_suspected_coordinator_gives_up_its_round() -> None:
+def test_a_suspected_coordinator_abandons_its_round() -> None:
     after, _ = proposed().step(Receive("n2", Nack(1)))
     assert after.round == 2
 
@@ -100,7 +100,7 @@ def test_a_node_joins_a_round_that_is_ahead_of_it() -> None:
     assert (coordinator.round, coordinator.acks) == (2, {"n2"})
 
 
-def test_a_node_that_knows_the_decision_answers_with_it() -> None:
+def test_a_node_that_knows_the_decision_responds_with_it() -> None:
     knows = node(decided="v")
     for message in (Estimate(2, "x", 0), Propose(2, "x"), Nack(1)):
         after, effects = knows.step(Receive("n2", message))

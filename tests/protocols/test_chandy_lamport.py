@@ -98,7 +98,7 @@ def test_channels_are_reliable_links() -> None:
     ("settings", "message"),
     [({"nodes": 1}, "nodes.* 1$"), ({"transfers": 14}, "balance.*transfers=14")],
 )
-def test_invalid_worlds_are_refused(settings: dict[str, int], message: str) -> None:
+def test_invalid_worlds_are_rejected(settings: dict[str, int], message: str) -> None:
     with pytest.raises(UsageError, match=message):
         build_world("chandy_lamport", settings=settings)
 

@@ -30,7 +30,7 @@ def test_a_waiting_participant_asks_everyone() -> None:
 
 
 @pytest.mark.parametrize("outcome", list(Outcome))
-def test_a_participant_that_knows_the_outcome_answers(outcome: Outcome) -> None:
+def test_a_participant_that_knows_the_outcome_responds(outcome: Outcome) -> None:
     before = participant(prepared=True, outcome=outcome)
     assert before.step(Receive("rm2", Inquire())) == (before, (Send("rm2", NEWS[outcome]),))
 

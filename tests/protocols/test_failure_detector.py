@@ -80,18 +80,18 @@ def test_a_restarted_node_says_that_it_is_back() -> None:
     assert Send("n2", Back(2)) in effects
 
 
-def test_a_ping_is_answered_with_the_incarnation() -> None:
+def test_the_reply_to_a_ping_has_the_incarnation() -> None:
     before = node(incarnation=3)
     assert before.step(Receive("n2", Ping(7))) == (before, (Send("n2", Pong(7, 3)),))
 
 
-def test_the_first_answer_tells_the_incarnation_of_the_other() -> None:
+def test_the_first_response_tells_the_incarnation_of_the_other() -> None:
     after, effects = node(Watch(number=1, tries=1)).step(Receive("n2", Pong(1, 5)))
     assert after == node(Watch(incarnation=5, number=1, answered=1))
     assert effects == (Emit(Trusted("n2", 5)), REST)
 
 
-def test_a_node_that_answered_is_probed_again_later() -> None:
+def test_a_node_that_responded_is_probed_again_later() -> None:
     after, effects = node(asking(tries=0)).step(Timeout(("probe", "n2")))
     assert after == node(asking(number=5))
     assert effects == (Send("n2", Ping(5)), waits(10))
@@ -110,12 +110,12 @@ def test_a_node_is_suspected_after_all_retries_of_a_probe() -> None:
     assert (detector.suspects("n2"), detector.steady("n2")) == (True, 0)
 
 
-def test_an_answer_to_any_retry_counts() -> None:
+def test_a_response_to_any_retry_counts() -> None:
     after, effects = node(asking(tries=TRIES)).step(Receive("n2", Pong(4, 1)))
     assert (after, effects) == (node(asking(tries=0, answered=1)), (REST,))
 
 
-def test_a_late_answer_ends_the_suspicion_and_doubles_the_timeout() -> None:
+def test_a_late_response_ends_the_suspicion_and_doubles_the_timeout() -> None:
     before = node(asking(tries=0, suspected=True))
     after, effects = before.step(Receive("n2", Pong(4, 1)))
     assert after == node(asking(tries=0, mistakes=1))
@@ -147,13 +147,13 @@ def test_a_suspicion_before_a_restart_was_no_mistake() -> None:
     assert (after, effects) == (node(asking(incarnation=2)), (Emit(Trusted("n2", 2)),))
 
 
-def test_answers_of_an_earlier_incarnation_are_ignored() -> None:
+def test_responses_of_an_earlier_incarnation_are_ignored() -> None:
     before = node(asking(incarnation=2, suspected=True))
     assert before.step(Receive("n2", Pong(4, 1))) == (before, (Ignore("an earlier incarnation"),))
     assert before.step(Receive("n2", Back(2))) == (before, (Ignore("already heard"),))
 
 
-def test_an_answer_to_an_earlier_probe_is_ignored() -> None:
+def test_a_response_to_an_earlier_probe_is_ignored() -> None:
     before = node(asking())
     assert before.step(Receive("n2", Pong(3, 1))) == (before, (Ignore("not the current probe"),))
 
@@ -256,6 +256,6 @@ def test_one_probe_of_two_nodes_in_every_schedule_with_a_crash() -> None:
     pin("as it was", result, distinct=7_604, transitions=35_591, depth=20)
 
 
-def test_a_node_is_steady_after_enough_answered_probes() -> None:
+def test_a_node_is_steady_after_enough_successful_probes() -> None:
     after = node(asking(answered=STEADY - 1)).step(Receive("n2", Pong(4, 1)))[0]
     assert after.steady("n2") == STEADY

@@ -144,7 +144,7 @@ def test_a_restarted_patient_node_repeats_its_messages_and_asks_for_others() -> 
     assert {send.msg for send in messages(effects)} == {Back(1), Values(1, B)}
 
 
-def test_a_patient_node_answers_even_after_it_has_decided() -> None:
+def test_a_patient_node_responds_even_after_it_has_decided() -> None:
     after, effects = told(patient(round=2, known=A | B), ("n3", Back(1)))
     assert effects == (Send("n3", Values(1, A | B)),)
     assert after.is_done

@@ -157,7 +157,7 @@ def test_the_coordinator_ignores_votes_after_its_decision() -> None:
     assert done.step(Receive("rm1", Prepared())) == (done, (Ignore("already decided"),))
 
 
-def test_an_inquiry_is_answered_or_counts_as_a_vote() -> None:
+def test_an_inquiry_gets_a_response_or_counts_as_a_vote() -> None:
     done = coordinator(outcome=Outcome.COMMITTED)
     assert done.step(Receive("rm2", Inquire())) == (done, (Send("rm2", Commit()),))
     assert TM.step(Receive("rm1", Inquire())) == TM.step(Receive("rm1", Prepared()))

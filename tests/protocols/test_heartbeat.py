@@ -99,7 +99,7 @@ def test_a_heartbeat_of_a_later_incarnation_reports_the_crash() -> None:
     assert effects == (Emit(Suspected("n2", 1)), Emit(Trusted("n2", 3)), waits(10))
 
 
-def test_a_restarted_node_is_trusted_and_its_heartbeats_count_anew() -> None:
+def test_a_restarted_node_is_trusted_and_its_heartbeats_count_from_scratch() -> None:
     after, effects = node(Watch(incarnation=1, number=156, suspected=True)).step(
         Receive("n2", Back(2))
     )
@@ -175,7 +175,7 @@ def test_the_accurate_variant_is_accurate_in_every_schedule() -> None:
     pin("as it was", result, distinct=1_116, transitions=3_147, depth=12)
 
 
-def test_a_timeout_of_zero_is_refused() -> None:
+def test_a_timeout_of_zero_is_rejected() -> None:
     for name in ("failure_detector", "heartbeat"):
         for wait_ms in (0, -5):
             with pytest.raises(UsageError, match=rf"wait_ms.* {wait_ms}$"):

@@ -91,7 +91,7 @@ def test_the_number_of_messages_is_that_of_all_instances() -> None:
     }  # fmt: skip
 
 
-def test_too_many_messages_are_refused() -> None:
+def test_too_many_messages_are_rejected() -> None:
     with pytest.raises(UsageError, match="3,612"):
         build_world("interactive_generals", "main", {"nodes": 7, "faults": 3})
 

@@ -154,7 +154,7 @@ def test_a_client_without_a_majority_releases_and_ignores_late_grants() -> None:
     assert after.step(late) == (after, (Ignore("not the current request"),))
 
 
-def test_a_refused_client_continues_from_the_latest_token() -> None:
+def test_a_rejected_client_continues_from_the_latest_token() -> None:
     after, effects = client(asked_ms=70).step(at(90, Receive("a1", Nack(Ballot(8, "c0")))))
     assert after == client(round=8)
     assert set(to_all(Release(OWN))) <= set(effects)
@@ -164,7 +164,7 @@ def test_a_refused_client_continues_from_the_latest_token() -> None:
     ("state", "token"),
     [({}, LATER), ({"asked_ms": 70}, EARLIER), ({"asked_ms": 70, "until_ms": 736}, LATER)],
 )
-def test_other_refusals_are_ignored(state: dict[str, object], token: Ballot) -> None:
+def test_other_rejections_are_ignored(state: dict[str, object], token: Ballot) -> None:
     before = client(**state)
     assert before.step(at(90, Receive("a1", Nack(token)))) == (
         before,

@@ -125,6 +125,6 @@ def test_timestamps_are_right_in_every_schedule() -> None:
         pin("as it was", result, **counts)
 
 
-def test_a_single_node_is_refused() -> None:
+def test_a_single_node_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"^nodes "):
         build_world("logical_clocks", settings={"nodes": 1})

@@ -91,7 +91,7 @@ def test_a_replica_always_helps_the_holder() -> None:
     assert granted.step(at(100, Receive("n2", Prepare(again, 0))))[0].promised == again
 
 
-def test_a_replica_that_refuses_to_accept_grants_nothing() -> None:
+def test_a_replica_that_rejects_to_accept_grants_nothing() -> None:
     after, effects = replica(promised=LATER).step(at(70, Receive("n2", Accept(OTHER, 1, b"", 0))))
     assert (after.granted_ms, effects) == (0, (Send("n2", Nack(OTHER, LATER)),))
 

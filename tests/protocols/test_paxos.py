@@ -117,7 +117,7 @@ def test_an_acceptor_promises_a_higher_ballot_and_reports_its_vote() -> None:
     assert effects == (Persist((Change("promised", B2),)), Send("p1", Promise(B2, vote)))
 
 
-def test_an_acceptor_refuses_to_promise_a_lower_ballot_and_says_what_it_promised() -> None:
+def test_an_acceptor_rejects_to_promise_a_lower_ballot_and_says_what_it_promised() -> None:
     before = Acceptor("a1", B2)
     assert before.step(Receive("p2", Prepare(B1_OTHER))) == (
         before,
@@ -130,7 +130,7 @@ def test_an_acceptor_does_not_promise_the_same_ballot_twice() -> None:
     assert before.step(Receive("p1", Prepare(B1))) == (before, (Ignore("already promised"),))
 
 
-def test_a_restarted_acceptor_still_refuses_lower_ballots() -> None:
+def test_a_restarted_acceptor_still_rejects_lower_ballots() -> None:
     lived, _ = Acceptor("a1").step(Receive("p1", Prepare(B2)))
     restarted = lived.restart(Acceptor("a1"))
     for msg in (Prepare(B1_OTHER), Accept(B1_OTHER, "v2")):
@@ -212,7 +212,7 @@ def test_an_acceptor_does_not_accept_below_its_promise() -> None:
     )
 
 
-def test_a_repeated_request_is_answered_without_a_write() -> None:
+def test_a_repeated_request_gets_a_response_without_a_write() -> None:
     before = Acceptor("a1", B1, Vote(B1, "v1"))
     assert before.step(Receive("p1", Accept(B1, "v1"))) == (before, (Send("p1", Accepted(B1)),))
 
@@ -256,13 +256,13 @@ def test_a_learner_decides_once() -> None:
 # Section 2.4 and 2.5: pre-emption is for progress only.
 
 
-def test_a_refused_proposer_uses_a_higher_ballot() -> None:
+def test_a_rejected_proposer_uses_a_higher_ballot() -> None:
     refused, effects = preparing().step(Receive("a1", Nack(B1, Ballot(7, "p2"))))
     assert effects == ()
     assert refused.step(Timeout("retry"))[0].ballot == Ballot(8, "p1")
 
 
-def test_a_refusal_of_another_round_changes_nothing() -> None:
+def test_a_rejection_of_another_round_changes_nothing() -> None:
     nack = Nack(Ballot(9, "p1"), Ballot(9, "p2"))
     assert preparing().step(Receive("a1", nack)) == (
         preparing(),

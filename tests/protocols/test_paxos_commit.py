@@ -84,7 +84,7 @@ def test_a_participant_whose_work_was_lost_in_a_crash_aborts() -> None:
     assert sends(effects) == [Send("l1", Inquire()), Send("l2", Inquire())]
 
 
-def test_an_acceptor_answers_once_for_all_instances() -> None:
+def test_an_acceptor_responds_once_for_all_instances() -> None:
     one, effects = acceptor().step(Receive("rm1", Vote("prepared")))
     assert sends(effects) == []
     two, effects = one.step(Receive("rm2", Vote("prepared")))
@@ -145,7 +145,7 @@ def test_a_restarted_leader_ignores_promises_for_its_former_ballot() -> None:
     assert (after, effects) == (restarted, (Ignore("not the current ballot"),))
 
 
-def test_a_leader_that_knows_answers_inquiries() -> None:
+def test_a_leader_that_knows_responds_to_inquiries() -> None:
     knows = Leader("l2", TX, outcome=Outcome.COMMITTED)
     assert knows.step(Receive("rm1", Inquire())) == (knows, (Send("rm1", Commit()),))
 

@@ -126,7 +126,7 @@ def test_a_false_suspicion_lengthens_the_timeout() -> None:
 
 
 @pytest.mark.parametrize("setting", ["threshold", "window", "deviation_ms", "first_ms"])
-def test_invalid_settings_are_refused(setting: str) -> None:
+def test_invalid_settings_are_rejected(setting: str) -> None:
     with pytest.raises(UsageError, match=r"^threshold"):
         build_world("phi_accrual", settings={setting: 0})
 

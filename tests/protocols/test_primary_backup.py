@@ -25,7 +25,7 @@ def sends(effects: tuple[Any, ...]) -> list[Send]:
     return [effect for effect in effects if isinstance(effect, Send)]
 
 
-def test_the_primary_updates_the_backups_before_it_answers() -> None:
+def test_the_primary_updates_the_backups_before_it_responds() -> None:
     primary, effects = replica("n1").step(Receive("c1", Call(1, adds=True)))
     assert sends(effects) == [Send("n2", Data(1, 1, ONE)), Send("n3", Data(1, 1, ONE))]
     assert (primary.kept, primary.ahead.total) == (State(), 1)
@@ -35,7 +35,7 @@ def test_the_primary_updates_the_backups_before_it_answers() -> None:
     assert primary.kept == primary.ahead
 
 
-def test_a_repeated_call_is_answered_but_not_executed_again() -> None:
+def test_a_repeated_call_gets_a_response_but_not_executed_again() -> None:
     primary, _ = replica("n1").step(Receive("c1", Call(1, adds=True)))
     again = Receive("c1", Call(1, adds=True))
     assert primary.step(again) == (primary, ())
@@ -57,7 +57,7 @@ def test_a_call_unknown_to_the_backups_is_lost_with_the_view() -> None:
     assert primary.ahead == State()
 
 
-def test_a_client_takes_one_answer_to_each_call() -> None:
+def test_a_client_takes_one_response_to_each_call() -> None:
     client = Client("c1", NAMES, calls=2, done=1)
     assert client.step(Receive("n1", Answer(1, 1))) == (client, (Ignore("already answered"),))
 

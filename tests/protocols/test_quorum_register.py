@@ -75,7 +75,7 @@ def test_an_operation_returns_once_a_quorum_has_stored_the_version() -> None:
     assert Emit(Returned("x")) in effects
 
 
-def test_answers_to_earlier_operations_do_not_count() -> None:
+def test_responses_to_earlier_operations_do_not_count() -> None:
     asking, storing = client(Phase.QUERY, "s1"), client(Phase.STORE, "s1")
     for state, late, why in (
         (asking, Latest(2, (9, "w"), "x"), "not the current query"),
@@ -101,7 +101,7 @@ def test_a_replica_stores_only_later_versions_and_forces_them_to_disk() -> None:
     assert after.restart(Replica("s1")) == after
 
 
-def test_disjoint_quorums_are_refused() -> None:
+def test_disjoint_quorums_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"reading=.*writing="):
         build_world("quorum_register", settings={"reading": 1, "writing": 2})
 
@@ -117,14 +117,14 @@ def test_it_is_atomic_in_every_schedule_of_two_replicas() -> None:
 
 
 @pytest.mark.parametrize(("reading", "writing"), [(1, 3), (2, 2), (0, 4), (1, 5)])
-def test_votes_that_allow_disjoint_quorums_are_refused(reading: int, writing: int) -> None:
+def test_votes_that_allow_disjoint_quorums_are_rejected(reading: int, writing: int) -> None:
     settings = {"votes": "211", "reading": reading, "writing": writing}
     with pytest.raises(UsageError, match=r" 4 .*reading="):
         build_world("quorum_register", "weighted", settings)
 
 
 @pytest.mark.parametrize("votes", ["", "2,1", "-1", "²"])
-def test_votes_that_are_not_digits_are_refused(votes: str) -> None:
+def test_votes_that_are_not_digits_are_rejected(votes: str) -> None:
     with pytest.raises(UsageError, match=r"^votes "):
         build_world("quorum_register", "weighted", {"votes": votes})
 

@@ -101,7 +101,7 @@ def test_quorum_voting_needs_a_majority() -> None:
     assert sends(effects) == [Send(node, Query(3, "x")) for node in ("s2", "s3")]
 
 
-def test_answers_to_earlier_operations_do_not_count() -> None:
+def test_responses_to_earlier_operations_do_not_count() -> None:
     asking, storing = client(Phase.QUERY, "s1"), client(Phase.STORE, "s1")
     for state, late, why in (
         (asking, Latest(2, LEFT), "not the current query"),
@@ -112,7 +112,7 @@ def test_answers_to_earlier_operations_do_not_count() -> None:
         assert state.step(Receive("s2", late)) == (state, (Ignore(why),))
 
 
-def test_a_replica_forces_a_version_to_disk_before_it_answers() -> None:
+def test_a_replica_forces_a_version_to_disk_before_it_responds() -> None:
     replica, effects = Replica("s1").step(Receive("c", Store(3, "x", LEFT)))
     assert isinstance(effects[0], Persist)
     assert sends(effects) == [Send("c", Stored(3))]
@@ -194,7 +194,7 @@ def test_both_sides_of_a_partition_accept_writes_and_conflicts_are_noticed() -> 
         ({"votes": 4}, "4.*3|3.*4"),
     ],
 )
-def test_an_invalid_world_is_refused(settings: dict[str, object], message: str) -> None:
+def test_an_invalid_world_is_rejected(settings: dict[str, object], message: str) -> None:
     with pytest.raises(UsageError, match=message):
         build_world("read_one_write_all", settings=settings)
 

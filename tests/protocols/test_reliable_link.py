@@ -81,7 +81,7 @@ def test_an_old_acknowledgement_changes_nothing() -> None:
     assert before.step(Receive("r", Ack(1))) == (before, (Ignore("nothing new"),))
 
 
-def test_unacknowledged_items_are_sent_again() -> None:
+def test_unacknowledged_items_are_resent() -> None:
     before = sender(sent=3, acknowledged=1)
     assert before.step(Timeout("resend")) == (before, (sends(2), sends(3), RESEND))
 

@@ -69,7 +69,7 @@ def test_a_repeated_reply_does_not_let_a_node_in_twice() -> None:
     )
 
 
-def test_a_node_that_leaves_answers_all_deferred_requests() -> None:
+def test_a_node_that_leaves_replies_to_all_deferred_requests() -> None:
     inside, _ = asking("n1", "n3", inside=True).step(Receive("n3", Request(7)))
     after, effects = inside.step(Timeout("leave"))
     assert Emit(Left((5, "n2"))) in effects
@@ -94,6 +94,6 @@ def test_exclusion_and_progress_hold_in_every_schedule() -> None:
         pin("as it was", result, **counts)
 
 
-def test_a_single_node_is_refused() -> None:
+def test_a_single_node_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"^nodes "):
         build_world("ricart_agrawala", settings={"nodes": 1})

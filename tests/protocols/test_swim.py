@@ -87,19 +87,19 @@ def test_a_silent_node_is_probed_through_two_others() -> None:
     assert len(effects) == 1
 
 
-def test_a_helper_sends_a_probe_and_forwards_the_answer() -> None:
+def test_a_helper_sends_a_probe_and_forwards_the_response() -> None:
     _, effects = node().step(Receive("n2", PingReq(9, "n3", ())))
     assert effects == (Send("n3", Ping(9, "n2", (OWN,))),)
     answer = Ack(9, "n2", "n3", (News("n3", 1),))
     assert node().step(Receive("n3", answer)) == (node(), (Send("n2", answer),))
 
 
-def test_a_ping_is_answered_to_its_sender_for_the_node_that_asked() -> None:
+def test_the_reply_to_a_ping_goes_to_its_sender_for_the_node_that_asked() -> None:
     _, effects = node().step(Receive("n3", Ping(9, "n2", ())))
     assert effects == (Send("n3", Ack(9, "n2", "n1", (OWN,))),)
 
 
-def test_only_the_matching_answer_ends_a_probe() -> None:
+def test_only_the_matching_response_ends_a_probe() -> None:
     before = node(asked="n2")
     after, effects = before.step(Receive("n4", Ack(3, "n1", "n2", ())))
     assert (after.asked, after.steady("n2")) == ("", 2)

@@ -133,7 +133,7 @@ def test_a_node_that_stops_while_it_is_asked_is_not_awaited() -> None:
     assert done.outcome is Outcome.COMMITTED
 
 
-def test_unexpected_answers_are_ignored() -> None:
+def test_unexpected_responses_are_ignored() -> None:
     idle = participant(prepared=True)
     for message in (State(UNCERTAIN), Ack()):
         assert idle.step(Receive("rm2", message)) == (idle, (Ignore("not asking"),))
@@ -160,7 +160,7 @@ def test_a_node_that_knows_the_outcome_tells_restarted_ones() -> None:
     assert decided.step(Receive("rm2", Inquire())) == (decided, (Send("rm2", Abort()),))
 
 
-def test_a_node_without_the_outcome_answers_later() -> None:
+def test_a_node_without_the_outcome_responds_later() -> None:
     here = participant(prepared=True)
     assert here.step(Receive("tm", Inquire())) == (here, (Ignore("not decided yet"),))
     assert here.step(Receive("rm2", Returned(UNCERTAIN))) == (

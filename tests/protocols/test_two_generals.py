@@ -23,12 +23,12 @@ def test_the_general_with_the_order_writes_the_first_letter() -> None:
     assert after.had == 0
 
 
-def test_every_letter_but_the_last_is_answered() -> None:
+def test_every_letter_but_the_last_gets_a_response() -> None:
     assert general().step(Receive("a", Letter(3))) == (general(had=3), (Send("a", Letter(4)),))
     assert general().step(Receive("a", Letter(4))) == (general(had=4), ())
 
 
-def test_a_repeated_letter_is_answered_once() -> None:
+def test_a_repeated_letter_gets_a_response_once() -> None:
     before = general(had=3)
     assert before.step(Receive("a", Letter(3))) == (before, (Ignore("a duplicate letter"),))
 

@@ -143,7 +143,7 @@ def test_both_ends_notice_that_the_secrets_differ() -> None:
         (link("b", dial="b"), Rejection.NOT_A_PEER),
     ],
 )
-def test_a_hello_of_the_wrong_node_is_refused(dialer: AuthenticatedLink, reason: str) -> None:
+def test_a_hello_of_the_wrong_node_is_rejected(dialer: AuthenticatedLink, reason: str) -> None:
     with pytest.raises(BadMessage, match=reason):
         receive(link("b"), dialer.take_reply())
 
@@ -160,7 +160,7 @@ def test_a_listener_says_which_of_two_versions_is_older(
 
 
 @pytest.mark.parametrize("open_first", [False, True])
-def test_an_oversized_frame_is_refused_from_its_first_four_bytes(open_first: bool) -> None:
+def test_an_oversized_frame_is_rejected_from_its_first_four_bytes(open_first: bool) -> None:
     listener = pair()[1] if open_first else link("b")
     limit = LIMIT if open_first else 16384
     with pytest.raises(BadMessage, match=f"{limit}"):
@@ -184,7 +184,7 @@ def test_a_deeply_nested_hello_is_a_bad_message() -> None:
         receive(link("b"), len(body).to_bytes(4, "big") + body)
 
 
-def test_a_short_secret_is_refused_and_a_secret_is_never_shown() -> None:
+def test_a_short_secret_is_rejected_and_a_secret_is_never_shown() -> None:
     with pytest.raises(UsageError, match=r"16.*5"):
         Cluster("c", b"short")
     assert "is long" not in repr(Cluster("c", b"a secret that is long"))

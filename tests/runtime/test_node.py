@@ -367,7 +367,7 @@ def test_a_node_whose_disk_is_full_accepts_only_small_messages(tmp_path: Path) -
     assert play(main).outputs == [("b", Saved(0, 1)), ("b", Saved(2, 2))]
 
 
-def test_a_node_refuses_a_message_in_the_name_of_another(tmp_path: Path) -> None:
+def test_a_node_rejects_a_message_in_the_name_of_another(tmp_path: Path) -> None:
     peers = free_addresses("a", "b")
 
     async def main(watch: Watch) -> None:
@@ -543,7 +543,7 @@ def test_a_recording_that_begins_with_recovery_verifies_and_an_altered_one_does_
     )
 
 
-def test_a_recording_of_another_version_is_refused_with_a_clear_message(tmp_path: Path) -> None:
+def test_a_recording_of_another_version_is_rejected_with_a_clear_message(tmp_path: Path) -> None:
     async def main(watch: Watch) -> None:
         node = node_of(Box("a"), tmp_path, watch, record=tmp_path / "trace")
         await node.start()
@@ -602,7 +602,7 @@ def test_an_address_in_use_is_a_usage_error_and_releases_the_directory(tmp_path:
     play(main)
 
 
-def test_an_unknown_role_is_refused_by_name(tmp_path: Path) -> None:
+def test_an_unknown_role_is_rejected_by_name(tmp_path: Path) -> None:
     async def main(watch: Watch) -> None:
         node = node_of(Box("a"), tmp_path, watch)
         await node.start()

@@ -58,7 +58,7 @@ def test_a_message_larger_than_the_queue_displaces_no_small_one() -> None:
     assert queue.take(LIMIT)[0] == 10
 
 
-def test_parts_that_exceed_the_largest_message_are_refused() -> None:
+def test_parts_that_exceed_the_largest_message_are_rejected() -> None:
     queue, parts = SendQueue(), Reassembler()
     queue.put(LARGE, LIMIT)
     assert parts.join(frame(queue), 2 * PART_BYTES) is None

@@ -287,7 +287,7 @@ def test_an_invalid_name_or_key_shares_no_secret() -> None:
         assert keys.shared_with(name) == b""
 
 
-def test_a_guest_proves_itself_with_the_key_that_is_its_name() -> None:
+def test_a_client_proves_itself_with_the_key_that_is_its_name() -> None:
     listener, dialer = host(), guest()
     shake(dialer, listener)
     assert listener.peer == GUEST
@@ -300,14 +300,14 @@ def test_a_guest_proves_itself_with_the_key_that_is_its_name() -> None:
         shake(guest(), host(client_frame_bytes_max=0))
 
 
-def test_a_guest_may_send_less_than_a_peer() -> None:
+def test_a_client_connection_may_send_less_than_a_peer() -> None:
     listener, dialer = host(), guest()
     shake(dialer, listener)
     with pytest.raises(BadMessage, match="100"):
         list(listener.receive(dialer.seal([bytes(100)])))
 
 
-def test_guests_are_limited_and_free_their_places_when_they_leave() -> None:
+def test_client_connections_are_limited_and_free_their_places_when_they_leave() -> None:
     async def body() -> None:
         addresses: dict[NodeId, Address | None] = dict(free_addresses("b"))
         kinds = messages_of((Reader("a"),))

@@ -135,7 +135,7 @@ def rogue(peer: NodeId, cluster: Cluster = CLUSTER) -> AuthenticatedLink:
     ],
     ids=["another protocol", "a huge frame", "garbage", "an unknown node", "another cluster"],
 )
-def test_a_stranger_is_dropped_and_counted_without_disturbing_peers(
+def test_an_unauthenticated_connection_is_dropped_and_counted_without_disturbing_peers(
     data: bytes, reason: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     async def main(a: Transport, b: Transport, inbox: Inbox, peers: dict[NodeId, Address]) -> None:
@@ -214,7 +214,7 @@ def test_only_unknown_messages_of_a_newer_peer_are_dropped() -> None:
     with_pair(main)
 
 
-def test_with_keys_a_frame_with_an_unknown_message_is_refused() -> None:
+def test_with_keys_a_frame_with_an_unknown_message_is_rejected() -> None:
     """Nodes that may lie get no second reading of what they send."""
     inbox, cluster = Inbox(), Cluster("test", keys=Keys(secret("b"), PUBLIC))
     b = Transport("b", cluster, {"c": None}, None, messages=(Put,), receive=inbox.receive)
@@ -254,7 +254,7 @@ def test_unauthenticated_connections_are_limited_when_they_arrive_at_once() -> N
     asyncio.run(main())  # uvloop accepts them one by one
 
 
-def test_a_refused_guest_retries_less_and_less_often() -> None:
+def test_a_rejected_client_retries_less_and_less_often() -> None:
     async def main() -> None:
         limits = Limits(clients=1, redial_s=(0.001, 0.1))
         host = Transport(

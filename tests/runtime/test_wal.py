@@ -116,7 +116,7 @@ def test_every_single_prefix_of_a_small_log_recovers(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("record", [0, 1, 2])
-def test_a_flipped_bit_anywhere_in_a_synced_record_is_refused_with_its_offset(
+def test_a_flipped_bit_anywhere_in_a_synced_record_is_rejected_with_its_offset(
     tmp_path: Path, record: int
 ) -> None:
     states, ends, content = written(tmp_path, *BATCHES)
@@ -134,7 +134,7 @@ def test_a_flipped_bit_anywhere_in_a_synced_record_is_refused_with_its_offset(
     assert open_wal(tmp_path).actor == states[-1]
 
 
-def test_a_flipped_bit_in_the_header_is_refused(tmp_path: Path) -> None:
+def test_a_flipped_bit_in_the_header_is_rejected(tmp_path: Path) -> None:
     _, ends, content = written(tmp_path, *BATCHES)
     for at in range(ends[0]):
         damaged = bytearray(content)
@@ -181,7 +181,7 @@ def test_a_node_killed_while_writing_restarts_on_a_full_disk(tmp_path: Path) -> 
     wal.close()
 
 
-def test_an_earlier_record_that_lost_a_sector_is_refused(tmp_path: Path) -> None:
+def test_an_earlier_record_that_lost_a_sector_is_rejected(tmp_path: Path) -> None:
     _, ends, content = written(tmp_path, *BATCHES, LARGE, [Put(8, b"later")])
     for start, end in sectors(ends[-3], ends[-2]):
         damaged = content[:start] + bytes(end - start) + content[end:]
@@ -190,7 +190,7 @@ def test_an_earlier_record_that_lost_a_sector_is_refused(tmp_path: Path) -> None
             open_wal(tmp_path)
 
 
-def test_a_record_in_the_wrong_place_is_refused(tmp_path: Path) -> None:
+def test_a_record_in_the_wrong_place_is_rejected(tmp_path: Path) -> None:
     _, ends, content = written(tmp_path, [Put(1, b"x")], [Put(2, b"y")], [Put(3, b"z")])
     second, third = content[ends[1] : ends[2]], content[ends[2] : ends[3]]
     assert len(second) == len(third)
@@ -199,7 +199,7 @@ def test_a_record_in_the_wrong_place_is_refused(tmp_path: Path) -> None:
         open_wal(tmp_path)
 
 
-def test_a_record_of_an_earlier_segment_is_refused(tmp_path: Path) -> None:
+def test_a_record_of_an_earlier_segment_is_rejected(tmp_path: Path) -> None:
     wal = open_wal(tmp_path)
     rewrite(wal, wal.actor)
     _, ends = fill(wal, [Put(1, b"x")])
@@ -263,7 +263,7 @@ def test_unsynced_changes_require_no_sync_but_are_kept_in_order(tmp_path: Path) 
     assert recovered.glances == 1
 
 
-def test_a_directory_of_another_node_or_cluster_is_refused_by_name(tmp_path: Path) -> None:
+def test_a_directory_of_another_node_or_cluster_is_rejected_by_name(tmp_path: Path) -> None:
     written(tmp_path, *BATCHES)
     with pytest.raises(UsageError, match=r"'a'.*'c'.*'b'.*'c'"):
         open_wal(tmp_path, node="b")
@@ -286,7 +286,7 @@ def test_a_bad_sector_is_reported_clearly(tmp_path: Path, monkeypatch: pytest.Mo
         open_wal(tmp_path)
 
 
-def test_a_directory_in_use_is_refused(tmp_path: Path) -> None:
+def test_a_directory_in_use_is_rejected(tmp_path: Path) -> None:
     first = open_wal(tmp_path)
     with pytest.raises(StorageError, match="locked"):
         open_wal(tmp_path)
@@ -314,7 +314,7 @@ def test_only_the_owner_can_read_files_and_directory(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("fault", ["fail_sync", "fail_write"])
-def test_a_log_that_failed_refuses_everything_and_keeps_what_was_forced(
+def test_a_log_that_failed_rejects_everything_and_keeps_what_was_forced(
     tmp_path: Path, fault: str
 ) -> None:
     disk = FakeDisk()
@@ -363,7 +363,7 @@ def test_a_failed_rewrite_leaves_the_old_segment(tmp_path: Path) -> None:
     assert open_wal(tmp_path).actor == states[-1]
 
 
-def test_a_log_that_has_become_shorter_is_refused(tmp_path: Path) -> None:
+def test_a_log_that_has_become_shorter_is_rejected(tmp_path: Path) -> None:
     """Its last records are intact or missing, as after an interrupted copy. Only `end` shows
     that."""
     _, ends, content = written(tmp_path, *BATCHES)
@@ -373,7 +373,7 @@ def test_a_log_that_has_become_shorter_is_refused(tmp_path: Path) -> None:
             open_wal(tmp_path)
 
 
-def test_an_older_segment_in_place_of_the_latest_is_refused(tmp_path: Path) -> None:
+def test_an_older_segment_in_place_of_the_latest_is_rejected(tmp_path: Path) -> None:
     _, _, old = written(tmp_path, *BATCHES)
     wal = open_wal(tmp_path)
     rewrite(wal, Box("a"))
@@ -595,7 +595,7 @@ def test_a_directory_overwritten_together_with_its_parent_counts_as_a_copy(
     assert again.storage != wal.storage
 
 
-def test_a_directory_overwritten_with_an_incomplete_copy_is_refused(tmp_path: Path) -> None:
+def test_a_directory_overwritten_with_an_incomplete_copy_is_rejected(tmp_path: Path) -> None:
     directory, backup = tmp_path / "a", tmp_path / "backup"
     wal = open_wal(directory)
     box = synced(wal, wal.actor, Put(1, b"one"))

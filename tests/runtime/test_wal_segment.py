@@ -22,7 +22,7 @@ def log(start: int, body: bytes) -> tuple[bytes, int]:
 
 
 @pytest.mark.parametrize("start", range(SECTOR_BYTES - 12, SECTOR_BYTES + 2))
-def test_a_damaged_last_record_is_refused_wherever_it_starts(start: int) -> None:
+def test_a_damaged_last_record_is_rejected_wherever_it_starts(start: int) -> None:
     """A short record's length begins with zeros. At the end of a sector, they would look like a
     record that was never written."""
     data, end = log(start, b"promised")

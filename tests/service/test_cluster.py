@@ -161,7 +161,7 @@ def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
         client.put("k", "3")
 
 
-def test_a_value_that_is_too_long_is_refused_before_it_is_sent(cluster: LocalCluster) -> None:
+def test_a_value_that_is_too_long_is_rejected_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
         Client(cluster.endpoints, timeout=HANG_S) as client,
         pytest.raises(InvalidArgument, match="1572864"),

@@ -157,7 +157,7 @@ def test_an_address_may_be_ipv6() -> None:
         "7001:7001",
     ],
 )
-def test_an_invalid_address_is_refused_and_not_taken_for_a_folder(where: str | list[str]) -> None:
+def test_an_invalid_address_is_rejected_and_not_taken_for_a_folder(where: str | list[str]) -> None:
     """Otherwise, programs would continue with a new and empty store of their own."""
     with pytest.raises(UsageError, match="host:port"):
         AsyncClient(where)

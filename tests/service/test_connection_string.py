@@ -28,7 +28,7 @@ def test_only_reveal_shows_the_token() -> None:
 @pytest.mark.parametrize(
     "text", [TEXT[:-1], f"{TEXT}&insecure", TEXT[10:], f"x{TEXT}", "quorate://s3cret@"]
 )
-def test_a_malformed_string_is_refused_without_its_token(text: str) -> None:
+def test_a_malformed_string_is_rejected_without_its_token(text: str) -> None:
     with pytest.raises(UsageError) as caught:
         AsyncClient(text)
     assert "s3cret" not in str(caught.value)
@@ -43,7 +43,7 @@ def test_a_token_is_not_taken_for_the_name_of_a_host_or_cluster(text: str) -> No
     assert "s3cret" not in str(caught.value)
 
 
-def test_a_string_in_bytes_is_refused_without_its_token() -> None:
+def test_a_string_in_bytes_is_rejected_without_its_token() -> None:
     with pytest.raises(TypeError, match="endpoints") as caught:
         AsyncClient(TEXT.encode())  # type: ignore[arg-type]
     assert "s3cret" not in str(caught.value)

@@ -154,7 +154,7 @@ def test_a_client_that_is_relayed_to_the_leader_is_not_idle(
         beside_replicas(write, seeds=1)
 
 
-def test_resolving_an_unknown_outcome_ends_if_no_replica_answers() -> None:
+def test_resolving_an_unknown_outcome_ends_if_no_replica_responds() -> None:
     async def scenario(world: World) -> None:
         start_replicas(world)
         async with AsyncClient(ENDPOINTS) as client:

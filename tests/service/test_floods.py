@@ -103,7 +103,7 @@ def queries(count: int) -> bytes:
 
 
 @pytest.mark.parametrize("count", [500, pytest.param(5_000, marks=pytest.mark.nightly)])
-def test_strangers_use_little_memory_and_disturb_no_client(
+def test_unauthenticated_connections_use_little_memory_and_disturb_no_client(
     cluster: LocalCluster, count: int
 ) -> None:
     with Client(cluster.connection_string, timeout=60) as client:

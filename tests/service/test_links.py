@@ -77,7 +77,7 @@ LINKS = {
 
 
 @pytest.mark.parametrize(("action", "link"), [(name, it) for name in LINKS for it in LINKS[name]])
-def test_a_link_is_refused_and_its_target_stays_as_it_is(action: str, link: str) -> None:
+def test_a_link_is_rejected_and_its_target_stays_as_it_is(action: str, link: str) -> None:
     replace_by_link(link)
     before = private_state()
     with pytest.raises((QuorateError, PermissionError), match=REFUSED):

@@ -26,7 +26,7 @@ from support.service.members import ADDRESSES, add, change, until
 from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
-def test_a_member_with_an_invalid_address_is_refused() -> None:
+def test_a_member_with_an_invalid_address_is_rejected() -> None:
     """Once such an address was in the log, every replica would end at each start."""
 
     async def add() -> int:
@@ -130,7 +130,7 @@ async def leader_and_followers(world: World) -> tuple[str, str, str]:
 
 
 @pytest.mark.parametrize("fault", ["crash", "isolate"])
-def test_a_change_that_needs_a_missing_member_is_refused_at_once_and_for_good(fault: str) -> None:
+def test_a_change_that_needs_a_missing_member_is_rejected_at_once_and_for_good(fault: str) -> None:
     async def scenario(world: World) -> None:
         leader, healthy, missing = await leader_and_followers(world)
         host = world.host(missing)

@@ -42,7 +42,7 @@ def poses_as_primary(server: Server) -> None:
     transport._receive = lambda peer, all: receive(peer, all if peer in NAMES else [])
 
 
-def test_a_liar_does_not_get_the_requests_of_a_client_first() -> None:
+def test_a_faulty_replica_does_not_get_the_requests_of_a_client_first() -> None:
     async def work(world: World, cluster: SimulatedCluster, user: AsyncClient) -> None:
         await user.put("key", "")
         world.host("n3").disk.slow(0.01, 0.02)  # so the reply of n4 counts
@@ -100,7 +100,7 @@ def test_only_signatures_keep_a_half_valid_request_from_deposing_the_primary(sig
     beside_cluster(work, signed=signed)
 
 
-def test_watches_that_begin_in_the_future_need_rights_and_are_few() -> None:
+def test_watches_that_begin_in_the_future_need_permissions_and_are_few() -> None:
     async def kept(cluster: SimulatedCluster, token: str, start: bytes) -> int:
         passport = ClientAuth(cluster.members)
         passport._credentials = cluster.connection(token).credentials
@@ -123,7 +123,7 @@ def test_watches_that_begin_in_the_future_need_rights_and_are_few() -> None:
         in_cluster(work)
 
 
-def test_a_watch_ends_with_its_right_or_its_token_although_nothing_is_written() -> None:
+def test_a_watch_ends_with_its_permission_or_its_token_although_nothing_is_written() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root, ttl=2)
         await root.users.set_role("app", read=["app/", "shared/"])

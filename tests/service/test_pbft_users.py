@@ -48,7 +48,7 @@ async def new_user(root: AsyncClient, ttl: float | None = None) -> Any:
     return await root.users.create_token("app", ttl=ttl)
 
 
-def test_a_user_has_its_rights_and_no_others() -> None:
+def test_a_user_has_its_permissions_and_no_others() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root)
         async with AsyncClient(cluster.connection(token.secret)) as app:
@@ -169,7 +169,7 @@ async def logs_in_through_a_relay(cluster: SimulatedCluster, root: AsyncClient) 
     return True
 
 
-def test_a_client_does_not_answer_a_challenge_that_is_passed_on() -> None:
+def test_a_client_does_not_respond_to_a_challenge_that_is_passed_on() -> None:
     assert not in_cluster(logs_in_through_a_relay)
     with without("a client answers only the replica that it has dialled"):
         assert in_cluster(logs_in_through_a_relay)
@@ -189,7 +189,7 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
     return True
 
 
-def test_strangers_give_their_places_to_users() -> None:
+def test_unauthenticated_connections_give_their_places_to_users() -> None:
     with mock.patch.object(replicator, "CLIENTS_MAX", 3):
         assert in_cluster(is_served_despite_strangers)
         with without("strangers give their places to users"):
@@ -209,7 +209,7 @@ async def ordered_for_a_stranger(cluster: SimulatedCluster, root: AsyncClient) -
     return cluster.replicator("n1").machine.slot
 
 
-def test_strangers_get_few_requests_ordered() -> None:
+def test_unauthenticated_clients_get_few_requests_ordered() -> None:
     assert 0 < in_cluster(ordered_for_a_stranger) <= 42
     with without("strangers get few requests ordered"):
         assert in_cluster(ordered_for_a_stranger) > 42

@@ -243,7 +243,7 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
 
 
 @simulate(seeds=1)
-async def test_a_copy_with_only_the_snapshot_is_refused(world: World) -> None:
+async def test_a_copy_with_only_the_snapshot_is_rejected(world: World) -> None:
     """A new log would begin at slot 1, and the store would skip its writes."""
     with mock.patch.object(log_compaction, "LOG_BYTES_MIN", 2_000):
         start_replicas(world)

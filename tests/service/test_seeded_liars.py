@@ -18,7 +18,7 @@ PARTS = 2
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
-def test_the_service_keeps_its_promises_and_every_liar_has_lied(part: int) -> None:
+def test_the_service_keeps_its_promises_and_every_faulty_replica_has_lied(part: int) -> None:
     counts = Counter[str]()
     for first, liar in list(enumerate(LIARS))[part::PARTS]:
         for seed in range(first, SEEDS, len(LIARS)):

@@ -46,7 +46,7 @@ def test_the_reference_has_each_setting_with_its_default() -> None:
         ("LOG_FORMAT", "xml", "QUORATE_LOG_FORMAT"),
     ],
 )
-def test_a_bad_value_is_refused(tmp_path: Path, variable: str, value: str, message: str) -> None:
+def test_a_bad_value_is_rejected(tmp_path: Path, variable: str, value: str, message: str) -> None:
     save_config(config_of(), tmp_path / "n1.toml")
     with pytest.raises(UsageError, match=message):
         load_config(tmp_path / "n1.toml", {f"QUORATE_{variable}": value})

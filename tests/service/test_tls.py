@@ -216,7 +216,7 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
         assert [item.value for item in client.range(prefix="before")] == [b"the replacement"]
 
 
-def test_a_replica_refuses_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:
+def test_a_replica_rejects_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:
     init_cluster(tmp_path, ["host1", "host2"])
     config = load_config(tmp_path / "n1.toml")
     with pytest.raises(UsageError, match="insecure = true"):

@@ -99,7 +99,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
 
 
 @pytest.mark.slow
-def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
+def test_a_write_that_was_abandoned_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
     with (
         LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster,
         Client(cluster.cluster_file, timeout=PATIENT_S) as client,
@@ -135,7 +135,9 @@ def answers_late(server: Server) -> None:
 
 
 @pytest.mark.parametrize(("liars", "seen"), [(1, b"green"), (2, b"black")])
-def test_one_liar_is_not_believed_but_two_are(tmp_path: Path, liars: int, seen: bytes) -> None:
+def test_one_faulty_replica_is_not_believed_but_two_are(
+    tmp_path: Path, liars: int, seen: bytes
+) -> None:
     """f + 1 replicas must agree on an ordered result. That many liars can deceive a client."""
 
     async def body() -> None:
@@ -157,7 +159,7 @@ def test_one_liar_is_not_believed_but_two_are(tmp_path: Path, liars: int, seen: 
     run(body())
 
 
-def test_a_traitor_is_refused_without_consent(
+def test_a_traitor_is_rejected_without_consent(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     up = ["up", "--protocol", "pbft", "--dir", str(tmp_path), "--port", str(free_port(4))]

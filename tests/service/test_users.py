@@ -57,7 +57,7 @@ async def follow(client: AsyncClient, revisions: list[int]) -> None:
 
 
 @simulate(seeds=1)
-async def test_refusals_come_at_once_and_leave_the_client_usable(world: World) -> None:
+async def test_rejections_come_at_once_and_leave_the_client_usable(world: World) -> None:
     async with start_secured(world) as root:
         token = await add_user(root, "shop")
         assert token.secret not in repr(token)
@@ -75,7 +75,7 @@ async def test_refusals_come_at_once_and_leave_the_client_usable(world: World) -
 
 
 @simulate(seeds=1)
-async def test_the_lock_right_is_enough_for_recipes_and_limits_lists(world: World) -> None:
+async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world: World) -> None:
     async with start_secured(world) as root:
         token = await add_user(root, "shop")
         await root.users.set_role("shop", lock=["shop/"])

@@ -314,7 +314,7 @@ def _take_twice(_: asyncio.AbstractEventLoop) -> None:
         (_take_twice, r"wait.*loop"),
     ],
 )
-def test_threads_that_would_wait_forever_are_refused_with_a_clear_message(
+def test_threads_that_would_wait_forever_are_rejected_with_a_clear_message(
     call: Callable[[asyncio.AbstractEventLoop], object], says: str
 ) -> None:
     async def scenario(world: World) -> None:
@@ -327,7 +327,7 @@ def test_threads_that_would_wait_forever_are_refused_with_a_clear_message(
         run(scenario)
 
 
-def test_a_thread_that_polls_is_refused_with_a_clear_message() -> None:
+def test_a_thread_that_polls_is_rejected_with_a_clear_message() -> None:
     async def scenario(world: World) -> None:
         over = threading.Event()
 

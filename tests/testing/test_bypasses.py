@@ -125,7 +125,7 @@ def test_the_clock_and_the_random_numbers_of_sqlite_cause_a_warning(value: str) 
         (lambda: psycopg.connect("port=1"), "psycopg.connect cannot be simulated"),
     ],
 )
-def test_a_refusal_fails_the_run_or_causes_a_warning_if_it_is_swallowed(
+def test_a_rejection_fails_the_run_or_causes_a_warning_if_it_is_swallowed(
     call: Callable[[], object], says: str
 ) -> None:
     async def scenario(world: World) -> None:
@@ -138,7 +138,7 @@ def test_a_refusal_fails_the_run_or_causes_a_warning_if_it_is_swallowed(
         run(scenario, 1)
 
 
-def test_grpc_is_refused_before_its_c_code_runs_even_if_the_program_imports_it(
+def test_grpc_is_rejected_before_its_c_code_runs_even_if_the_program_imports_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A package of the same shape stands in for grpcio, whose `server` would crash the test."""

@@ -96,7 +96,7 @@ def test_seeds_run_in_several_threads_as_they_do_alone() -> None:
     assert time.monotonic is clock
 
 
-def test_a_simulation_within_another_is_refused_with_a_clear_message() -> None:
+def test_a_simulation_within_another_is_rejected_with_a_clear_message() -> None:
     async def scenario(world: World) -> None:
         run_seed(scenario, 1)
 
@@ -350,7 +350,7 @@ def test_using_caplog_for_simulated_programs_says_what_to_use_instead() -> None:
     assert callable(simulate()(detailed))
 
 
-def test_faults_of_an_unknown_kind_are_refused_with_a_list_of_all_kinds() -> None:
+def test_faults_of_an_unknown_kind_are_rejected_with_a_list_of_all_kinds() -> None:
     async def scenario(world: World) -> None:
         world.random_faults(["a", "b"], 10, ["flood"])
 
@@ -358,7 +358,7 @@ def test_faults_of_an_unknown_kind_are_refused_with_a_list_of_all_kinds() -> Non
         simulate(scenario, seeds=1)
 
 
-def test_faults_of_an_unknown_host_are_refused() -> None:
+def test_faults_of_an_unknown_host_are_rejected() -> None:
     async def scenario(world: World) -> None:
         world.host("server").run(asyncio.sleep, 10)
         world.random_faults(["sever"], 10, ["pause"])

@@ -263,7 +263,7 @@ def test_a_clock_can_be_a_class_attribute() -> None:
     assert run(scenario) == 1970
 
 
-def test_a_negative_sleep_is_refused() -> None:
+def test_a_negative_sleep_is_rejected() -> None:
     async def scenario(world: World) -> None:
         time.sleep(-1)
 

@@ -86,7 +86,7 @@ def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
             client.get("colour", timeout=0.5)
 
 
-def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> None:
+def test_a_fault_of_an_unknown_replica_is_rejected(cluster: FaultyCluster) -> None:
     for fault in (cluster.partition, cluster.pause):
         with pytest.raises(UsageError, match="'n9'"), fault("n9"):
             pass

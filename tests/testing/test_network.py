@@ -205,7 +205,7 @@ def test_the_kernel_closes_the_connections_of_a_killed_process() -> None:
     run(scenario)
 
 
-def test_a_host_that_lost_power_refuses_old_connections_when_it_returns() -> None:
+def test_a_host_that_lost_power_rejects_old_connections_when_it_returns() -> None:
     async def scenario(world: World) -> None:
         pair = await connected(world)
         world.host("a").lose_power()

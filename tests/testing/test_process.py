@@ -220,7 +220,7 @@ def test_sockets_are_instances_of_the_standard_class() -> None:
     assert run(scenario)
 
 
-def test_running_another_program_on_a_host_is_refused() -> None:
+def test_running_another_program_on_a_host_is_rejected() -> None:
     async def scenario(world: World) -> None:
         await asyncio.create_subprocess_exec("true")
 

@@ -25,7 +25,7 @@ def test_the_simulator_is_measured_beside_simpy() -> None:
 
 
 @pytest.mark.slow
-def test_a_folder_without_simloop_is_refused(tmp_path: Path) -> None:
+def test_a_folder_without_simloop_is_rejected(tmp_path: Path) -> None:
     command = [*COMMAND, "--simloop", str(tmp_path)]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     assert ran.returncode == 1

@@ -90,7 +90,7 @@ def test_the_network_and_crashes_of_a_check_can_be_chosen(quorate: Quorate) -> N
     assert (data["network"], data["crashes"]) == ("fifo", 1)
 
 
-def test_a_trace_that_cannot_be_written_is_refused_before_the_search(
+def test_a_trace_that_cannot_be_written_is_rejected_before_the_search(
     quorate: Quorate, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delattr("quorate.cli.workbench.check_world.check")

@@ -103,14 +103,14 @@ def test_a_protocol_that_sorts_its_sets_causes_no_warning(tmp_path: Path) -> Non
     assert (code, err) == (1, "")
 
 
-def test_a_protocol_that_uses_its_own_random_numbers_is_refused(tmp_path: Path) -> None:
+def test_a_protocol_that_uses_its_own_random_numbers_is_rejected(tmp_path: Path) -> None:
     peers = "random.sample(NAMES, 5)"
     code, _, err = ran(tmp_path / "gossip.py", peers, "random", "simulate", "gossip.py")
     assert code == 255
     assert "ctx.choose" in err
 
 
-def test_a_protocol_that_flips_its_own_coins_is_refused_even_if_they_agree(tmp_path: Path) -> None:
+def test_a_protocol_that_flips_its_own_coins_is_rejected_even_if_they_agree(tmp_path: Path) -> None:
     path = tmp_path / "coin.py"
     path.write_text(PROTOCOL.replace("PEERS", "NAMES[random.random() < 0.5 :]"))
     random.seed(3)  # the next two coins agree with the first two
@@ -141,7 +141,7 @@ def test_a_file_whose_name_is_not_valid_text_can_be_run(tmp_path: Path) -> None:
     assert "depends on the order of a set" in err
 
 
-def test_a_list_in_a_message_is_also_refused_by_the_simulator(tmp_path: Path) -> None:
+def test_a_list_in_a_message_is_also_rejected_by_the_simulator(tmp_path: Path) -> None:
     path = tmp_path / "lists.py"
     text = PROTOCOL.replace("PEERS", "NAMES").replace("    pass", "    hops: tuple[int, ...]")
     path.write_text(text.replace("Tell()", "Tell([1, 2])"))

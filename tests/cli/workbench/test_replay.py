@@ -12,7 +12,7 @@ from quorate.workbench.traces.export import FORMATS
 from support.cli.runner import Quorate
 
 
-def test_a_trace_file_with_an_unknown_extension_is_refused(quorate: Quorate) -> None:
+def test_a_trace_file_with_an_unknown_extension_is_rejected(quorate: Quorate) -> None:
     code, out, err = quorate("simulate", "paxos", "--seed", 1, "--trace", "t.pdf")
     assert (code, out) == (BAD_ARGUMENTS, "")
     assert ".shiviz" in err

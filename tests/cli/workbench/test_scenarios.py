@@ -131,7 +131,7 @@ def test_a_failure_with_an_adversary_can_be_run_again(capsys: pytest.CaptureFixt
     assert call(capsys, command)[0] == 1
 
 
-def test_a_message_with_half_a_character_is_refused_with_a_clear_message(
+def test_a_message_with_half_a_character_is_rejected_with_a_clear_message(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     example = Path(__file__).parents[3] / "examples" / "majority_vote.py"

@@ -58,7 +58,7 @@ def test_a_setting_may_be_typed_in_many_ways(text: str, hint: Any, value: object
         ("n=1, m=2", int, "int.*'1, m=2'.*--set"),
     ],
 )
-def test_an_invalid_setting_is_refused_with_what_is_expected(
+def test_an_invalid_setting_is_rejected_with_what_is_expected(
     text: str, hint: Any, said: str
 ) -> None:
     with pytest.raises(UsageError, match=said):

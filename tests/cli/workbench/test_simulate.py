@@ -135,7 +135,7 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     ],
     ids=str,
 )
-def test_options_that_cannot_be_combined_are_refused(
+def test_options_that_cannot_be_combined_are_rejected(
     quorate: Quorate, arguments: tuple[object, ...], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(parallel, "CONNECT_S", 0.5)

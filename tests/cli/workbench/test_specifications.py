@@ -123,7 +123,7 @@ def test_a_replay_judges_by_the_file_as_it_is_now(
         ("check JUG:Lazy --mutants --trace JUG.json", "--trace"),
     ],
 )
-def test_options_that_do_not_apply_are_refused(
+def test_options_that_do_not_apply_are_rejected(
     quorate: Quorate, jug: str, words: str, said: str
 ) -> None:
     code, _, err = quorate(*(word.replace("JUG", jug) for word in words.split()))

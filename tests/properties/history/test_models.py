@@ -73,7 +73,7 @@ def after(model: Model, *steps: Step) -> Any:
         (KeyValue(), [("put", ("a", "x"), UNKNOWN)], ("put", ("b", "x"), 1)),
     ],
 )
-def test_an_impossible_result_is_refused(model: Model, steps: list[Step], wrong: Step) -> None:
+def test_an_impossible_result_is_rejected(model: Model, steps: list[Step], wrong: Step) -> None:
     assert after(model, *steps) is not None
     assert after(model, *steps, wrong) is None
 

@@ -183,7 +183,7 @@ def test_edn_is_read(text: str, value: Any) -> None:
         ("INFO x - 0\t:invoke\t:write\t[1", "line 1: "),
     ],
 )
-def test_an_invalid_history_is_refused_with_the_line(
+def test_an_invalid_history_is_rejected_with_the_line(
     tmp_path: Path, text: str, problem: str
 ) -> None:
     with pytest.raises(UsageError, match=problem):
@@ -326,7 +326,7 @@ def test_values_of_independent_keys_are_split_into_key_and_value(tmp_path: Path)
         ('"value": {"keys": [1]}', '"value": {"keys": [1]}', ""),
     ],
 )
-def test_misnamed_values_and_keys_are_refused(
+def test_misnamed_values_and_keys_are_rejected(
     tmp_path: Path, call: str, end: str, said: str
 ) -> None:
     """Otherwise, a history without values would hold, whatever was read."""

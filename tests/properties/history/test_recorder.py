@@ -102,7 +102,7 @@ def test_in_a_report_different_values_look_different(written: object, seen: obje
         ),
     ],
 )
-def test_an_invalid_history_is_refused_with_the_reason(
+def test_an_invalid_history_is_rejected_with_the_reason(
     tmp_path: Path, text: str, problem: str
 ) -> None:
     path = tmp_path / "file"

@@ -120,7 +120,7 @@ def test_a_write_is_on_disk_before_it_is_acknowledged() -> None:
     assert after.restart(before).log == after.log
 
 
-def test_a_repeated_request_gets_the_same_answer() -> None:
+def test_a_repeated_request_gets_the_same_response() -> None:
     asked = Receive("c", Put(1, (), (X,)))
     once, answer = replica(log(A1)).step(asked)
     twice, again = once.step(asked)
@@ -292,19 +292,19 @@ def test_each_guarantee_requires_its_version_vector(
         assert sends(effects) == [Send("s2", ask)]
 
 
-def test_a_replica_without_the_required_writes_refuses() -> None:
+def test_a_replica_without_the_required_writes_rejects() -> None:
     behind = replica(log(A1, A2))
     for ask in (Get(1, SEEN, "x"), Put(1, SEEN, (X,))):
         assert behind.step(Receive("c", ask)) == (behind, (Send("c", Refused(1)),))
 
 
-def test_a_replica_with_the_required_writes_answers() -> None:
+def test_a_replica_with_the_required_writes_responds() -> None:
     ahead = replica(log(A1, A2, C2, committed=1))
     _, effects = ahead.step(Receive("c", Get(1, (("s1", 1),), "x")))
     assert effects == (Send("c", Got(1, "s3.2", (("s1", 2), ("s3", 2)), 3, 1)),)
 
 
-def test_a_session_without_an_answer_tries_the_next_replica() -> None:
+def test_a_session_without_a_response_tries_the_next_replica() -> None:
     waiting = session(READ)
     refused, effects = waiting.step(Receive("s1", Refused(1)))
     assert (refused, sends(effects)) == (waiting, [])
@@ -326,7 +326,7 @@ def test_a_session_remembers_its_accepted_writes() -> None:
     assert Emit(Wrote(None, 1, (2, "s2"))) in effects
 
 
-def test_answers_to_other_operations_do_not_count() -> None:
+def test_responses_to_other_operations_do_not_count() -> None:
     waiting = session(READ, READ, number=2)
     for late in (Got(1, "old", (), 0, 0), Accepted(1, (1, "s1")), Refused(1)):
         ignored = (waiting, (Ignore("not the current operation"),))
@@ -351,7 +351,7 @@ def test_an_operation_that_is_called_has_the_next_number() -> None:
         ({"tasks": "wr wx"}, "tasks.*'wx'"),
     ],
 )
-def test_an_invalid_world_is_refused(settings: dict[str, object], message: str) -> None:
+def test_an_invalid_world_is_rejected(settings: dict[str, object], message: str) -> None:
     with pytest.raises(UsageError, match=message):
         build_world("bayou", settings=settings)
 

@@ -334,7 +334,7 @@ def test_a_client_accepts_a_result_of_f_plus_1_replicas() -> None:
 
 
 @pytest.mark.parametrize(("src", "timestamp"), [("r1", 2), ("r1", 0), ("c9", 1)])
-def test_a_reply_to_another_request_or_from_a_stranger_is_ignored(
+def test_a_reply_to_another_request_or_from_an_unknown_node_is_ignored(
     src: NodeId, timestamp: int
 ) -> None:
     effects = cast(clients=1).say(src, "c1", Reply(0, timestamp, b"1"))
@@ -349,7 +349,7 @@ def test_a_client_takes_the_view_from_f_plus_1_replicas() -> None:
     assert [to for src, to, m in table.sent if type(m) is Request] == ["r1", "r3"]
 
 
-def test_a_client_without_an_answer_asks_all_replicas() -> None:
+def test_a_client_without_a_response_asks_all_replicas() -> None:
     table = cast(clients=1)
     assert [effect.to for effect in sends(table.ring("c1", "retry"))] == list(NODES)
 

@@ -229,7 +229,7 @@ def test_the_choice_is_what_the_rules_of_the_paper_admit(n: int, data: st.DataOb
         ViewChangeBody(9, 0, ((0, b"g"),), (), ((1, Vote(0, b"a")), (1, Vote(1, b"a")))),
     ],
 )
-def test_an_impossible_past_is_refused(bad: ViewChangeBody) -> None:
+def test_an_impossible_past_is_rejected(bad: ViewChangeBody) -> None:
     assert not is_well_formed(FOUR, bad)
 
 

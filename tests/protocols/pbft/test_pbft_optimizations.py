@@ -45,7 +45,7 @@ from support.protocols.manual_network import Cast
 # Tentative execution.
 
 
-def test_the_next_prepared_request_is_answered_before_its_commit() -> None:
+def test_the_next_prepared_request_gets_a_response_before_its_commit() -> None:
     table = prepared(tentative=True)
     effects = table.say("r3", "r2", Prepare(0, 1, PA))
     assert effects[-2:] == (Emit(Tried("c1", 1, b"1")), Send("c1", Reply(0, 1, b"1", True)))
@@ -58,12 +58,12 @@ def test_the_next_prepared_request_is_answered_before_its_commit() -> None:
 
 
 @pytest.mark.parametrize("nodes", [4, 7, 10])
-def test_tentative_answers_save_one_delay_and_cost_no_message(nodes: int) -> None:
+def test_tentative_responses_save_one_delay_and_cost_no_message(nodes: int) -> None:
     cost = measure(failure_free_diagram(find("pbft"), {"nodes": nodes, "tentative": True}))
     assert (cost.messages, cost.delays) == (2 * nodes**2 - nodes + 1, 4)
 
 
-def test_a_client_needs_tentative_answers_of_a_quorum() -> None:
+def test_a_client_needs_tentative_responses_of_a_quorum() -> None:
     table = cast(clients=1, tentative=True)
     for node in ("r1", "r2"):
         table.say(node, "c1", Reply(0, 1, b"1", True))
@@ -108,7 +108,7 @@ def test_a_read_waits_until_what_is_prepared_is_executed() -> None:
     assert Send("c2", ReadReply(1, b"1")) in table.say("r4", "r2", Commit(0, 1, PA))
 
 
-def test_only_its_host_makes_a_replica_answer_a_read() -> None:
+def test_only_its_host_makes_a_replica_serve_a_read() -> None:
     forged = Answered("c1", ReadReply(1, b"7"))
     no = (Ignore("not the response to the pending host request"),)
     assert cast(reads=True).say("r1", "r2", forged) == no
@@ -127,7 +127,7 @@ def test_a_read_is_ordered_as_soon_as_no_quorum_is_possible() -> None:
     assert type(request.msg) is Request
 
 
-def test_a_read_is_ordered_if_replicas_do_not_answer() -> None:
+def test_a_read_is_ordered_if_replicas_do_not_respond() -> None:
     table = cast(clients=1, reads=True, operations=2)
     table.run(lambda src, to, m: type(m) is Read)
     assert client(table).done == 1

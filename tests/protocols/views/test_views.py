@@ -85,7 +85,7 @@ def test_multicasts_that_all_members_have_are_deleted() -> None:
     assert (after.held["n1"].base, after.held["n1"].messages) == (1, ())
 
 
-def test_a_heartbeat_shows_what_must_be_sent_again() -> None:
+def test_a_heartbeat_shows_what_must_be_resent() -> None:
     sender = member("n1")
     sender.multicast(Context("n1"), ONE)
     _, effects = sender.step(Receive("n3", Alive(1, (0, 0, 0))))

@@ -143,7 +143,7 @@ def test_a_later_leader_adopts_a_possibly_agreed_view() -> None:
     assert views == {1: ("n1", "n2", "n3"), 2: ("n1", "n2"), 3: ("n1", "n2", "n3")}
 
 
-def test_a_member_refuses_earlier_ballots_and_names_its_own() -> None:
+def test_a_member_rejects_earlier_ballots_and_names_its_own() -> None:
     talker = cast().actors["n3"]
     talker, _ = talker.step(Receive("n2", Wedge(1, Ballot(2, "n2"))))
     _, effects = talker.step(Receive("n1", Wedge(1, Ballot(1, "n1"))))

@@ -36,7 +36,7 @@ def test_a_backup_is_one_file_that_only_its_owner_can_read(
     assert "is intact, and has 1 key, as of revision 1 (orders, " in capsys.readouterr().out
 
 
-def test_every_truncation_extension_and_flipped_bit_is_refused(file: Path) -> None:
+def test_every_truncation_extension_and_flipped_bit_is_rejected(file: Path) -> None:
     whole = file.read_bytes()
     cut = [whole[:length] for length in range(len(whole))]
     flipped = [whole[:at] + bytes([byte ^ 1]) + whole[at + 1 :] for at, byte in enumerate(whole)]

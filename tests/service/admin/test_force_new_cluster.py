@@ -207,7 +207,7 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
             salvage([directory], tmp_path / "scratch")
 
 
-def test_an_unusable_disk_is_refused_with_the_reason(tmp_path: Path) -> None:
+def test_an_unusable_disk_is_rejected_with_the_reason(tmp_path: Path) -> None:
     def refused(why: str, *directories: Path) -> None:
         before = [contents(each) for each in directories]
         with pytest.raises(UsageError, match=why):

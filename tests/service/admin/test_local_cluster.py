@@ -128,7 +128,7 @@ def test_replicas_stop_when_asked_and_keep_everything(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_data_directory_of_another_cluster_is_refused(tmp_path: Path) -> None:
+def test_a_data_directory_of_another_cluster_is_rejected(tmp_path: Path) -> None:
     with LocalCluster(tmp_path / "a", 3, free_port()):
         pass
     other = LocalCluster(tmp_path / "b", 3, free_port())

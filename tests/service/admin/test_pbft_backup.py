@@ -75,7 +75,7 @@ def backed_up_values(liar: str) -> set[bytes]:
         ("corrupts pieces", "each piece of a state is checked"),
     ],
 )
-def test_a_liar_gets_nothing_into_a_backup(liar: str, guard: str) -> None:
+def test_a_faulty_replica_gets_nothing_into_a_backup(liar: str, guard: str) -> None:
     assert backed_up_values(liar) == {b"true"}
     with without(guard):
         assert FORGED in backed_up_values(liar)

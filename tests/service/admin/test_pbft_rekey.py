@@ -187,7 +187,7 @@ async def who_accepts_the_thief(world: World) -> set[str]:
     return accepting
 
 
-def test_an_old_key_is_refused_by_replicas_and_clients() -> None:
+def test_an_old_key_is_rejected_by_replicas_and_clients() -> None:
     assert result_of(who_accepts_the_thief) == set()
 
 

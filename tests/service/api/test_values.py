@@ -67,7 +67,7 @@ def test_a_value_may_be_written_informally(text: str, value: Any) -> None:
     assert decode(text.encode(), type(value) | None) == value
 
 
-def test_a_value_of_another_type_is_refused() -> None:
+def test_a_value_of_another_type_is_rejected() -> None:
     with pytest.raises(msgspec.ValidationError, match=r"b'green'.*int"):
         decode(b"green", int)
 
@@ -85,7 +85,7 @@ def test_an_update_that_returns_nothing_does_not_destroy_the_previous_value(
 
 
 @pytest.mark.parametrize("key", [5, datetime.date(2026, 12, 24)])
-def test_a_key_that_would_not_be_found_again_is_refused(key: Any) -> None:
+def test_a_key_that_would_not_be_found_again_is_rejected(key: Any) -> None:
     """5 becomes "5" in JSON, so each vote would seem to be the first."""
     none: dict[Any, int] = {}
     with pytest.raises(TypeError, match=re.escape(repr(key))):

@@ -186,13 +186,13 @@ def run_program(endpoint: str) -> None:
     assert (ran.stdout, ran.stderr) == ("{'colour': 'red'}\n['invoices']\nNone\n", "")
 
 
-def test_an_invalid_timeout_is_refused() -> None:
+def test_an_invalid_timeout_is_rejected() -> None:
     for time_out in (None, "3", math.nan):
         with pytest.raises(UsageError, match="timeout"):
             Client(["host1"], timeout=time_out)  # type: ignore[arg-type]
 
 
-def test_an_invalid_cluster_argument_is_refused() -> None:
+def test_an_invalid_cluster_argument_is_rejected() -> None:
     for where in (7001, b"host1", ["host1", 7001]):
         with pytest.raises(TypeError, match="endpoints"):
             Client(where)  # type: ignore[arg-type]

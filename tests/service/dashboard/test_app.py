@@ -46,7 +46,7 @@ def view(url: str, name: str, **query: str) -> Any:
 
 
 @pytest.mark.parametrize("path", ["", "main.js", "api/cluster", "api/keys", "api/pause-job"])
-def test_only_the_page_itself_is_answered(url: str, path: str) -> None:
+def test_only_the_page_itself_is_served(url: str, path: str) -> None:
     body = JOB if path.endswith("-job") else None
     parts = urlsplit(url)
     own = f"http://{parts.netloc}"

@@ -41,7 +41,7 @@ def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
 
 
-def test_a_snapshot_of_another_version_is_refused_with_a_clear_message(
+def test_a_snapshot_of_another_version_is_rejected_with_a_clear_message(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Skipping unknown data would lose it for good with the next snapshot. Nor is it damage, for
@@ -214,7 +214,7 @@ def test_a_replica_whose_directory_was_moved_leaves_its_successor_alone(tmp_path
     assert [*data.iterdir()] == there
 
 
-def test_a_damaged_snapshot_is_refused_wherever_it_is_damaged(tmp_path: Path) -> None:
+def test_a_damaged_snapshot_is_rejected_wherever_it_is_damaged(tmp_path: Path) -> None:
     saved(tmp_path, 1)
     (path,) = tmp_path.iterdir()
     whole = path.read_bytes()
@@ -263,7 +263,9 @@ def test_a_fetched_snapshot_is_the_same_in_memory_and_on_disk(tmp_path: Path) ->
 
 
 @pytest.mark.parametrize(("saves", "slot"), [(1, 1), (2, 3)])
-def test_a_source_may_save_more_snapshots_meanwhile(tmp_path: Path, saves: int, slot: int) -> None:
+def test_a_source_may_save_more_snapshots_concurrently(
+    tmp_path: Path, saves: int, slot: int
+) -> None:
     """The source keeps the one before the latest. If that is gone too, fetching starts again."""
     source = saved(tmp_path / "a", 1)
     asked = 0

@@ -228,7 +228,7 @@ def test_without_authentication_nobody_can_plant_a_user() -> None:
     assert results[-1] is Code.AUTHENTICATION_OFF
 
 
-def test_refused_logins_are_logged_at_a_bounded_rate_without_the_token(
+def test_rejected_logins_are_logged_at_a_bounded_rate_without_the_token(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     async def body() -> None:

@@ -65,7 +65,7 @@ def die_with_a_lock(folder: Path, ttl_s: float) -> None:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has a boot id")
-def test_a_lock_runs_out_while_no_process_serves_the_folder(folder: Path) -> None:
+def test_a_lock_expires_while_no_process_serves_the_folder(folder: Path) -> None:
     ttl_s = 3.0
     holder = multiprocessing.get_context("spawn").Process(
         target=die_with_a_lock, args=(folder, ttl_s)
@@ -336,7 +336,7 @@ def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
     expect_unavailable(folder, "`quorate restore`")
 
 
-def test_a_folder_with_two_stores_is_refused(tmp_path: Path) -> None:
+def test_a_folder_with_two_stores_is_rejected(tmp_path: Path) -> None:
     """A copy was written over another store, and either of them might be served by chance."""
     for name in ("folder-00000001", "folder-00000002"):
         (tmp_path / name).mkdir()

@@ -47,7 +47,7 @@ def answer(handler: Handler, request: messages.Request, principal: Principal = A
     return asyncio.run(ask())
 
 
-def test_a_write_is_proposed_and_answered_once_it_is_decided(tmp_path: Path) -> None:
+def test_a_write_is_proposed_and_acknowledged_once_it_is_decided(tmp_path: Path) -> None:
     async def body() -> None:
         replicator, node = paxos_leader(tmp_path)
         client = FakeClient()

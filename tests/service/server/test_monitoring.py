@@ -74,7 +74,7 @@ def test_a_replica_without_the_others_is_alive_but_not_ready(tmp_path: Path) -> 
     asyncio.run(body())
 
 
-def test_strangers_can_fill_neither_the_log_nor_the_table_of_files(
+def test_unauthenticated_connections_can_fill_neither_the_log_nor_the_table_of_files(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str]
 ) -> None:
     async def body() -> None:

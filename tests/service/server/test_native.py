@@ -70,7 +70,7 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     assert [each.abort.called for each in transports] == [False, False, True]
 
 
-def test_no_answers_are_encoded_for_a_client_that_was_disconnected() -> None:
+def test_no_responses_are_encoded_for_a_client_that_was_disconnected() -> None:
     """A thousand short writes in one entry of the log may each repeat a result of megabytes."""
     transport = mock.Mock()
     connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
@@ -129,7 +129,7 @@ class Port:
         return transport
 
 
-def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
+def test_unauthenticated_connections_are_evicted_from_the_busiest_host() -> None:
     port = Port(limit=32)
     clients = [port.connect("valid") for _ in range(29)]
     elsewhere = port.connect("", host="10.0.0.2")
@@ -149,7 +149,9 @@ def test_a_user_with_many_connections_displaces_only_its_own() -> None:
     assert [each.abort.called for each in flood] == [True] * 12 + [False] * 28
 
 
-def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unauthenticated_connections_have_their_own_share_of_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("quorate.service.server.connection_limits.UNAUTHENTICATED_BYTES_MAX", 3_000)
     monkeypatch.setattr("quorate.service.server.connection_limits.MEMORY_CHECK_BYTES", 1)
     port = Port(limit=100)

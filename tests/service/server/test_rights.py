@@ -132,7 +132,7 @@ def test_the_cases_cover_every_kind_of_request() -> None:
     assert {type(case) for case, _ in CASES} == kinds
 
 
-def test_a_request_without_a_rule_is_refused_even_to_administrators() -> None:
+def test_a_request_without_a_rule_is_rejected_even_to_administrators() -> None:
     with pytest.raises(PermissionDenied):
         permissions.Permissions(Identity("root", admin=True)).check(m.Ping())
 
@@ -179,7 +179,7 @@ async def wrong_cells(directory: Path, cases: list[tuple[Any, set[str]]]) -> lis
     ]
 
 
-def test_each_user_may_send_exactly_what_its_rights_allow(tmp_path: Path) -> None:
+def test_each_user_may_send_exactly_what_its_permissions_allow(tmp_path: Path) -> None:
     assert asyncio.run(wrong_cells(tmp_path, CASES)) == []
 
 

@@ -39,7 +39,7 @@ async def posted(connection: Any) -> list[int]:
 
 
 @pytest.mark.parametrize("name", DRIVERS)
-def test_a_former_holder_is_refused_and_writes_nothing(
+def test_a_former_holder_is_rejected_and_writes_nothing(
     name: str, request: pytest.FixtureRequest
 ) -> None:
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))

@@ -25,7 +25,9 @@ def test_a_range_is_copied_as_it_was(monkeypatch: pytest.MonkeyPatch) -> None:
     assert found == was
 
 
-def test_items_removed_meanwhile_are_also_copied_in_pieces(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_items_removed_concurrently_are_also_copied_in_pieces(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     """Otherwise, the rest of a store that is emptied would be one chunk, too long for a message."""
     monkeypatch.setattr(cursor, "CHUNK_BYTES", 1000)
     machine = store_of(300)

@@ -23,7 +23,7 @@ from support.service.store.machines import ME, advance, opened, write
 
 
 @given(st.data())
-def test_a_command_counts_once_whatever_is_sent_again_in_whatever_order(
+def test_a_command_counts_once_whatever_is_resent_in_whatever_order(
     data: st.DataObject,
 ) -> None:
     """Some commands are given up in between. The first to arrive under a number counts."""

@@ -107,7 +107,7 @@ def test_locks_work_while_the_store_is_full(monkeypatch: pytest.MonkeyPatch) -> 
         Write(ME, 1, 1, 0, [Grant(0)]),
     ],
 )
-def test_a_batch_that_would_break_the_store_is_refused(batch: Write) -> None:
+def test_a_batch_that_would_break_the_store_is_rejected(batch: Write) -> None:
     """Once in the log, it would break every replica, again at each start."""
     with pytest.raises(InvalidArgument):
         batch.validate()

@@ -70,14 +70,14 @@ def large() -> Writer:
     ],
     ids=["delete", "compare", "two deletes", "reads of the past", "long values"],
 )
-def test_a_command_that_would_take_long_is_refused_without_effect(
+def test_a_command_that_would_take_long_is_rejected_without_effect(
     large: Writer, command: messages.Command
 ) -> None:
     assert large(command) == [Code.TOO_MANY_KEYS]
     assert large.store.revision == KEYS_MAX + 1
 
 
-def test_a_refused_command_also_uses_up_the_budget(large: Writer) -> None:
+def test_a_rejected_command_also_uses_up_the_budget(large: Writer) -> None:
     assert large(Delete(b"", b""), Delete(b"", b"")) == [Code.TOO_MANY_KEYS, Code.OVERLOADED]
 
 
@@ -87,7 +87,7 @@ def test_a_count_visits_no_keys(large: Writer) -> None:
     assert result.results[0].count == KEYS_MAX
 
 
-def test_the_batches_of_an_entry_share_a_budget_and_the_rest_can_be_sent_again(
+def test_the_batches_of_an_entry_share_a_budget_and_the_rest_can_be_resent(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(work_limit, "ENTRY_WORK", 10)

@@ -151,7 +151,7 @@ def test_a_process_may_be_armed_like_a_role(name: str) -> None:
         ([("p9", "silent")], "'p9'.*silent.*: p1, p2, a1"),
     ],
 )
-def test_unknown_adversaries_and_nodes_are_refused(
+def test_unknown_adversaries_and_nodes_are_rejected(
     strategies: list[tuple[str, str]], text: str
 ) -> None:
     with pytest.raises(UsageError, match=text):
@@ -276,7 +276,7 @@ class Voter(Actor):
         ctx.broadcast(("b", "c"), Ballots(Answer.YES, True))
 
 
-def test_an_equivocator_inverts_answers_for_some_nodes() -> None:
+def test_an_equivocator_inverts_responses_for_some_nodes() -> None:
     """A member of an enum becomes another member, because nodes would reject any other value."""
     _, effects = with_strategy(Voter("a"), Equivocator, NAMES).step(Start())
     told = [effect.msg for effect in effects if isinstance(effect, Send)]

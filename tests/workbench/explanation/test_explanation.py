@@ -165,7 +165,7 @@ def test_marked_steps_are_drawn_even_if_the_middle_of_the_diagram_is_omitted() -
 
 def test_the_playground_gives_the_same_explanation_as_the_terminal() -> None:
     trace = counterexample("forgets_vote")
-    page = Playground().answer(Request(run=run_of(trace)))
+    page = Playground().respond(Request(run=run_of(trace)))
     assert page["explanations"] == [explained_diagram(trace).explanation]
     assert page["source"][0].name == "Proposer.on_accepted"
 

@@ -122,7 +122,7 @@ def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ..
     assert find_warnings(wrong, noted, complete=True) == checked
 
 
-def test_a_property_that_gives_no_answer_is_refused() -> None:
+def test_a_property_that_returns_no_result_is_rejected() -> None:
     endless = always("all paid", lambda view: (each for each in view.outputs(Paid)))  # type: ignore
     with pytest.raises(UsageError, match=r"'all paid'.*generator"):
         check(world(endless))
@@ -132,13 +132,13 @@ def _asserted(view: View) -> bool:  # type: ignore[return]
     assert len(view.emitted) < 100
 
 
-def test_a_property_made_of_asserts_is_refused() -> None:
+def test_a_property_made_of_asserts_is_rejected() -> None:
     """It returns None, so it would be violated wherever it holds."""
     with pytest.raises(UsageError, match=r"'few'.*return"):
         check(world(always("few", _asserted)))
 
 
-def test_a_grouping_function_without_return_is_refused() -> None:
+def test_a_grouping_function_without_return_is_rejected() -> None:
     """Otherwise, the property would ignore all outputs, and always hold."""
 
     def by_kind(output: Output) -> None:
@@ -159,7 +159,7 @@ def test_a_property_may_not_return_a_list() -> None:
         check(world(each))
 
 
-def test_a_wrong_answer_in_a_later_state_is_refused_too() -> None:
+def test_a_wrong_response_in_a_later_state_is_rejected_too() -> None:
     late = always("late", lambda view: not view.outputs(Paid) or (lambda: False))  # type: ignore
     for executor in (check, lambda wrong: simulate(wrong, seed=0, faults=Faults())):
         with pytest.raises(UsageError, match=r"'late'.*function"):
@@ -205,7 +205,7 @@ class Ledger(Bank):
         self.paid.add(src)
 
 
-def test_a_mutable_class_variable_in_place_of_a_field_is_refused() -> None:
+def test_a_mutable_class_variable_in_place_of_a_field_is_rejected() -> None:
     """Otherwise, each node would know what others received, in this or another run."""
     shared = World(processes=(Customer("customer", "bank"), Ledger("bank")), properties=())
     for _ in range(2):  # the second time, nothing changes

@@ -234,7 +234,7 @@ class Wrapped(Message, frozen=True):
 
 
 @pytest.mark.parametrize("byzantine", [{"x": ()}, {"t": (("x", Order(True)),)}])
-def test_unknown_names_are_refused(
+def test_unknown_names_are_rejected(
     byzantine: dict[NodeId, tuple[tuple[NodeId, Message], ...]],
 ) -> None:
     with pytest.raises(UsageError, match=r"byzantine.*'x'"):

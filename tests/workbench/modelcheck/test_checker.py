@@ -255,7 +255,7 @@ class Watch(Timed):
     pass
 
 
-def test_an_actor_with_a_clock_is_refused() -> None:
+def test_an_actor_with_a_clock_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"Timed.* w "):
         check(World(processes=(Watch("w"),), properties=()))
 
@@ -326,7 +326,7 @@ class Lister(Actor):
         ctx.output(Listed([1, 2]))  # type: ignore[arg-type]
 
 
-def test_a_list_in_an_output_is_refused_with_its_node() -> None:
+def test_a_list_in_an_output_is_rejected_with_its_node() -> None:
     world = World(processes=(Lister("n"),), properties=())
     with pytest.raises(UsageError, match=r" n .*Listed\(items=\[1, 2\]\).*tuple"):
         check(world)
@@ -343,7 +343,7 @@ class Keeper(Actor):
         self.kept = [*self.kept, 1]  # type: ignore[assignment]
 
 
-def test_a_list_in_a_field_is_refused_by_the_checker_and_by_the_simulator() -> None:
+def test_a_list_in_a_field_is_rejected_by_the_checker_and_by_the_simulator() -> None:
     world = World(processes=(Keeper("n"),), properties=())
     with pytest.raises(UsageError, match=r"Keeper\(me='n', kept=\[1\]\).*tuple"):
         check(world)
@@ -351,6 +351,6 @@ def test_a_list_in_a_field_is_refused_by_the_checker_and_by_the_simulator() -> N
         simulate(world, seed=0, faults=Faults())
 
 
-def test_a_mutable_message_is_refused() -> None:
+def test_a_mutable_message_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"^Loose\.items .*list"):
         check(World(processes=(Sender("a"), Reader("b")), properties=()))

@@ -125,7 +125,7 @@ def test_timed_actors_need_clocks_which_exclude_liveness() -> None:
 @pytest.mark.parametrize(
     "wrong", [{"tick_ms": 0}, {"ticks": -1}, {"drift_ppm": 1_000_000}, {"drift_ppm": 500_000}]
 )
-def test_invalid_clocks_are_refused(
+def test_invalid_clocks_are_rejected(
     wrong: dict[str, int],
 ) -> None:
     with pytest.raises(UsageError, match="tick_ms"):

@@ -247,7 +247,7 @@ def test_a_violation_found_before_a_limit_counts() -> None:
     assert (result.depth, result.stop_reason, result.exit_code) == (3, "depth 3", 2)
 
 
-def test_unknown_engines_and_invalid_limits_are_refused() -> None:
+def test_unknown_engines_and_invalid_limits_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"auto, numpy, plain.*'steam'"):
         check(counting(), engine="steam")
     with pytest.raises(UsageError, match=r"crashes.*255.*256"):

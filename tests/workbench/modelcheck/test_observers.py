@@ -224,7 +224,7 @@ class Leaky(Observer, frozen=True):
     seen: list[str] = []  # noqa: RUF012 - refused for this
 
 
-def test_invalid_observers_are_refused() -> None:
+def test_invalid_observers_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"Leaky\.seen .*list"):
         heralds(Leaky("leaky"))
     with pytest.raises(UsageError, match=r"roles.*'h0'"):

@@ -24,7 +24,7 @@ def test_unchanged_counts_pass() -> None:
     pin("TwoPhase, published", FOUND, distinct=289, depth=11)
 
 
-def test_counts_of_an_incomplete_search_are_refused() -> None:
+def test_counts_of_an_incomplete_search_are_rejected() -> None:
     result = check(build_world("paxos", "small"), states_max=100)
     with pytest.raises(pytest.fail.Exception, match="100 states"):
         counts(result)

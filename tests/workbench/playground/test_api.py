@@ -120,7 +120,7 @@ def test_no_message_crosses_a_cut_link() -> None:
     assert game.fields("a1")["promised"] == ("1p1", "stable")
 
 
-def test_a_liar_cannot_change_what_another_node_has_signed() -> None:
+def test_a_faulty_replica_cannot_change_what_another_node_has_signed() -> None:
     game = Game("protocol=signed_generals&world=three")
     game.press("p1 p3", "Deliver")
     for link in ("p3 p2", "p1 p2"):

@@ -121,11 +121,11 @@ def test_a_late_message_is_overtaken_unless_the_link_is_ordered() -> None:
         Crash(at=COMMITS, sent=2),
     ],
 )
-def test_a_fault_that_never_happens_is_refused(fault: Fault) -> None:
+def test_a_fault_that_never_happens_is_rejected(fault: Fault) -> None:
     with pytest.raises(UsageError, match=re.escape(str(fault))):
         ran(fault)
 
 
-def test_a_world_with_clocks_is_refused() -> None:
+def test_a_world_with_clocks_is_rejected() -> None:
     with pytest.raises(UsageError, match="Timed"):
         ran(world=build_world("lease"))

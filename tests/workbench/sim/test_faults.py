@@ -38,7 +38,7 @@ def test_settings_may_be_text() -> None:
         ({"strobe_ms": 9, "skew_ms": 1}, "skew_ms .*strobe_ms"),
     ],
 )
-def test_an_invalid_setting_is_refused(settings: dict[str, Any], text: str) -> None:
+def test_an_invalid_setting_is_rejected(settings: dict[str, Any], text: str) -> None:
     with pytest.raises(UsageError, match=text):
         Faults().with_settings(settings)
 

@@ -42,7 +42,7 @@ def _simulation(of: Any, seed: int = 0, **knobs: Any) -> Simulation:
 # Timers, choices and clocks.
 
 
-def test_a_timer_runs_out_once_within_its_latest_range() -> None:
+def test_a_timer_expires_once_within_its_latest_range() -> None:
     outcome = run(world(Alarms("a")))
     rang = {core(r.event).timer: r.at_us for r in records(outcome, "a", Timeout)}
     assert list(rang) == ["rings", "again"]

@@ -200,7 +200,7 @@ def _insert(index: int, node: str, event: object) -> Edit:
         ),
     ],
 )
-def test_an_impossible_trace_is_refused(edit: Edit, difference: str) -> None:
+def test_an_impossible_trace_is_rejected(edit: Edit, difference: str) -> None:
     records = list(_traced(COUNTED, 0, Faults()).records)
     edit(records)
     outcome = replay(COUNTED, Trace(HEADER, tuple(records)))

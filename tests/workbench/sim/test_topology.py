@@ -84,7 +84,7 @@ def test_a_list_of_links_may_have_spaces_and_names_with_hyphens() -> None:
         ("a-x", "ab", "a, b.*'x'"),
     ],
 )
-def test_an_invalid_graph_is_refused(topology: str, names: str, text: str) -> None:
+def test_an_invalid_graph_is_rejected(topology: str, names: str, text: str) -> None:
     of = world(*map(Counter, names))
     with pytest.raises(UsageError, match=text):
         Simulation(of, 0, Faults(topology=topology))
@@ -98,7 +98,7 @@ def test_an_invalid_graph_is_refused(topology: str, names: str, text: str) -> No
         ({"link_full": "cry"}, "link_full.*block, drop.*cry"),
     ],
 )
-def test_an_invalid_setting_is_refused(settings: dict[str, Any], text: str) -> None:
+def test_an_invalid_setting_is_rejected(settings: dict[str, Any], text: str) -> None:
     with pytest.raises(UsageError, match=text):
         Faults().with_settings(settings)
 

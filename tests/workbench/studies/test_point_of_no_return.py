@@ -27,6 +27,6 @@ def test_in_two_phase_commit_the_coordinator_decides() -> None:
     assert {point.decision for point in found.points} == {"committed", "aborted"}
 
 
-def test_a_world_that_is_too_large_is_refused() -> None:
+def test_a_world_that_is_too_large_is_rejected() -> None:
     with pytest.raises(UsageError, match="100 states"):
         points_of_no_return(build_world("paxos", "late"), states_max=100)

@@ -173,7 +173,7 @@ def test_a_step_that_failed_is_shown_with_its_error() -> None:
     assert build_diagram(trace, of.processes).steps[-1].line.startswith("c raised KeyError(1) in ")
 
 
-def test_a_trace_of_another_world_is_refused_with_the_step() -> None:
+def test_a_trace_of_another_world_is_rejected_with_the_step() -> None:
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None

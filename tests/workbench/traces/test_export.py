@@ -77,7 +77,7 @@ def test_a_shiviz_log_keeps_the_rules_of_its_clocks() -> None:
         check_clocks(log)
 
 
-def test_a_log_with_invalid_clocks_is_refused() -> None:
+def test_a_log_with_invalid_clocks_is_rejected() -> None:
     log = shiviz_log(shiviz(EVERY[0]))
     with pytest.raises(AssertionError):
         check_clocks([log[0], *log[2:]] if log[1][0] == log[0][0] else log[1:])
@@ -168,7 +168,7 @@ def unkeyed(value: Any) -> Any:
     return value[1:] if isinstance(value, str) and value.startswith(":") else value
 
 
-def test_a_history_has_calls_answers_and_faults() -> None:
+def test_a_history_has_calls_responses_and_faults() -> None:
     for diagram in EVERY:
         operations = history(diagram)
         outputs = [output for step in diagram.steps for _, output in step.outputs]
@@ -199,7 +199,7 @@ def test_calls_and_returns_become_operations_that_can_be_judged(tmp_path: Path) 
     assert (second.name, second.returned) == ("read", None)
 
 
-def test_an_answer_sent_before_a_crash_within_the_step_counts() -> None:
+def test_a_response_sent_before_a_crash_within_the_step_counts() -> None:
     class Asker(Counter):
         def on_start(self, ctx, recovered) -> None:  # type: ignore[no-untyped-def]
             ctx.output(Called("read"))
@@ -353,7 +353,7 @@ def test_a_trace_can_be_written_and_read_back(tmp_path: Path, end: str) -> None:
     assert read_trace(tmp_path / f"t{end}", messages_of(of.processes)) == trace
 
 
-def test_an_unknown_extension_is_refused_before_the_run() -> None:
+def test_an_unknown_extension_is_rejected_before_the_run() -> None:
     with pytest.raises(UsageError, match=r"t.pdf.* \.json, .*\.shiviz"):
         check_name(Path("t.pdf"))
 

@@ -93,7 +93,7 @@ def test_a_counterexample_is_drawn_whole(opened: Opened) -> None:
     assert shown(page)["step"] == len(diagram.steps) - 1
 
 
-def test_the_page_works_if_the_browser_refuses_to_change_the_address(opened: Opened) -> None:
+def test_the_page_works_if_the_browser_rejects_to_change_the_address(opened: Opened) -> None:
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None

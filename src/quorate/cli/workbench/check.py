@@ -8,7 +8,7 @@ from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
-from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
+from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.protocols import names
@@ -96,7 +96,7 @@ def check_command(
     }
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
-        refuse_options(
+        reject_options(
             {
                 "--world": world,
                 "--network": network,
@@ -109,7 +109,7 @@ def check_command(
         how = {**limits, "keep_going": keep_going, "symmetry": symmetry}
         if not mutants:
             return check_spec_file(target, how, trace, json)
-        refuse_options({"--mutant": mutant, "--trace": trace}, "cannot be combined with --mutants")
+        reject_options({"--mutant": mutant, "--trace": trace}, "cannot be combined with --mutants")
         from quorate.cli.workbench.spec_mutants import check_spec_mutants
 
         return check_spec_mutants(target, how, json)

@@ -16,7 +16,7 @@ from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, w
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
-from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
+from quorate.cli.workbench.spec_target import SpecTarget, reject_options
 from quorate.errors import UsageError
 from quorate.kernel import noted
 from quorate.protocols import names, settings_of, unknown
@@ -116,7 +116,7 @@ def simulate_command(
         )
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
-        refuse_options(
+        reject_options(
             {
                 "--world": world != "main",
                 "--calm": calm,
@@ -130,7 +130,7 @@ def simulate_command(
         count = seeds or (MUTANT_SEEDS if mutants else SEEDS)
         walks = range(count) if seed is None else range(seed, seed + 1)
         return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
-    refuse_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
+    reject_options({"--steps-max": steps_max}, "applies only to specifications, not to actors")
     special = bool(adversaries or scenario or seed is not None or mutant or world != "main")
     if mutants and (special or given or calm or trace):
         raise UsageError(
@@ -174,7 +174,7 @@ def _walks(
 
     if not mutants:
         return simulate_spec_file(target, seeds, steps_max, shrinking, trace, json)
-    refuse_options(
+    reject_options(
         {"--mutant": target.mutant, "--trace": trace}, "cannot be combined with --mutants"
     )
     return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)

@@ -78,7 +78,7 @@ class SpecTarget:
         write_spec_trace(trace, steps, path)
 
 
-def refuse_options(
+def reject_options(
     given: Mapping[str, object], why: str = "applies only to actors, not to specifications"
 ) -> None:
     """Raise UsageError if any of these options, by name, was given."""

@@ -138,7 +138,7 @@ class Strategy(Actor, gc=False):
         acted = new.act(event, effects)
         if self.hosted:  # real signatures are verified by the receivers
             return new, acted
-        _refuse_forgery(self, event, acted)
+        _reject_forgery(self, event, acted)
         if not self.faithful:
             acted = tuple(e for e in acted if type(unwrapped(e)) is not Emit)
         return new, acted
@@ -224,7 +224,7 @@ def _without_sender(event: Event) -> Event:
     return Receive("", event.msg) if type(event) is Receive else event
 
 
-def _refuse_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> None:
+def _reject_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> None:
     mine = {role.me for role in roles_of(actor)}
     proofs = [proof for effect in effects for proof in proofs_in(effect)]
     for effect in effects:

@@ -1,7 +1,7 @@
 """Finds out which predicates read actors and which depend on outputs alone.
 
 A predicate gets the outputs and, in place of the actors, a mapping that notices any access. If it
-answers without such an access, the answer holds for these outputs in any state.
+returns without such an access, the result holds for these outputs in any state.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ class LiveActors(dict[NodeId, Actor | Observer]):
 def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
     """The properties, changed so that ActorsRead gets past a bare `except:` in a predicate.
 
-    Raises UsageError for a property that never gives an answer.
+    Raises UsageError for a property that never returns a result.
     """
     for prop in properties:
         if returns_nothing(getattr(prop.holds, "__code__", None)):
@@ -74,10 +74,10 @@ def _guarded(prop: Property) -> Property:
     @functools.wraps(prop.holds)
     def holds(view: View) -> bool:
         accesses = HiddenActors.accesses
-        answer = prop.holds(view)
+        result = prop.holds(view)
         if HiddenActors.accesses != accesses:
             raise ActorsRead(prop.name)
-        return answer
+        return result
 
     return msgspec.structs.replace(prop, holds=holds)
 

@@ -50,7 +50,7 @@ def find_warnings(world: World, noted: Collection[Noted], complete: bool) -> tup
     """Warnings about a world, based on what was noted while it ran.
 
     `complete`: enough was run to say what never happens. Raises UsageError if a property gives no
-    answer.
+    result.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
     own = sorted((r for r in roles if is_user_module(r.__module__)), key=lambda role: role.__name__)
@@ -64,7 +64,7 @@ def find_warnings(world: World, noted: Collection[Noted], complete: bool) -> tup
         found.append("the world has no properties: the only check is that no step fails")
     vacuous = [
         *_vacuous_properties(world, noted)
-    ]  # always, because this refuses properties that give no answer
+    ]  # always, because this rejects properties that return no result
     if complete:
         found += [*_unused_handlers(own, noted), *_timer_mistakes(own, noted), *vacuous]
     return tuple(dict.fromkeys(found))
@@ -88,7 +88,7 @@ def note_repeated_output(world: World, output: tuple[NodeId, Output]) -> None:
     noted.add(("again", kind))
     actors = {role.me: role for process in world.processes for role in roles_of(process)}
     for prop in (prop for prop in world.properties if prop.kind is Kind.ALWAYS):
-        once, twice = (_answer(prop, View(actors, (output,) * times)) for times in (1, 2))
+        once, twice = (_result(prop, View(actors, (output,) * times)) for times in (1, 2))
         if once and twice is False:
             noted.add(("counts", prop.name, kind))
 
@@ -285,7 +285,7 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
                 yield f"{prop.name!r} checks nothing: its `per` returns None for all outputs"
             continue
         probe = _Probe(world)
-        if prop.kind is Kind.SOMETIMES or _answer(prop, probe) is None or probe.reads_state:
+        if prop.kind is Kind.SOMETIMES or _result(prop, probe) is None or probe.reads_state:
             continue
         if not probe.asked:
             yield f"{prop.name!r} reads no output and no actor, so it checks nothing"
@@ -307,16 +307,16 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
 
 def _forbids(prop: Property, world: World) -> bool:
     """Whether a property requires that what it reads does not exist."""
-    return all(_answer(prop, _Probe(world, (me, None))) is False for me in world.hosts())
+    return all(_result(prop, _Probe(world, (me, None))) is False for me in world.hosts())
 
 
-def _answer(prop: Property, probe: _Probe | View) -> bool | None:
-    """The answer of a property for a probe; None if it raises an error. Raises UsageError."""
+def _result(prop: Property, probe: _Probe | View) -> bool | None:
+    """The result of a property for a probe; None if it raises an error. Raises UsageError."""
     try:
-        answer: object = prop.holds(cast("View", probe))
+        result: object = prop.holds(cast("View", probe))
     except Exception:
         return None
-    return truth(prop.name, answer)
+    return truth(prop.name, result)
 
 
 def _class_name(kind: type) -> tuple[str, str]:

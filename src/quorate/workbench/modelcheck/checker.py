@@ -144,7 +144,7 @@ def check(
 def _validate(
     world: World, engine: str, network: Network, crashes: int, symmetry: bool, reduce: bool
 ) -> None:
-    messages_of(tuple(world.processes))  # refuses invalid classes of actors and messages
+    messages_of(tuple(world.processes))  # rejects invalid classes of actors and messages
     if engine not in ENGINES:
         raise UsageError(f"engine must be one of {', '.join(ENGINES)}, got {engine!r}")
     if not isinstance(network, Network):

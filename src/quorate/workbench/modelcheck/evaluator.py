@@ -45,7 +45,7 @@ def state_verdict(
 class _TrackingView:
     """A View for a predicate on outputs, which notes the kinds of output that it asks for.
 
-    Other kinds do not matter to that predicate. There are no actors, because its answers are
+    Other kinds do not matter to that predicate. There are no actors, because its results are
     remembered by outputs alone.
     """
 
@@ -68,7 +68,7 @@ class _TrackingView:
 
 
 class _Predicate:
-    """A property of outputs, with its answers for all outputs that it can distinguish."""
+    """A property of outputs, with its results for all outputs that it can distinguish."""
 
     def __init__(self, prop: Property, model: Model) -> None:
         self.prop = prop
@@ -80,16 +80,16 @@ class _Predicate:
     def _forget(self) -> None:
         self._numbers: dict[Emitted, int] = {}
         self._relevant: list[dict[int, int]] = [{} for _ in self._model.initials]
-        self._answers: dict[tuple[int, ...], bool] = {}
+        self._results: dict[tuple[int, ...], bool] = {}
 
     def holds(self, outputs: Locals, locals: Locals) -> bool:
         """Whether it holds for these outputs, given by number, in these local states."""
         key = self._key(outputs, locals)
-        known = self._answers.get(key)
+        known = self._results.get(key)
         if known is None:
             emitted = (self._model.locals[p][local].outputs for p, local in enumerate(locals))
             known = self._ask(tuple(chain.from_iterable(emitted)))
-            self._answers[self._key(outputs, locals)] = known
+            self._results[self._key(outputs, locals)] = known
         return known
 
     def _key(self, outputs: Locals, locals: Locals) -> tuple[int, ...]:
@@ -205,7 +205,7 @@ class Evaluator:
                     group.on_states.remove(prop)
 
     def _decides(self, prop: Property, holds: bool, state: Any) -> bool:
-        """Record a predicate's answer. Returns whether that settles the property."""
+        """Record a predicate's result. Returns whether that settles the property."""
         if holds != (prop.kind is Kind.SOMETIMES):
             return False
         (self.witnesses if holds else self.violations)[prop.name] = state
@@ -220,7 +220,7 @@ class Evaluator:
 
 
 def _require_any_order(model: Model, prop: Property, view: View, holds: bool) -> None:
-    """Raise UsageError if a property gives another answer with the sets in another order."""
+    """Raise UsageError if a property gives another result with the sets in another order."""
     if model.guard is None:
         return
     actors = view.actors if prop.reads_actors else {}
@@ -228,7 +228,7 @@ def _require_any_order(model: Model, prop: Property, view: View, holds: bool) ->
     def ask(emitted: Emitted, *states: Any) -> bool:
         return prop.holds_in(View(LiveActors(zip(actors, states, strict=True)), emitted))
 
-    model.guard.check_answer(prop.name, holds, ask, view.emitted, *actors.values())
+    model.guard.check_result(prop.name, holds, ask, view.emitted, *actors.values())
 
 
 def view_of(model: Model, locals: Locals, observers: int) -> View:

@@ -88,9 +88,9 @@ class MergeGuard:
                     f"{brief(core(event))}: {ADVICE}"
                 )
 
-    def check_answer(self, name: str, answer: T, function: Callable[..., T], *values: Any) -> None:
-        """Verify the answer that the property or observer `name` gave for some values."""
-        if any(other != answer for other in self._in_each_order(function, *values)):
+    def check_result(self, name: str, result: T, function: Callable[..., T], *values: Any) -> None:
+        """Verify the result that the property or observer `name` gave for some values."""
+        if any(other != result for other in self._in_each_order(function, *values)):
             raise UsageError(
                 f"{name!r} must not depend on the order of a frozenset, but it does: iterate over "
                 "sorted(…), or use all(…) or any(…)"

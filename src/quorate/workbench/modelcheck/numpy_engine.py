@@ -66,11 +66,11 @@ class NumpySearch(Search):
         rows = self._states.words[:, start:end]
         columns = self._successors.kinds(rows, True)
         kinds, firsts = RowSet(RowLayout([1] * len(columns))).add_columns(columns)
-        answers = [
+        results = [
             self.bound.contains(self.views.locals(row), self.views.observers(row))
             for row in self._successors.fields.rows(rows.take(firsts, axis=1))
         ]
-        inside = np.array(answers, bool).take(kinds)
+        inside = np.array(results, bool).take(kinds)
         self.bound.cut += (start + np.flatnonzero(~inside)).tolist()
         return np.flatnonzero(inside)
 

@@ -45,7 +45,7 @@ class Observers:
         if self._guard is not None:
             self._guard.check_contents(observer)
             self._guard.check_contents(after)
-            self._guard.check_answer(observer.me, after, _after, observer, emitted)
+            self._guard.check_result(observer.me, after, _after, observer, emitted)
         return after
 
     def intern(self, observers: tuple[Observer, ...]) -> int:

@@ -64,7 +64,7 @@ class Reduction:
         self._seen[process].setdefault(local, set()).add(after)
 
     def dead(self, process: int, local: int, envelopes: int) -> int:
-        """The dead ones among some envelopes, as bits. The answer is constant during a search."""
+        """The dead ones among some envelopes, as bits. The result is constant during a search."""
         asked, dead = self._bits[process].get(local, (0, 0))
         new = envelopes & ~asked
         if new:
@@ -76,7 +76,7 @@ class Reduction:
     def is_settled(self) -> bool:
         """Whether everything that the last search dropped is dead by what it saw.
 
-        Call this after each search. If the answer is False, the next search knows better.
+        Call this after each search. If the result is False, the next search knows better.
         """
         # Dropping a message can hide the very local state in which that message matters, so the
         # guess has to be confirmed. Take the first step of any run that delivers a dropped message

@@ -14,7 +14,7 @@ BOUNDED = "up to the bound"
 
 
 class Status(enum.StrEnum):
-    """The answer of a checker about one property. A member equals its text, such as "holds".
+    """The verdict of a checker about one property. A member equals its text, such as "holds".
 
     Attributes:
         HOLDS: The property was checked, and nothing violates it.

@@ -13,7 +13,7 @@ class StateBound:
 
     def __init__(self, model: Model) -> None:
         self._model = model
-        self._answers: dict[tuple[Locals, int], bool] = {}
+        self._results: dict[tuple[Locals, int], bool] = {}
         self.cut: list[int] = []
 
     def contains(self, locals: Locals, observers: int) -> bool:
@@ -22,10 +22,10 @@ class StateBound:
         With symmetry, a state represents its orbit, which is explored if any member is within the
         bound. A bound on one node alone therefore hides no state that a full search would see.
         """
-        if (locals, observers) not in self._answers:
+        if (locals, observers) not in self._results:
             orbit = self._orbit(locals, observers)
-            self._answers |= dict.fromkeys(orbit, any(self._asked(*each) for each in orbit))
-        return self._answers[locals, observers]
+            self._results |= dict.fromkeys(orbit, any(self._asked(*each) for each in orbit))
+        return self._results[locals, observers]
 
     def _asked(self, locals: Locals, observers: int) -> bool:
         within = self._model.world.within

@@ -171,7 +171,7 @@ class IgnoresChecks(Log, frozen=True):
 
 @mutant(breaks="read your writes", tasks="wr", near=2)
 class ReadsAnyway(Replica):
-    """A replica answers reads although it lacks writes of the session."""
+    """A replica serves reads although it lacks writes of the session."""
 
     def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
         Replica.on_get(self, ctx, src, msgspec.structs.replace(m, needs=()))
@@ -257,7 +257,7 @@ class ListensToAll(Session):
 
 @mutant(breaks="a written value is read", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
 class HasNothing(Replica):
-    """A replica answers reads from an empty database."""
+    """A replica serves reads from an empty database."""
 
     def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
         Replica.on_get(self, ctx, src, msgspec.structs.replace(m, key=""))
@@ -270,7 +270,7 @@ class HasNothing(Replica):
     at_large=REGISTER | {"tasks": "w w", "replicas": 2},
 )
 class OnlyPrimaryAccepts(Replica):
-    """Replicas other than the primary refuse writes."""
+    """Replicas other than the primary reject writes."""
 
     def on_put(self, ctx: Context, src: NodeId, m: Put) -> None:
         if not self.primary:
@@ -280,7 +280,7 @@ class OnlyPrimaryAccepts(Replica):
 
 @mutant(breaks="every operation ends", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
 class WantsNoMore(Replica):
-    """A replica refuses reads of a session unless it has exactly the writes that the session
+    """A replica rejects reads of a session unless it has exactly the writes that the session
     requires."""
 
     def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:

@@ -51,7 +51,7 @@ class AdoptsLate(Node):
 
 @mutant(breaks="agreement")
 class CountsSuspicions(Node):
-    """A coordinator counts refusals as acknowledgements."""
+    """A coordinator counts rejections as acknowledgements."""
 
     def on_nack(self, ctx: Context, src: NodeId, m: Nack) -> None:
         Node.on_ack(self, ctx, src, Ack(m.round))

@@ -10,7 +10,7 @@ from quorate.workbench.mutants import mutant
 
 @mutant(breaks="no participant waits for what another knows")
 class KeepsSilent(Participant):
-    """A participant that knows the outcome does not answer others."""
+    """A participant that knows the outcome does not respond to others."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
         if self.outcome is not None:

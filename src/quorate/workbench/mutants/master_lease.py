@@ -39,7 +39,7 @@ class HelpsOthers(Replica):
 
 @mutant(breaks="linearizable register", found_by="seeds", small=False, writers=1)
 class NeedsNoLease(Replica):
-    """A leader answers reads without a lease."""
+    """A leader serves reads without a lease."""
 
     def is_master(self, ctx: Context) -> bool:
         return self.state is ReplicaState.LEADER

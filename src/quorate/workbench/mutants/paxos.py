@@ -236,7 +236,7 @@ class CountsWhenever(Proposer):
     at_large={},
 )
 class GivesUpOnDuplicates(Proposer):
-    """A proposer takes a duplicate reply for a refusal."""
+    """A proposer takes a duplicate reply for a rejection."""
 
     def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
         if src in self.accepted:

@@ -138,11 +138,11 @@ class Store(Actor):
     """Replies to a read at a version of its host's choice, but not before `oldest`."""
 
     oldest: int
-    has_answered: bool = False
+    has_responded: bool = False
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
-        if not self.has_answered:
-            self.has_answered = True
+        if not self.has_responded:
+            self.has_responded = True
             ctx.choose("version", tuple(range(self.oldest, len(RESULTS))))
 
     def on_choice(self, ctx: Context, key: str, value: int | str) -> None:

@@ -26,7 +26,7 @@ from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest
 
 GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
 TRUE_STATES = {2: b"second", 4: b"fourth"}
-ANSWERS_MAX = resend_limit.PERIOD_BYTES // resend_limit.RESPONSE_BYTES
+RESPONSES_MAX = resend_limit.PERIOD_BYTES // resend_limit.RESPONSE_BYTES
 
 
 class Arrived(Message, frozen=True):
@@ -73,7 +73,7 @@ class Hosted(Replica):
 
     store: bytes = b""
     installed: int = 0  # the id of the request that `store` was restored for
-    answered: int = 0
+    responses: int = 0
 
     def restore(self, ctx: Context, snapshot: Snapshot) -> None:
         Replica.restore(self, ctx, snapshot)
@@ -105,8 +105,8 @@ class Hosted(Replica):
         ctx.output(Left(self.host.restoring))
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
-        self.answered += 1
-        ctx.output(Answered(self.answered))
+        self.responses += 1
+        ctx.output(Answered(self.responses))
 
 
 true_states = always(
@@ -134,11 +134,11 @@ no_blame = always(
     lambda view: not any(it.restoring for _, it in view.outputs(Left)),
 )
 caught_up = sometimes("a restored replica goes on", lambda view: bool(view.outputs(Applied)))
-few_answers = always(
+few_responses = always(
     "resending is bounded",
-    lambda view: all(it.count <= ANSWERS_MAX for _, it in view.outputs(Answered)),
+    lambda view: all(it.count <= RESPONSES_MAX for _, it in view.outputs(Answered)),
 )
-some_answer = sometimes("a status is answered", lambda view: bool(view.outputs(Answered)))
+some_response = sometimes("a status is answered", lambda view: bool(view.outputs(Answered)))
 
 
 def misled() -> World:
@@ -193,7 +193,7 @@ def greed() -> World:
     """r1 sends its status to r4 as often as it likes, within one period."""
     return World(
         processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
-        properties=(few_answers, some_answer),
+        properties=(few_responses, some_response),
         byzantine={"r1": _to_r4(Status(0, False, 0, 0, ())), "r2": (), "r3": ()},
         bounds=("one period",),
     )

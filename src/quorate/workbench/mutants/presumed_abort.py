@@ -26,7 +26,7 @@ class ForgetsEarly(Coordinator):
 
 @mutant(breaks="AC3 unanimity")
 class PresumesCommit(Coordinator):
-    """The coordinator answers commit for transactions without a record."""
+    """The coordinator responds with commit for transactions without a record."""
 
     def forget(self, ctx: Context) -> None:
         Coordinator.forget(self, ctx)

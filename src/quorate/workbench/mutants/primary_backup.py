@@ -43,7 +43,7 @@ class DoesItAgain(Replica):
 
 @mutant(breaks="linearizable counter", calls=2)
 class ReadsByItself(Replica):
-    """The primary answers reads without its backups, which may have replaced it."""
+    """The primary serves reads without its backups, which may have replaced it."""
 
     def on_call(self, ctx: Context, src: NodeId, m: Call) -> None:
         if m.adds or self.view is None or self.view.members[0] != self.me:

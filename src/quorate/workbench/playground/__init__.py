@@ -1,7 +1,7 @@
 """The playground: a page in which one steers a run of any protocol, move by move.
 
 The page knows no protocol. It sends a run, which is a world and a list of moves, to
-`api.Playground.call`, and draws the answer. `quorate play` serves that call over HTTP; the
+`api.Playground.call`, and draws the response. `quorate play` serves that call over HTTP; the
 documentation site runs it in the browser, under Pyodide. So only `server` and `command` may use
 threads, sockets or click.
 """

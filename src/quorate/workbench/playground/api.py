@@ -1,4 +1,4 @@
-"""The one call behind the page: a request in JSON, and an answer in JSON."""
+"""The one call behind the page: a request in JSON, and a response in JSON."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Playground:
-    """Answers the requests of the page. Each answer depends on its request alone.
+    """Handles the requests of the page. Each response depends on its request alone.
 
     Args:
         first: The run to show if a request names none. If its protocol is a file, that is the only
@@ -59,16 +59,16 @@ class Playground:
         self._latest: tuple[object, Session] | None = None
 
     def call(self, request: str | bytes) -> str:
-        """Answer a `Request` with what the page shows, or with {"error": text}."""
+        """Respond to a `Request` with what the page shows, or with {"error": text}."""
         try:
-            answer = self.answer(msgspec.json.decode(request, type=Request))
+            response = self.respond(msgspec.json.decode(request, type=Request))
         except (QuorateError, msgspec.DecodeError) as error:
-            answer = {"error": str(error)}
+            response = {"error": str(error)}
         except Exception as error:  # a property or a world of the user's has failed
-            answer = {"error": f"{error!r}{error_location(error)}"}
-        return msgspec.json.encode(answer, enc_hook=encode_hook).decode()
+            response = {"error": f"{error!r}{error_location(error)}"}
+        return msgspec.json.encode(response, enc_hook=encode_hook).decode()
 
-    def answer(self, request: Request) -> Data:
+    def respond(self, request: Request) -> Data:
         """What the page shows. Raises UsageError for an unknown world or an impossible move."""
         run = request.run or (run_in(request.fragment) if request.fragment else self._first)
         self._admit(run.header)
@@ -106,7 +106,7 @@ class Playground:
         }
 
     def _admit(self, header: Header) -> None:
-        """Refuse files other than the user's own, and worlds that would fill the memory."""
+        """Reject files other than the user's own, and worlds that would fill the memory."""
         if header.protocol.endswith(".py"):
             if header.protocol not in self._protocols:
                 raise UsageError(

@@ -85,7 +85,7 @@ def play_command(
         )
         run = Run(header)
     playground = Playground(run)
-    playground.answer(Request())  # report a mistake here, not in the browser
+    playground.respond(Request())  # report a mistake here, not in the browser
     with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):
         if json:
             terminal.print_json({"url": server.url})

@@ -54,7 +54,7 @@ class Fire(StepMove, frozen=True):
 
 
 class Pick(StepMove, frozen=True):
-    """Answer a random choice."""
+    """Make a random choice."""
 
     role: NodeId
     key: str

@@ -24,7 +24,7 @@ class PlaygroundServer(ThreadingHTTPServer):
         self._lock = threading.Lock()
 
     def call(self, request: bytes) -> bytes:
-        """Pass a request on to the playground, which answers one at a time."""
+        """Pass a request on to the playground, which handles one at a time."""
         with self._lock:
             return self._playground.call(request).encode()
 

@@ -22,19 +22,19 @@ from quorate.workbench.playground.trace_import import follow
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.step_descriptions import handled
 
-# Somebody waits for the answer, perhaps in a browser: these limits allow a few seconds.
+# Somebody waits for the response, perhaps in a browser: these limits allow a few seconds.
 STATES_MAX = 300_000
 HANDLER_CALLS_MAX = 10_000
 
 
-class Answer(msgspec.Struct, frozen=True):
+class SearchOutcome(msgspec.Struct, frozen=True):
     """Whether a violation was found, and what the search covered, in words."""
 
     found: bool
     text: str
 
 
-def find_violation(session: Session) -> Answer:
+def find_violation(session: Session) -> SearchOutcome:
     """Search from the state of a session, and make the moves that lead to a violation, if any.
 
     The checker knows no cut links, and no nodes that are down for a while. So the session's links
@@ -67,8 +67,8 @@ def find_violation(session: Session) -> Answer:
         path = search.path(state)
         nodes = [process.me for process in world.processes]
         follow(session, (Record(0, nodes[p], event, "") for p, events in path for event in events))
-        return Answer(True, f"{len(session.moves) - before} more moves violate “{name}”.")
-    return Answer(False, _coverage(search.views.model, stats))
+        return SearchOutcome(True, f"{len(session.moves) - before} more moves violate “{name}”.")
+    return SearchOutcome(False, _coverage(search.views.model, stats))
 
 
 @restart_on_actor_access

@@ -47,7 +47,7 @@ class Divergence(msgspec.Struct, frozen=True):
 
 @contextmanager
 def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Divergence | None]]:
-    """Run the protocol in other processes meanwhile, and compare.
+    """Run the protocol in other processes concurrently, and compare.
 
     Yields a function that returns the first step that differs there, if any. Raises ProtocolBug if
     two runs differ in this process, and UsageError if the protocol sends mutable values such as

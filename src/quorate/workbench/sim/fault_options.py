@@ -21,7 +21,7 @@ class WhenFull(enum.Enum):
     """What happens to a message when a bounded link is full."""
 
     BLOCK = "block"  # its sender waits: nothing is lost, but a deadlock is possible
-    DROP = "drop"  # it is lost, but its sender can go on and send it again
+    DROP = "drop"  # it is lost, but its sender can go on and resend it
 
 
 def compatible_with(settings: dict[str, Any], synchronous: bool = False) -> dict[str, Any]:

@@ -81,7 +81,7 @@ def read_scenario(path: Path) -> Scenario:
 def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_max: int) -> None:
     """Run until a virtual time, with each act in its turn."""
     for act in acts:
-        _refuse_unknown(simulation, act)
+        _reject_unknown(simulation, act)
     for act in acts:
         at_us = max(min(act.at_ms * 1000, until_us), simulation.now_us)
         simulation.run(at_us, steps_max)
@@ -147,7 +147,7 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
             simulation.resume(node)
 
 
-def _refuse_unknown(simulation: Simulation, act: Act) -> None:
+def _reject_unknown(simulation: Simulation, act: Act) -> None:
     what = f"the scenario's {act.do.value}"
     if act.do is Action.PARTITION and len(act.sides) < 2:
         raise UsageError(

@@ -157,9 +157,9 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
                 f"topology must be one of {known}, or a list of links such as n1-n2,n2-n3; got "
                 f"{self.topology}"
             )
-        self._refuse_contradictions()
+        self._reject_contradictions()
 
-    def _refuse_contradictions(self) -> None:
+    def _reject_contradictions(self) -> None:
         """Raise UsageError if one setting breaks what another guarantees."""
         if self.timing is Timing.SYNCHRONOUS:
             for name in ("delay", "slow_nodes", "pause_rate"):
@@ -245,7 +245,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
                 known = ", ".join(self.__struct_fields__)
                 raise UsageError(f"unknown fault setting {name!r}; the settings are {known}")
             if name in ENUMS:
-                _refuse_unknown(name, value)
+                _reject_unknown(name, value)
             if isinstance(value, str):
                 given[name] = typed(name, value, typing.get_type_hints(Faults)[name])
         try:
@@ -254,7 +254,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             raise UsageError(f"invalid fault setting: {error}") from error
 
 
-def _refuse_unknown(name: str, value: object) -> None:
+def _reject_unknown(name: str, value: object) -> None:
     known = [each.value for each in ENUMS[name]]
     for word in map(str.strip, format_setting(value).split(",")):
         if word not in known:

@@ -2,7 +2,7 @@
 
 A property that holds now may fail again, for example if a state alternates forever. So the run goes
 on until every pending timer and message has been handled or cancelled, and for at least half as
-many steps and half as much time as it took to get there. If a property fails meanwhile, this begins
+many steps and half as much time as it took to get there. If a property fails by then, this begins
 again.
 """
 

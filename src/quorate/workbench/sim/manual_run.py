@@ -140,7 +140,7 @@ class Sandbox:
             within_ms: The most virtual milliseconds to run for.
 
         Returns:
-            Whether the condition is true: False if the time ran out, or a violation came first.
+            Whether the condition is true: False if the time has elapsed, or a violation came first.
 
         Raises:
             UsageError: If a million steps do not use up the time.

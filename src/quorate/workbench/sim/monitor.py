@@ -82,7 +82,7 @@ class Monitor:
         self.reached: set[str] = set()
         self.violated: str | None = None  # the first to break
         self.broken: set[str] = set()
-        self.due = False  # an output may have changed an answer
+        self.due = False  # an output may have changed a result
         # Nodes that have not started yet, or went down in the middle of a step. No state of theirs
         # matches their outputs, so there is none to judge.
         self.unsettled = {process.me for process in world.processes}

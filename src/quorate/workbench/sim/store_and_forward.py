@@ -144,7 +144,7 @@ class ForwardingLinks(Links):
         self._freed(link)
 
     def _freed(self, what: Hop | int) -> None:
-        """Let everything that waited for this link or node try again, one after the other."""
+        """Let everything that waited for this link or node retry, one after the other."""
         for waiter in [each for each, on in self._waits.items() if on == what]:
             self._queue.after(0, partial(self._retry, waiter))
 

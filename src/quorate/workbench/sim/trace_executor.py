@@ -63,7 +63,7 @@ class ExecutedStep(NamedTuple):
 
 
 class ExecutedNode(NodeState):
-    """A node that refuses impossible events."""
+    """A node that rejects impossible events."""
 
     def __init__(self, initial: Actor) -> None:
         super().__init__(initial)

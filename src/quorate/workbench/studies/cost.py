@@ -62,7 +62,7 @@ def expected(protocol: Protocol, settings: Mapping[str, object]) -> Cost:
 def cost_rows(
     protocol: Protocol, ranges: Mapping[str, Sequence[int]] = RANGES
 ) -> Iterator[CostFigure]:
-    """Measure failure-free runs of many sizes, without those that the world refuses."""
+    """Measure failure-free runs of many sizes, without those that the world rejects."""
     choices = [_range(protocol, name, kind, ranges) for name, kind in sizes(protocol).items()]
     for values in itertools.product(*choices):
         try:
@@ -75,7 +75,7 @@ def size_rows(protocol: Protocol, settings: dict[str, Any]) -> Iterator[CostFigu
     """Measure the failure-free run of one size, and its write delays if participants can prepare
     without being asked.
 
-    Raises UsageError for a size that the world refuses.
+    Raises UsageError for a size that the world rejects.
     """
     formula = expected(protocol, settings)
     nodes = next((settings[name] for name in NODES if name in settings), 0)

@@ -145,14 +145,14 @@ def _latencies(flavour: Flavour, seed: int) -> list[int]:
     simulation, recorder = recorded(msgspec.structs.replace(world, properties=()), seed, FAULTS)
     for second in range(1, LIMIT_S + 1):
         simulation.run(second * 1_000_000, STEPS_MAX)
-        latencies = _answered(recorder.outputs)
+        latencies = _served(recorder.outputs)
         if len(latencies) == (1 if flavour.protocol == "paxos" else MESSAGES):
             # The first message of a log waits for the election of a leader.
             return latencies[1:] if flavour.protocol == "multi_paxos" else latencies
     raise AssertionError(f"{flavour.name}: with seed {seed}, a message was never ordered")
 
 
-def _answered(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
+def _served(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
     """The time from each multicast to its delivery at the sender."""
     asked: dict[tuple[NodeId, str | bytes], int] = {}
     latencies: dict[tuple[NodeId, str | bytes], int] = {}

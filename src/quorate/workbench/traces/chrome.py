@@ -67,7 +67,7 @@ def _starts(diagram: SpaceTime) -> list[int]:
     """The start of each step, in µs.
 
     A step starts after the previous one on its node, and after the step that sent its message,
-    because some viewers refuse flows that go back in time.
+    because some viewers reject flows that go back in time.
     """
     scale = 1 if diagram.timed else 1000
     free = [0] * diagram.inside

@@ -1,8 +1,8 @@
-"""Writes Jepsen histories, as EDN or JSON: the requests of clients, and the answers.
+"""Writes Jepsen histories, as EDN or JSON: the requests of clients, and the responses.
 
 A node that outputs a Request invokes an operation; its next other output completes it. If a crash
 or the end of the trace leaves an operation open, it may or may not have happened. It then ends with
-`info`, and its process never acts again, as Jepsen requires. Outputs that answer no request, and
+`info`, and its process never acts again, as Jepsen requires. Outputs that complete no request, and
 faults of nodes and links, are `info` entries without a client.
 Source: jepsen-io/history, README.
 """

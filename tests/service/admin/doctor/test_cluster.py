@@ -91,7 +91,7 @@ def test_removed_members_and_unused_addresses_are_named() -> None:
     assert_is(finding, FindingCode.UNUSED_ADDRESS, "c:1")
 
 
-def test_a_replica_that_answers_at_another_address_is_not_missing(
+def test_a_replica_that_responds_at_another_address_is_not_missing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Containers often have one address among themselves, and another outside."""

@@ -72,7 +72,9 @@ def test_a_healthy_cluster_has_no_problem() -> None:
         ("reports no status", FindingCode.MISSING_REPLICA, "n3:7001"),
     ],
 )
-def test_the_liar_is_named_and_nobody_else(liar: str, code: FindingCode, data: str) -> None:
+def test_the_faulty_replica_is_named_and_nobody_else(
+    liar: str, code: FindingCode, data: str
+) -> None:
     (found,), view = observed(liar)
     assert (found.code, found.problem.split()[0]) == (code, "n3")
     assert data in found.problem

@@ -20,7 +20,7 @@ from support.servers.etcd import Etcd
 from support.service.client.etcd.tools import connect, run
 
 
-def test_commands_show_etcd_or_refuse_it(
+def test_commands_show_etcd_or_reject_it(
     etcd: Etcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("QUORATE", etcd.url)

@@ -65,7 +65,7 @@ async def test_calls_have_the_same_results_as_on_our_own_store(etcd: Etcd) -> No
 
 
 @run
-async def test_calls_that_etcd_cannot_carry_out_are_refused(etcd: Etcd) -> None:
+async def test_calls_that_etcd_cannot_carry_out_are_rejected(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         for call in (
             client.info(),

@@ -72,7 +72,7 @@ async def test_an_idle_watch_outlasts_goaway_and_compaction(etcd: Etcd) -> None:
 
 
 @run
-async def test_a_write_on_a_refused_stream_is_resent(etcd: Etcd) -> None:
+async def test_a_write_on_a_rejected_stream_is_resent(etcd: Etcd) -> None:
     upload = GrpcConnection.upload
     refused: list[int] = []
 

@@ -42,7 +42,7 @@ def test_a_url_has_default_ports_and_hides_its_password(tmp_path: Path) -> None:
     "text",
     ["me:s3cret@host", "me:s3cret", "s3cret@localhost", "a?s3cret", "a?key=s3cret", "a/s3cret", ""],
 )
-def test_a_bad_url_is_refused_without_showing_it(text: str) -> None:
+def test_a_bad_url_is_rejected_without_showing_it(text: str) -> None:
     with pytest.raises(quorate.UsageError) as raised:
         quorate.AsyncClient(f"etcd://{text}")
     assert "s3cret" not in str(raised.value)
@@ -75,7 +75,7 @@ async def test_a_wrong_address_is_explained(secured: Etcd) -> None:
 
 
 @run
-async def test_a_wrong_password_is_refused_at_once(secured: Etcd) -> None:
+async def test_a_wrong_password_is_rejected_at_once(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:wr0ng")) as client:
         with pytest.raises(quorate.Unauthenticated) as raised:
             await client.get("plain/a")
@@ -102,7 +102,7 @@ async def test_a_user_has_the_keys_and_locks_of_its_role(secured: Etcd) -> None:
 
 
 @run
-async def test_keys_and_watches_need_no_right_below_quorate(secured: Etcd) -> None:
+async def test_keys_and_watches_need_no_permission_below_quorate(secured: Etcd) -> None:
     async with connect(secured.url_for("plain:secret")) as client:
         changes = client.watch("plain/n")
         await anext(changes)

@@ -24,7 +24,7 @@ from support.waiting import HANG_S, eventually
 
 
 @run
-async def test_a_write_is_unknown_and_is_not_sent_again(etcd: Etcd) -> None:
+async def test_a_write_is_unknown_and_is_not_resent(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
 
         @client.atomic
@@ -105,7 +105,7 @@ async def test_a_lease_that_its_block_revokes_is_not_reported_as_expired(etcd: E
 
 
 @run
-async def test_a_contender_that_gives_up_leaves_no_key_behind(etcd: Etcd) -> None:
+async def test_a_contender_that_times_out_leaves_no_key_behind(etcd: Etcd) -> None:
     async with quorate.AsyncClient(etcd.url, timeout=60) as client:
         await client.get("connected")
         core_of(client).timeout = 1
@@ -131,7 +131,7 @@ async def test_a_member_is_in_its_group_once(etcd: Etcd) -> None:
 
 
 @run
-async def test_jobs_run_once_although_no_write_of_their_state_is_answered(etcd: Etcd) -> None:
+async def test_jobs_run_once_although_no_write_of_their_state_gets_a_response(etcd: Etcd) -> None:
     client = connect(etcd.url)
     calls = []
     client.cron("0 0 29 2 *", name="report", ttl=600, attempts=1)(lambda: calls.append("report"))
@@ -167,7 +167,7 @@ def count_failure(state: JobState) -> int:
 
 
 @run
-async def test_a_change_to_a_job_is_recognized_after_its_answer_was_lost(etcd: Etcd) -> None:
+async def test_a_change_to_a_job_is_recognized_after_its_response_was_lost(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
         with losing_answers(puts(b"/state")) as lost:
@@ -176,7 +176,7 @@ async def test_a_change_to_a_job_is_recognized_after_its_answer_was_lost(etcd: E
 
 
 @run
-async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd) -> None:
+async def test_a_change_to_a_job_cannot_arrive_after_it_was_abandoned(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
         store = core_of(client)
@@ -198,7 +198,7 @@ async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd)
 
 
 @run
-async def test_a_change_that_is_no_longer_needed_ends_without_any_answer(etcd: Etcd) -> None:
+async def test_a_change_that_is_no_longer_needed_ends_without_any_response(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
         store = core_of(client)

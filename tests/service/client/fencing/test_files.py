@@ -45,7 +45,7 @@ def test_another_store_is_rejected_until_the_fence_is_deleted(tmp_path: Path) ->
         pass
 
 
-def test_a_task_that_would_wait_for_its_own_event_loop_is_refused(tmp_path: Path) -> None:
+def test_a_task_that_would_wait_for_its_own_event_loop_is_rejected(tmp_path: Path) -> None:
     """Otherwise, the event loop would block forever."""
     path = tmp_path / "report"
 

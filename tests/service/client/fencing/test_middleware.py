@@ -52,7 +52,7 @@ class Ledger:
         await send({"type": "http.response.body", "body": b"done"})
 
 
-def test_a_server_refuses_former_holders(tmp_path: Path) -> None:
+def test_a_server_rejects_former_holders(tmp_path: Path) -> None:
     asyncio.run(refused(tmp_path / "fences"))
 
 

@@ -78,7 +78,7 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
     asyncio.run(body())
 
 
-def test_invalid_functions_are_refused_when_decorated() -> None:
+def test_invalid_functions_are_rejected_when_decorated() -> None:
     client = AsyncClient(ENDPOINTS)
     with pytest.raises(TypeError, match=r"on_failure.*'mailer'"):
         client.singleton("mailer", on_failure=work)(work)  # type: ignore[arg-type]
@@ -101,7 +101,7 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
         client.singleton("a", ttl=math.inf)(work)
 
 
-def test_a_job_without_a_name_is_refused() -> None:
+def test_a_job_without_a_name_is_rejected() -> None:
     async def send(where: str, run: JobRun) -> None: ...
 
     client = AsyncClient(ENDPOINTS)
@@ -111,6 +111,6 @@ def test_a_job_without_a_name_is_refused() -> None:
     client.cron("0 3 * * *", name="nightly")(nightly)
 
 
-def test_invalid_numbers_are_refused() -> None:
+def test_invalid_numbers_are_rejected() -> None:
     with pytest.raises(ValueError, match="attempts"):
         AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))

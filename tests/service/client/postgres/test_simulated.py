@@ -64,7 +64,7 @@ async def test_a_restart_and_a_failover_without_loss_cost_no_lock(world: World) 
 
 
 @simulate(seeds=1)
-async def test_lost_writes_are_reported_even_if_the_link_closes_meanwhile(world: World) -> None:
+async def test_lost_writes_are_reported_even_if_the_link_closes_concurrently(world: World) -> None:
     write = DatabaseLink.write
     closed = []
 

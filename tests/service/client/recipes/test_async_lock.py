@@ -54,7 +54,7 @@ async def test_a_semaphore_limits_the_number_of_holders(world: World) -> None:
 
 
 @simulate(seeds=1)
-async def test_giving_up_a_place_in_a_semaphore_does_not_wake_all_waiters(world: World) -> None:
+async def test_abandoning_a_place_in_a_semaphore_does_not_wake_all_waiters(world: World) -> None:
     """Otherwise, each of 1,000 waiters would read the whole queue whenever a holder leaves."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
@@ -83,7 +83,7 @@ async def test_a_client_without_a_connection_is_not_told_that_the_lock_is_held(
 
 
 @simulate(seeds=1)
-async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: World) -> None:
+async def test_acquiring_a_lock_without_a_response_raises_unavailable(world: World) -> None:
     """OutcomeUnknown would suggest that the protected work may have been done."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS, timeout=1) as client:
@@ -96,7 +96,7 @@ async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: Worl
 
 
 @simulate(seeds=1)
-async def test_a_single_attempt_to_acquire_a_lock_fails_when_answers_stop(world: World) -> None:
+async def test_a_single_attempt_to_acquire_a_lock_fails_when_responses_stop(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
         await client.get("a")
@@ -221,7 +221,7 @@ async def test_a_task_waits_for_a_lock_whose_name_it_holds_in_another_cluster(wo
 
 
 @simulate(seeds=1)
-async def test_acquire_gives_up_as_in_threading(world: World) -> None:
+async def test_acquire_times_out_as_in_threading(world: World) -> None:
     async with AsyncClient(start_service(world, ["n1"])) as client:
         lock = client.lock("a")
         assert not await lock.locked()

@@ -119,7 +119,7 @@ async def test_a_semaphore_may_have_more_permits_than_a_page_has_items(world: Wo
 
 
 @simulate(seeds=1)
-async def test_a_waiter_that_is_cancelled_before_any_answer_leaves_no_key(world: World) -> None:
+async def test_a_waiter_that_is_cancelled_before_any_response_leaves_no_key(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
         await client.put("the session", "is open")

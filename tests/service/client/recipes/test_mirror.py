@@ -255,7 +255,7 @@ async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> No
 
 
 @pytest.mark.parametrize("kind", [str, list, int])
-def test_a_type_that_cannot_hold_keys_is_refused_for_a_mirror(kind: Any) -> None:
+def test_a_type_that_cannot_hold_keys_is_rejected_for_a_mirror(kind: Any) -> None:
     """Such a mirror would stay empty forever, whatever the keys contain."""
     with pytest.raises(TypeError, match="fields"):
         asyncio.run(AsyncClient("nowhere").mirror("config/", kind))

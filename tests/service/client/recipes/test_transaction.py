@@ -125,7 +125,7 @@ async def test_a_transaction_may_check_whether_a_key_exists(world: World) -> Non
 
 
 @simulate(seeds=1)
-async def test_a_transaction_that_is_too_large_is_refused(world: World) -> None:
+async def test_a_transaction_that_is_too_large_is_rejected(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
 
@@ -210,7 +210,7 @@ async def test_a_transaction_without_writes_certainly_did_not_happen(
             await change()
 
 
-def test_a_function_that_refuses_its_arguments_needs_no_service() -> None:
+def test_a_function_that_rejects_its_arguments_needs_no_service() -> None:
     async def body() -> None:
         async with ScriptedClient(timeout=0.02) as client:  # its replica never answers
 
@@ -225,7 +225,7 @@ def test_a_function_that_refuses_its_arguments_needs_no_service() -> None:
 
 
 @simulate(seeds=1)
-async def test_a_function_that_bypasses_its_transaction_to_change_what_it_read_is_refused(
+async def test_a_function_that_bypasses_its_transaction_to_change_what_it_read_is_rejected(
     world: World,
 ) -> None:
     """It used to be called forever, and sold one more item each time."""

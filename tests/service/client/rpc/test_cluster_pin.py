@@ -53,7 +53,7 @@ async def test_calls_and_watches_stay_with_the_first_cluster_when_its_leader_die
 
 
 @simulate(seeds=1)
-async def test_a_client_and_its_copies_say_that_only_another_cluster_answers(world: World) -> None:
+async def test_a_client_and_its_copies_say_that_only_another_cluster_responds(world: World) -> None:
     await start_both(world)
     async with AsyncClient([*ENDPOINTS, STAGING], timeout=5) as client:
         await client.get("owner")
@@ -119,7 +119,7 @@ def test_clusters_and_folders_with_default_settings_have_different_names(tmp_pat
 
 
 @pytest.mark.slow
-def test_a_new_cluster_at_the_same_port_is_refused(tmp_path: Path) -> None:
+def test_a_new_cluster_at_the_same_port_is_rejected(tmp_path: Path) -> None:
     with LocalCluster(tmp_path / "first", 1, port=0) as first:
         client = first.client(timeout=HANG_S)
         client.put("order", "paid")

@@ -135,7 +135,7 @@ def test_calls_in_one_turn_of_the_event_loop_share_a_frame() -> None:
     asyncio.run(body())
 
 
-def test_an_answer_that_arrived_while_the_event_loop_was_blocked_counts() -> None:
+def test_a_response_that_arrived_while_the_event_loop_was_blocked_counts() -> None:
     skipped_s = 0.0
 
     async def body() -> None:
@@ -163,7 +163,7 @@ def test_an_answer_that_arrived_while_the_event_loop_was_blocked_counts() -> Non
     asyncio.run(body())
 
 
-def test_a_permanent_refusal_fails_only_the_refused_call() -> None:
+def test_a_permanent_rejection_fails_only_the_rejected_call() -> None:
     async def body() -> None:
         async with ScriptedClient() as client:
             large = asyncio.ensure_future(client.put("a", "1" * 1000))
@@ -209,7 +209,7 @@ def test_a_call_continues_in_a_new_session_when_its_own_has_expired(
     asyncio.run(body())
 
 
-def test_refusals_for_a_lost_session_do_not_affect_the_next_one() -> None:
+def test_rejections_for_a_lost_session_do_not_affect_the_next_one() -> None:
     """Refusals contain only numbers, which both sessions use. The client would treat a write that
     is still pending as refused, and send it again under another number."""
     store = StateMachine()

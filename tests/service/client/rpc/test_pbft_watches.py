@@ -64,7 +64,7 @@ def small_limits(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize(("seed", "liar"), list(enumerate(LIARS)))
-def test_a_watch_sees_the_truth_beside_a_liar(seed: int, liar: str) -> None:
+def test_a_watch_sees_the_truth_beside_a_faulty_replica(seed: int, liar: str) -> None:
     on_cluster(follow, seed, liar)
 
 
@@ -198,7 +198,7 @@ def test_a_snapshot_may_be_larger_than_the_window(monkeypatch: pytest.MonkeyPatc
     on_cluster(work)
 
 
-def test_a_mirror_follows_beside_a_liar() -> None:
+def test_a_mirror_follows_beside_a_faulty_replica() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("config/colour", "green")
         mirror = await client.mirror("config/", dict[str, str])

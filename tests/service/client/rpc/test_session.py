@@ -78,7 +78,7 @@ async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -
 
 @pytest.mark.parametrize("deadline", [600.0, math.inf])
 @on_a_loop
-async def test_a_frame_that_arrives_a_minute_late_is_refused(deadline: float) -> None:
+async def test_a_frame_that_arrives_a_minute_late_is_rejected(deadline: float) -> None:
     """By then its session may be closed and forgotten: its commands would be applied again."""
     session = ClientSession(0.0)
     ask(session, A, deadline=deadline)
@@ -114,7 +114,7 @@ async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
 
 
 @on_a_loop
-async def test_a_cancelled_write_is_not_sent_again() -> None:
+async def test_a_cancelled_write_is_not_resent() -> None:
     """Otherwise, it might take effect after the next one."""
     session = ClientSession(0.0)
     first, second = sent(session, A, B)
@@ -125,7 +125,7 @@ async def test_a_cancelled_write_is_not_sent_again() -> None:
 
 
 @on_a_loop
-async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
+async def test_a_write_rejected_after_it_was_abandoned_did_not_happen() -> None:
     session = ClientSession(0.0)
     (call,) = sent(session, A)
     session.expire(9.0, "no answer")
@@ -136,7 +136,7 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
 
 
 @on_a_loop
-async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() -> None:
+async def test_calls_without_a_result_are_resent_under_the_same_numbers() -> None:
     session = ClientSession(0.0)
     a, b, c = sent(session, A, B, C)
     session.on_written(Written(session.id, 3, applied(7)), 0.0)
@@ -212,7 +212,7 @@ async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen
     ],
 )
 @on_a_loop
-async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
+async def test_a_call_that_is_abandoned_is_replaced_by_a_no_op_and_its_outcome_reported(
     result: Result, outcome: WriteResult | None
 ) -> None:
     session = ClientSession(0.0)
@@ -229,7 +229,7 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
 
 
 @on_a_loop
-async def test_a_cancelled_call_is_given_up_too() -> None:
+async def test_a_cancelled_call_is_abandoned_too() -> None:
     session = ClientSession(0.0)
     a, _ = sent(session, A, B)
     a.future.cancel()
@@ -238,7 +238,7 @@ async def test_a_cancelled_call_is_given_up_too() -> None:
 
 
 @on_a_loop
-async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> None:
+async def test_a_call_that_was_rejected_each_time_certainly_did_not_happen() -> None:
     session = ClientSession(0.0)
     a, b = sent(session, A, B)
     list(session.retry_frames(0.0, 0, range(3, 4)))  # the second was sent twice, but refused once
@@ -294,7 +294,7 @@ async def test_a_full_store_is_reported_as_full() -> None:
 
 
 @on_a_loop
-async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_again() -> None:
+async def test_after_a_lost_session_only_calls_that_did_not_happen_are_resent() -> None:
     session = ClientSession(0.0)
     (a,) = sent(session, A)
     (b,) = sent(session, B)

@@ -27,7 +27,7 @@ from support.service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 @simulate(seeds=1)
-async def test_a_watch_fails_when_replicas_stop_answering(world: World) -> None:
+async def test_a_watch_fails_when_replicas_stop_responding(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(10):
         await client.put("key", "value")
@@ -38,7 +38,7 @@ async def test_a_watch_fails_when_replicas_stop_answering(world: World) -> None:
 
 
 @simulate(seeds=1)
-async def test_a_watch_that_got_no_answer_can_be_continued(world: World) -> None:
+async def test_a_watch_that_got_no_response_can_be_continued(world: World) -> None:
     async with AsyncClient(ENDPOINTS) as client:
         changes = client.watch()
         for _ in range(2):
@@ -154,7 +154,7 @@ def test_the_store_id_of_a_stream_is_that_of_the_latest_change_read() -> None:
     asyncio.run(follow())
 
 
-def test_a_permanently_refused_watch_says_why() -> None:
+def test_a_permanently_rejected_watch_says_why() -> None:
     async def body() -> None:
         async with ScriptedClient() as client:
             change = asyncio.ensure_future(anext(client.watch("a")))

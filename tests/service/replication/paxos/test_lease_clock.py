@@ -176,7 +176,7 @@ def test_the_time_of_an_entry_does_not_count_behind_one_that_its_leader_did_not_
     asyncio.run(body())
 
 
-def test_a_new_leader_ends_overdue_leases_before_it_answers_reads(tmp_path: Path) -> None:
+def test_a_new_leader_ends_overdue_leases_before_it_serves_reads(tmp_path: Path) -> None:
     async def body() -> None:
         leader, node = paxos_leader(tmp_path)
         client = FakeClient()

@@ -148,7 +148,7 @@ def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
         assert leader not in asyncio.run(status(place(cluster, heir).client)).members
 
 
-def test_impossible_changes_of_members_are_refused(
+def test_impossible_changes_of_members_are_rejected(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     def refused(*words: str) -> str:
@@ -182,7 +182,7 @@ def everybody_responds() -> Any:
     return mock.Mock(run=mock.AsyncMock(return_value={"n1", "n2"}))
 
 
-def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_response_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
     node = fake_node()
     membership = Membership(config_of(), node, everybody_responds(), OperatorEvents())

@@ -60,7 +60,7 @@ def test_a_replica_whose_snapshot_is_gone_does_not_start(tmp_path: Path) -> None
         replicator.start()
 
 
-def test_members_added_meanwhile_are_known_from_a_fetched_state(tmp_path: Path) -> None:
+def test_members_added_concurrently_are_known_from_a_fetched_state(tmp_path: Path) -> None:
     replicator, _ = paxos_leader(tmp_path)
     fetched = StateMachine()
     fetched.slot = 9
@@ -74,7 +74,7 @@ def test_members_added_meanwhile_are_known_from_a_fetched_state(tmp_path: Path) 
 # Reads and watches.
 
 
-def test_a_new_leader_does_not_answer_watches_from_an_earlier_state(tmp_path: Path) -> None:
+def test_a_new_leader_does_not_serve_watches_from_an_earlier_state(tmp_path: Path) -> None:
     """Its store may not yet contain all writes that the previous leader acknowledged."""
 
     async def body() -> None:

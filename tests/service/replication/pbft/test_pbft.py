@@ -130,7 +130,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
     run(body())
 
 
-def test_an_idle_client_gives_up_its_connections(
+def test_an_idle_client_closes_its_connections(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("quorate.service.client.rpc.pbft.quorum_connection.IDLE_S", 0.05)
@@ -195,7 +195,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
     assert told("owner", put) == messages.Written(7, 2, applied(1))
 
 
-def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
+def test_an_invalid_list_of_requests_is_rejected(tmp_path: Path) -> None:
     replicator = backend_in(tmp_path)
     for op in (
         b"",
@@ -232,7 +232,7 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
     assert revision_after(350, 0, tmp_path / "n1") == revision_after(350, 400, tmp_path / "n2")
 
 
-def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
+def test_only_a_response_that_is_too_long_is_rejected(tmp_path: Path) -> None:
     replicator = backend_in(tmp_path)
     long = [messages.Put(bytes([65 + i]), bytes(size_limits.VALUE_BYTES_MAX)) for i in range(3)]
     asked = [
@@ -275,7 +275,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     assert len(replicator.machine.keyspace) == 3
 
 
-def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
+def test_no_more_is_read_than_fits_in_a_response(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
     replicator = backend_in(tmp_path)
     put = messages.Put(b"k", bytes(size_limits.VALUE_BYTES_MAX))
@@ -292,7 +292,7 @@ def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     assert 0 < read.call_count < 100
 
 
-def test_large_answers_can_be_read_at_once(tmp_path: Path) -> None:
+def test_large_responses_can_be_read_at_once(tmp_path: Path) -> None:
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:
             keys = [f"k{number}" for number in range(3)]
@@ -325,7 +325,7 @@ def test_values_and_transactions_have_lower_limits_than_under_paxos(tmp_path: Pa
     run(body())
 
 
-def test_a_refusal_reaches_only_the_client_that_asked(
+def test_a_rejection_reaches_only_the_client_that_asked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("quorate.service.replication.pbft.execution.RESPONSE_BYTES_MAX", 1000)
@@ -372,7 +372,7 @@ def test_a_client_that_can_never_connect_says_why_at_once(
         AsyncClient(members)
 
 
-def test_a_program_that_runs_without_assertions_is_refused_at_once(tmp_path: Path) -> None:
+def test_a_program_that_runs_without_assertions_is_rejected_at_once(tmp_path: Path) -> None:
     prepare(tmp_path, 4, 7001, "pbft", signed=False)
     program = f"from quorate import Client; Client({str(tmp_path / 'cluster.toml')!r})"
     ended = subprocess.run([sys.executable, "-O", "-c", program], capture_output=True, text=True)

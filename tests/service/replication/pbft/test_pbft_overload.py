@@ -109,7 +109,7 @@ def test_a_late_renewal_does_not_shorten_an_extended_lease(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("liar", ["time extended", "feigns delays"])
-def test_a_liar_cannot_lengthen_the_timeouts_of_a_healthy_cluster(liar: str) -> None:
+def test_a_faulty_replica_cannot_lengthen_the_timeouts_of_a_healthy_cluster(liar: str) -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         assert TTL_S <= await lifetime_s(world, cluster, client) <= LATEST_S
         assert views(cluster) == [1] * 4

@@ -91,7 +91,7 @@ def test_a_client_reads_its_own_writes_under_a_lying_primary(liar: str) -> None:
     beside_cluster(read_own_writes, liars={"n1": LIARS[liar]})
 
 
-def test_a_liar_and_a_stale_replica_are_too_few_for_a_read() -> None:
+def test_a_faulty_replica_and_a_stale_replica_are_too_few_for_a_read() -> None:
     liars = {"n1": LIARS["reads_stale"]}
     beside_cluster(read_while_n4_is_stale, liars=liars)
     with without("a read needs 2f + 1 equal replies"), pytest.raises(AssertionError):

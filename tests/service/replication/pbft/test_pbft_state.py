@@ -214,7 +214,7 @@ def test_a_checkpoint_that_is_taken_again_and_again_displaces_no_other(tmp_path:
 
 
 @pytest.mark.parametrize("table", [state_tree.Table.ITEMS, len(state_tree.Table)])
-def test_changes_that_another_version_has_written_are_refused(table: int, tmp_path: Path) -> None:
+def test_changes_that_another_version_has_written_are_rejected(table: int, tmp_path: Path) -> None:
     piece = bytes([table]) + msgspec.msgpack.encode([b"key", "a record of another shape"])
     file = SnapshotWriter(tmp_path, "new", Disk())
     file.write(state_tree.EMPTY.digest, msgspec.msgpack.encode([[piece]]))
@@ -255,7 +255,7 @@ def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
 
 @pytest.mark.nightly("truncates pieces", "sends stale pieces", "withholds pieces")
 @pytest.mark.parametrize("liar", [name for name in LIARS if "pieces" in name or "state" in name])
-def test_a_liar_cannot_keep_a_replica_from_the_true_state(liar: str) -> None:
+def test_a_faulty_replica_cannot_keep_a_replica_from_the_true_state(liar: str) -> None:
     async def script(scene: Scene) -> None:
         await scene.pass_checkpoints(1)
         await scene.fill()

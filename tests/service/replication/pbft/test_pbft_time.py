@@ -84,7 +84,7 @@ ABOUT_LEASES = [liar for liar in LIARS if liar != "starves a client"]
 
 
 @pytest.mark.parametrize("liar", ABOUT_LEASES)
-def test_a_lease_ends_in_time_under_a_liar(liar: str) -> None:
+def test_a_lease_ends_in_time_under_a_faulty_replica(liar: str) -> None:
     assert TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
 
 
@@ -246,7 +246,7 @@ def test_a_network_slower_than_stated_does_not_stop_the_cluster() -> None:
     simulated(work)
 
 
-def test_leases_run_out_while_all_replicas_are_down() -> None:
+def test_leases_expire_while_all_replicas_are_down() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("short", "", ttl=TTL_S)
         await client.put("long", "", ttl=HOUR_S)
@@ -313,7 +313,7 @@ def test_many_clients_on_slow_disks_are_served_alike_and_cause_no_view_change() 
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("liar", LIARS)
-def test_a_schedule_runs_once_for_each_time_under_a_liar(liar: str) -> None:
+def test_a_schedule_runs_once_for_each_time_under_a_faulty_replica(liar: str) -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         started = []
 

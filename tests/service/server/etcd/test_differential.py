@@ -30,7 +30,7 @@ def compare() -> Counter[str]:
     return uvloop.run(check())
 
 
-def test_answers_errors_and_events_are_those_of_etcd() -> None:
+def test_responses_errors_and_events_are_those_of_etcd() -> None:
     counts = compare()
     assert counts["sequences"] == len(SEEDS)
     assert counts["calls"] // 2 > counts["errors"] > len(SEEDS)

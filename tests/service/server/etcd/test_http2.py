@@ -71,7 +71,7 @@ def test_errors_have_a_status_and_a_text() -> None:
     log.exception.assert_called_once()
 
 
-def test_health_checks_and_pings_are_answered() -> None:
+def test_health_checks_and_pings_get_a_response() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         client.h2.ping(bytes(8))

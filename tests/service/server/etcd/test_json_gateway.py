@@ -39,7 +39,7 @@ async def exchange(*requests: bytes) -> list[tuple[int, list[Any]]]:
     return [(status, [*map(json.loads, chunks)]) for status, chunks in responses]
 
 
-def test_answers_and_errors_have_the_form_of_etcds() -> None:
+def test_responses_and_errors_have_the_form_of_etcds() -> None:
     text = "100% gelöscht"
     renewals = [{"result": {"ID": "1"}}, {"result": {"ID": "2"}}]
     failure = {"error": {"code": 14, "message": "no leader"}}

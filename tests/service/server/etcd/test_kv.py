@@ -88,7 +88,7 @@ async def test_ranges_are_whole_sorted_and_counted_also_in_transactions(etcd: Et
 
 
 @simulated()
-async def test_a_large_answer_is_whole_or_an_error(etcd: Etcd) -> None:
+async def test_a_large_response_is_whole_or_an_error(etcd: Etcd) -> None:
     keys = [b"a", b"b", b"c", b"d"]
     for key in keys:
         await etcd.put(key, bytes(100))
@@ -131,7 +131,7 @@ async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd)
 
 
 @simulated()
-async def test_a_write_whose_answer_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
+async def test_a_write_whose_response_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
     with mock.patch.object(range_reader, "RESPONSE_BYTES_MAX", 10), refused(EtcdError.INCOMPLETE):
         await etcd.call(Method.TXN, success=[put_op(b"a"), range_op(**EVERYTHING)])
     assert await etcd.keys() == [b"a"]

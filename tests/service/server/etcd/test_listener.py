@@ -30,7 +30,7 @@ from support.service.etcd_wire import GrpcClient, ScriptedApi, post, read_respon
 from support.service.simulated import ETCD_PORT, NAMES, beside_replicas
 
 
-def test_every_simulated_replica_answers() -> None:
+def test_every_simulated_replica_responds() -> None:
     async def work(_: World) -> None:
         await asyncio.sleep(5)
         for name in NAMES:
@@ -60,7 +60,7 @@ def test_it_can_be_turned_on_for_a_cluster_that_has_run(tmp_path: Path) -> None:
     assert load_config(file) == replace(before, etcd=Etcd())
 
 
-def test_it_is_refused_with_pbft_without_tls_and_without_the_extra(
+def test_it_is_rejected_with_pbft_without_tls_and_without_the_extra(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with pytest.raises(UsageError, match="pbft"):

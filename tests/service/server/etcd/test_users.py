@@ -31,7 +31,7 @@ async def add_user(etcd: Etcd) -> str:
 
 
 @pytest.mark.parametrize("leads", [True, False])
-def test_tokens_and_certificates_have_the_rights_of_their_user(leads: bool) -> None:
+def test_tokens_and_certificates_have_the_permissions_of_their_user(leads: bool) -> None:
     async def body(root: Etcd) -> None:
         foreign = await root.grant()
         password = await add_user(root)
@@ -79,7 +79,7 @@ def test_a_user_over_its_quota_is_told_so_and_can_delete() -> None:
 
 
 @pytest.mark.parametrize("leads", [True, False])
-def test_a_watch_ends_with_its_right(leads: bool) -> None:
+def test_a_watch_ends_with_its_permission(leads: bool) -> None:
     async def body(root: Etcd) -> None:
         denied = "rpc error: code = PermissionDenied desc = etcdserver: permission denied"
         async with root.as_caller(token=await add_user(root)).stream() as stream:

@@ -155,7 +155,7 @@ async def count_dead_after_takeover(_: World, shop: Shop) -> int:
     return len(OUTBOX.dead(shop.database))
 
 
-def test_a_former_relay_cannot_give_up_on_a_message() -> None:
+def test_a_former_relay_cannot_abandon_a_message() -> None:
     assert simulate(count_dead_after_takeover) == 0
     with mock.patch.object(Relay, "_fence", always):
         assert simulate(count_dead_after_takeover) == 1

@@ -191,7 +191,7 @@ def test_a_single_writer_leaves_the_store_alone(
     assert coordinator.outcome(single.id) is Outcome.UNKNOWN
 
 
-def test_a_lost_answer_in_one_phase_is_in_doubt_unless_there_is_a_key(
+def test_a_lost_response_in_one_phase_is_in_doubt_unless_there_is_a_key(
     accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("quorate.service.sql.two_phase.commit.MARKER_WAIT_S", 60)
@@ -210,7 +210,7 @@ def test_a_lost_answer_in_one_phase_is_in_doubt_unless_there_is_a_key(
     assert not accounts.client.range(prefix=PREFIX)
 
 
-def test_a_lost_answer_is_in_doubt_if_the_key_cannot_be_looked_up(
+def test_a_lost_response_is_in_doubt_if_the_key_cannot_be_looked_up(
     accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Databases, "any_confirms", fail(RuntimeError("can't start new thread")))
@@ -223,7 +223,7 @@ def test_a_lost_answer_is_in_doubt_if_the_key_cannot_be_looked_up(
     assert (doubt.value.id, accounts.moved()) == (tx.id, (1, 0))
 
 
-def test_an_unanswered_decision_is_read_back(
+def test_an_unacknowledged_decision_is_read_back(
     accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     lost = fail(quorate.OutcomeUnknown("lost"))

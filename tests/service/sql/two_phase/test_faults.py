@@ -65,7 +65,7 @@ def test_the_harness_catches_the_result_of_an_attempt_that_was_rolled_back(
     assert problems(name, servers, is_removed=True) == ["false answer"]
 
 
-def test_each_kind_of_false_answer_is_recognized() -> None:
+def test_each_kind_of_false_response_is_recognized() -> None:
     winner, loser, other = Order(0, "key"), Order(0, "key"), Order(0, "other key")
     journal = [Entry("second", winner.call, "key", 2)]
     true = [

@@ -131,7 +131,7 @@ def test_the_background_forgets_counters_and_keys(
 
 
 @pytest.mark.slow
-def test_branches_of_strangers_and_other_stores_are_left_alone(
+def test_branches_of_other_programs_and_other_stores_are_left_alone(
     accounts: Accounts, other_store: quorate.Client, postgres: Database
 ) -> None:
     postgres.sql("BEGIN", "PREPARE TRANSACTION 'q1.1.2.3.0'")  # in another database

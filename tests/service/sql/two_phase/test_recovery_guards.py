@@ -137,7 +137,7 @@ def test_a_foreign_transaction_must_be_adopted_and_then_follows_the_markers(
     assert database.ended == {"branch": has_marker}
 
 
-def test_resolve_gives_up_on_a_branch_that_it_may_not_end() -> None:
+def test_resolve_abandons_a_branch_that_it_may_not_end() -> None:
     recovery, database = recovery_of(Decision.ABORTED)
     database.take_over = mock.Mock(side_effect=[None])
     with (

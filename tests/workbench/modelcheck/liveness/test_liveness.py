@@ -285,7 +285,7 @@ class Twins(Actor):
         ctx.set_timer("b", (1, 1))
 
 
-def test_two_timers_with_the_same_effect_both_run_out() -> None:
+def test_two_timers_with_the_same_effect_both_expire() -> None:
     verdict = verdict_of(alone(Twins("t")))
     assert verdict.trace is not None
     lap = verdict.trace.records[verdict.trace.header.loop :]
@@ -402,7 +402,7 @@ def test_ballots_that_do_not_grow_leave_a_clear_verdict() -> None:
     assert verdict_of(silent).verdict == "holds"
 
 
-def test_a_protocol_that_depends_on_absolute_rounds_is_refused() -> None:
+def test_a_protocol_that_depends_on_absolute_rounds_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"World\.rounds.*1000000"):
         check(climbing(1_000, "round"), states_max=100)
 

@@ -157,7 +157,7 @@ class Once(Actor):
         ctx.set_timer("t", (1, 1))
 
 
-def test_a_timer_that_ran_out_is_no_longer_set() -> None:
+def test_a_timer_that_expired_is_no_longer_set() -> None:
     world = World(processes=(Once("a"),), properties=())
     pin("Stateright, published", check(world), distinct=2)
 

@@ -102,7 +102,7 @@ def test_an_exception_comes_with_its_steps_without_tables(fallback: Any) -> None
     assert [step.state.n for step in violation.steps] == [0, 2, 4]  # type: ignore[attr-defined]
 
 
-def test_a_wrong_name_is_refused_without_tables() -> None:
+def test_a_wrong_name_is_rejected_without_tables() -> None:
     class Typo(Spec):
         n: int = 0
 

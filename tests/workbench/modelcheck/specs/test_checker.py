@@ -297,7 +297,7 @@ class Pong(NamedTuple):
 
 
 @pytest.mark.parametrize("first", [Ping("a"), frozenset({Ping("a")})])
-def test_different_records_that_compare_equal_are_refused(first: Any) -> None:
+def test_different_records_that_compare_equal_are_rejected(first: Any) -> None:
     class Talk(Spec):
         said: Any = first
 
@@ -349,7 +349,7 @@ def test_growing_and_unused_variables_are_named(
     assert "Grows.names keeps growing" in capsys.readouterr().out
 
 
-def test_symmetry_counts_orbits_and_refuses_what_is_not_symmetric() -> None:
+def test_symmetry_counts_orbits_and_rejects_what_is_not_symmetric() -> None:
     voting: Any = spec_in(f"{GALLERY / 'consensus.py'}:Voting")
     result = check_spec(voting(ballots=2), symmetry=True)
     # Published: tlaplus/Examples, Paxos/MCVoting.

@@ -45,7 +45,7 @@ def generator(self: Any) -> Iterator[bool]:
 @pytest.mark.parametrize(
     "holds", [lambda self: self.small, lambda self: (n < 2 for n in (self.n,)), generator]
 )
-def test_a_property_that_is_always_true_is_refused(kind: Any, holds: Callable[[Any], Any]) -> None:
+def test_a_property_that_is_always_true_is_rejected(kind: Any, holds: Callable[[Any], Any]) -> None:
     spec = with_(up=action(lambda self: self.replace(n=min(self.n + 1, 3))), p=kind(holds))
     with pytest.raises(UsageError, match="bool"):
         check_spec(spec)
@@ -105,7 +105,7 @@ def test_unknown_names_are_reported() -> None:
     assert unused.startswith("down ")
 
 
-def test_a_specification_that_depends_on_more_than_the_state_is_refused() -> None:
+def test_a_specification_that_depends_on_more_than_the_state_is_rejected() -> None:
     numbers = itertools.count()
     spec = with_(up=action(lambda self: self.replace(n=next(numbers) % 1_000)))
     with pytest.raises(UsageError, match="deterministic"):
@@ -189,7 +189,7 @@ def test_states_may_be_created_in_any_way_and_true_is_not_1() -> None:
     assert check_spec(Flag()).exit_code == 1
 
 
-def test_an_incomplete_declaration_is_refused() -> None:
+def test_an_incomplete_declaration_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"\.n .*`n: "):
         type("Bad", (Spec,), {"__annotations__": {"n": int}})
     with pytest.raises(UsageError, match=r"\(.*,\)"):
@@ -201,7 +201,7 @@ def test_an_incomplete_declaration_is_refused() -> None:
         check_spec(with_(up=action(lambda self: self.replace(n=[]))))
 
 
-def test_a_state_that_an_action_changes_in_place_is_refused() -> None:
+def test_a_state_that_an_action_changes_in_place_is_rejected() -> None:
     def up(self: Any) -> Any:
         self.n += 1
         return self

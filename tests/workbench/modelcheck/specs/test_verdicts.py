@@ -141,7 +141,7 @@ def test_properties_in_collections_and_with_arguments_each_get_a_verdict() -> No
         ("    a = action(fair=True, fair_per=('k',))(lambda self: self)", r"fair_per.*\('k',\)"),
     ],
 )
-def test_a_declaration_that_would_be_ignored_is_refused(
+def test_a_declaration_that_would_be_ignored_is_rejected(
     check_file: Any, text: str, message: str
 ) -> None:
     code, said = check_file(HEAD + text)
@@ -149,12 +149,12 @@ def test_a_declaration_that_would_be_ignored_is_refused(
     assert re.search(message, said)
 
 
-def test_a_property_for_actors_is_refused() -> None:
+def test_a_property_for_actors_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"quorate\.workbench\.spec"):
         count(p=workbench.always("p", lambda view: False))
 
 
-def test_an_option_for_actors_is_refused_even_if_it_is_zero(check_file: Any) -> None:
+def test_an_option_for_actors_is_rejected_even_if_it_is_zero(check_file: Any) -> None:
     assert check_file(HEAD, "--crashes", "0")[0] == 254
 
 
@@ -308,7 +308,7 @@ def test_an_exception_in_a_property_of_a_world_comes_with_its_steps(check_file: 
     assert "light timeout switch" in said
 
 
-def test_a_network_that_is_not_understood_is_refused() -> None:
+def test_a_network_that_is_not_understood_is_rejected() -> None:
     world = workbench.World(processes=(workbench.Actor("a"),), properties=())
     with pytest.raises(UsageError, match=r"network.*Network\.FIFO"):
         workbench.check(world, network="fifo")  # type: ignore[arg-type]

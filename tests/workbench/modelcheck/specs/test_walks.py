@@ -115,7 +115,7 @@ def test_an_exception_is_a_violation_with_its_steps() -> None:
     assert "in look" in violation.reason
 
 
-def test_a_mutable_value_and_no_seeds_are_refused() -> None:
+def test_a_mutable_value_and_no_seeds_are_rejected() -> None:
     with pytest.raises(UsageError, match="frozenset"):
         simulate_spec(Drunkard(at=[]))  # type: ignore[arg-type]
     with pytest.raises(UsageError, match="seeds"):

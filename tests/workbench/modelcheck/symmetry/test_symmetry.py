@@ -334,13 +334,13 @@ class Named(Actor):
         ctx.set_timer("b", 1)
 
 
-def test_a_timer_with_the_name_of_a_symmetric_node_is_refused() -> None:
+def test_a_timer_with_the_name_of_a_symmetric_node_is_rejected() -> None:
     """Only the protocol knows whether the timer is about that node."""
     world = World(processes=(Named("a"), Named("b")), properties=(), symmetry=(alike("a", "b"),))
     assert "('wait', 'b')" in refusal(world)
 
 
-def test_ballots_that_are_compared_by_name_are_refused_with_the_step() -> None:
+def test_ballots_that_are_compared_by_name_are_rejected_with_the_step() -> None:
     world = build_world("paxos", "small", {"learners": 0})
     text = refusal(with_symmetry(world, (("p1", "v1"), ("p2", "v2"))))
     assert "not symmetric under p1→p2, p2→p1, v1→v2, v2→v1" in text
@@ -348,13 +348,13 @@ def test_ballots_that_are_compared_by_name_are_refused_with_the_step() -> None:
     assert "Nack(1p1, 1p2)" in text
 
 
-def test_the_order_of_a_broadcast_is_refused_where_a_crash_can_show_it() -> None:
+def test_the_order_of_a_broadcast_is_rejected_where_a_crash_can_show_it() -> None:
     world = build_world("paxos", "small", {"proposers": 1, "learners": 0})
     assert ", crash in mid-step after 1 sends" in refusal(world, network=Network.FIFO, crashes=1)
     assert_only_liveness_is_open(check(world, network=Network.FIFO, symmetry=True))
 
 
-def test_nodes_that_begin_differently_are_refused() -> None:
+def test_nodes_that_begin_differently_are_rejected() -> None:
     world = build_world("gray_lamport_commit", "main", {"participants": 2})
     text = refusal(with_symmetry(world, alike("rm1", "rm2")))
     assert "tm begins with asked {rm2}, not {rm1}" in text
@@ -376,7 +376,7 @@ class Partial(Observer, frozen=True):
         return type(self)(self.me, self.count + 1) if node == "m0" else self
 
 
-def test_observers_that_prefer_one_are_refused() -> None:
+def test_observers_that_prefer_one_are_rejected() -> None:
     assert "observers treat" in refusal(ring(2, Partial("partial")))
 
 
@@ -393,7 +393,7 @@ class Sorter(Actor):
         self.order = tuple(sorted(self.peers))
 
 
-def test_sorting_by_name_is_refused() -> None:
+def test_sorting_by_name_is_rejected() -> None:
     names = alike("a", "b", "c")
     sorters = tuple(Sorter(me, frozenset("abc")) for me in "abc")
     text = refusal(World(processes=sorters, properties=(), symmetry=(names,)))
@@ -409,7 +409,7 @@ def test_sorting_by_name_is_refused() -> None:
         ((alike("m0", "x"),), " x"),
     ],
 )
-def test_invalid_symmetries_are_refused(groups: tuple[Group, ...], text: str) -> None:
+def test_invalid_symmetries_are_rejected(groups: tuple[Group, ...], text: str) -> None:
     assert text in refusal(with_symmetry(ring(3), *groups))
 
 

@@ -90,8 +90,8 @@ def test_on_real_links_each_store_behaves_as_required() -> None:
 
 
 def judged(transcript: Transcript) -> tuple[int, Guarantees]:
-    """How many calls the minority answered while cut off, and the properties that hold."""
+    """How many calls the minority served while cut off, and the properties that hold."""
     calls = calls_of(transcript)
     cut_off = [call for call in calls if call.client == "c3" and call.phase == DURING]
     assert cut_off
-    return sum(call.answered for call in cut_off), guarantees(transcript)
+    return sum(call.served for call in cut_off), guarantees(transcript)

@@ -120,7 +120,7 @@ def test_an_incomplete_search_excludes_nothing() -> None:
     assert {each.result for each in flp({"begin": world}).violations} == {"not found"}
 
 
-def test_a_protocol_that_flips_coins_is_refused() -> None:
+def test_a_protocol_that_flips_coins_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"ctx\.choose"):
         flp({"begin": build_world("ben_or", "small")})
 

@@ -61,7 +61,7 @@ def test_an_immediate_decision_cannot_be_stalled() -> None:
     assert found.stuck is not None
 
 
-def test_a_protocol_that_flips_coins_is_refused() -> None:
+def test_a_protocol_that_flips_coins_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"ctx\.choose"):
         stall(build_world("ben_or", "main"), 50)
 

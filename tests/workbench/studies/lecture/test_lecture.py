@@ -19,7 +19,7 @@ from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_
 
 @pytest.mark.nightly(
     except_for=[
-        "agents-log-before-they-answer",
+        "agents-log-before-they-respond",
         "ballots-are-unique",
         "commit-if-unanimous",
         "four-generals",
@@ -83,7 +83,7 @@ class TakesOldestVote(Proposer):
         ("a-suitable-value", TakesOldestVote),
         ("paxos-is-safe", TakesOldestVote),
         ("ballots-are-unique", paxos.ReusesBallot),
-        ("agents-log-before-they-answer", paxos.ForgetsPromise),
+        ("agents-log-before-they-respond", paxos.ForgetsPromise),
         ("agents-deny-old-ballots", paxos.AcceptsLate),
         ("nodes-restart", paxos.ForgetsVote),
         ("log-locally-commit-globally", two_phase_commit.CoordinatorForgets),
@@ -133,7 +133,7 @@ def test_a_claim_fails_if_one_run_has_another_outcome() -> None:
     assert verdict_of((good, bad)) == "violated"
 
 
-def test_an_unknown_claim_is_refused_with_suggestions(
+def test_an_unknown_claim_is_rejected_with_suggestions(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     assert run(["lecture", "paxos-is-save"]) == 254

@@ -166,7 +166,7 @@ def test_a_scenario_may_be_a_file(tmp_path: Path) -> None:
         ("none.toml", None, r"none\.toml"),
     ],
 )
-def test_a_file_that_is_not_a_scenario_is_refused(
+def test_a_file_that_is_not_a_scenario_is_rejected(
     tmp_path: Path, name: str, text: str | None, problem: str
 ) -> None:
     if text is not None:
@@ -272,7 +272,7 @@ def test_a_split_brain_needs_disjoint_quorums() -> None:
     assert acted(*scenario.acts, of=voting, unsafe_ms=4_000).violated is None
 
 
-def test_a_scenario_that_does_not_exist_or_does_not_fit_is_refused() -> None:
+def test_a_scenario_that_does_not_exist_or_does_not_fit_is_rejected() -> None:
     built = build_world("paxos")
     with pytest.raises(UsageError, match=r"'war'.*: partition-and"):
         find_scenario("war", "paxos", built)

@@ -172,7 +172,7 @@ def test_every_rule_for_relaying_is_refuted(kind: tuple[int, int], tmp_path: Pat
     assert refuted(scenes(str(path)))
 
 
-def test_unsuitable_worlds_are_refused() -> None:
+def test_unsuitable_worlds_are_rejected() -> None:
     with pytest.raises(UsageError, match=r"\b3\b.*\b4$"):
         scenes("byzantine_generals", "main", ORDERS)
 
@@ -225,7 +225,7 @@ def test_the_command_says_in_json_what_the_traitor_says(capsys: pytest.CaptureFi
         (["no_such"], "protocol 'no_such'"),
     ],
 )
-def test_unsuitable_protocols_are_refused(
+def test_unsuitable_protocols_are_rejected(
     arguments: list[str], message: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["impossible", *arguments]) == 254

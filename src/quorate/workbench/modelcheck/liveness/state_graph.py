@@ -138,7 +138,7 @@ class StateGraph:
         processes = range(self.views.processes)
         tables = [self._locals(process, reads_actors) for process in processes]
         known = RowSet(RowLayout([1] * (len(tables) + (self.views.observers_at is not None))))
-        answers: list[bool] = []
+        results: list[bool] = []
         seen = [np.empty(0, np.int64)]
         for start in range(0, among.size, BLOCK):
             some = among[start : start + BLOCK]
@@ -148,9 +148,9 @@ class StateGraph:
                 kinds.append(columns[self.views.observers_at] * reads_actors)
             found, places = known.add_columns(kinds)
             views = (self.view(at, reads_actors) for at in some.take(places).tolist())
-            answers += [bool(holds(view)) for view in views]
+            results += [bool(holds(view)) for view in views]
             seen.append(found)
-        return np.array(answers, bool).take(np.concatenate(seen))
+        return np.array(results, bool).take(np.concatenate(seen))
 
     def all_up(self) -> Mask:
         """The states in which every node runs, traitors aside."""

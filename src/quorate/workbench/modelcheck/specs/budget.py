@@ -1,7 +1,7 @@
 """Decides whether a memo table pays, by counting: a search does the same on every machine.
 
 The unit is one plain call of an action or a predicate. A table earns one for each state that it
-answers for, and spends many to learn an answer, because it notes all that the function reads. It
+serves, and spends many to learn a result, because it notes all that the function reads. It
 pays if many states look the same to the function. That is not so if the function loops over a set
 of messages, for example, which differs in almost every state.
 """
@@ -9,7 +9,7 @@ of messages, for example, which differs in almost every state.
 from __future__ import annotations
 
 LEARNING_COST = 8
-"""The cost of learning an answer, besides the columns that were read."""
+"""The cost of learning a result, besides the columns that were read."""
 COLUMN_COST = 0.5
 OWN_ALLOWANCE = 200
 """What each table may spend at first, when no state has been seen twice."""
@@ -19,7 +19,7 @@ SHARE_OF_SAVED = 1 / 2
 SHARE_OF_PLAIN = 1 / 16
 """What it gains for each plain call, so that tables get another try as the search goes on."""
 RETRY_FACTOR = 4
-"""A table is tried again when its function has been needed for so many times more states."""
+"""A table is retried when its function has been needed for so many times more states."""
 
 
 class Reserve:
@@ -30,7 +30,7 @@ class Reserve:
 
 
 class Budget:
-    """The account of one table. `served`: the states that were answered for, in either way."""
+    """The account of one table. `served`: the states that were served, in either way."""
 
     def __init__(self, reserve: Reserve) -> None:
         self._reserve = reserve
@@ -44,7 +44,7 @@ class Budget:
         return self.served < self._retry_at
 
     def record(self, states: int) -> None:
-        """Note that so many states were answered for."""
+        """Note that so many states were served."""
         if self.is_suspended:
             self._reserve.balance += SHARE_OF_PLAIN * states
         else:
@@ -53,7 +53,7 @@ class Budget:
         self.served += states
 
     def spend(self, columns: int) -> bool:
-        """Pay for an answer that read so many columns. Returns False if that overdraws."""
+        """Pay for a result that read so many columns. Returns False if that overdraws."""
         self._balance -= LEARNING_COST + COLUMN_COST * columns
         if self._balance >= 0:
             return True

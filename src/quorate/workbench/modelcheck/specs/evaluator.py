@@ -7,7 +7,7 @@ from collections.abc import Callable
 import numpy as np
 
 from quorate.workbench.modelcheck.search import StateRef
-from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, predicate_table, require_answer
+from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, predicate_table, require_result
 from quorate.workbench.modelcheck.specs.refinement import Refinement
 from quorate.workbench.modelcheck.specs.successors import Actions
 from quorate.workbench.modelcheck.specs.variables import Variables
@@ -43,7 +43,7 @@ class SpecEvaluator:
         self._actions = actions
         actions.step_properties = [p for p in properties if p.kind is PropertyKind.EVERY_STEP]
         for prop in actions.step_properties:
-            require_answer(prop.name, prop.holds)
+            require_result(prop.name, prop.holds)
         self.checks_steps = bool(self.refinements or actions.step_properties)
 
     @property

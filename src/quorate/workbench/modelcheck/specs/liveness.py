@@ -101,7 +101,7 @@ class SpecGraph:
     def unfair_for(self, refinement: Refinement) -> Iterator[BadRuns]:
         """For each condition of an abstract specification, the runs whose images violate it."""
         images, examples, image = np.unique(
-            self._search.answers(refinement.images), return_index=True, return_inverse=True
+            self._search.results(refinement.images), return_index=True, return_inverse=True
         )
         rows = self._search.rows(examples.tolist())
         steps = [refinement.explore(*each) for each in zip(images.tolist(), rows, strict=True)]

@@ -1,10 +1,10 @@
 """Functions of a state, each called only once for all states that look the same to it.
 
 What a function reads is kept as a tree: the column that it reads first and, for each value there,
-the column that it reads next, until it answers. Whole arrays of rows walk down the tree at once.
+the column that it reads next, until it returns. Whole arrays of rows walk down the tree at once.
 
 Where that does not pay (see budget.py), the function is called for each state, as in a plain
-search. The answers are the same, so nothing else in the checker depends on the choice.
+search. The results are the same, so nothing else in the checker depends on the choice.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet,
 FEW = 64
 """Up to this many rows are looked up one by one."""
 DENSE_MAX = 1 << 17
-"""The most places in an array of answers, so that it stays in the processor's cache."""
+"""The most places in an array of results, so that it stays in the processor's cache."""
 VALUES_MAX = 256
 """The most values of a column for which a node of the tree has a place for each."""
 PLAIN_MAX = 1 << 10
@@ -38,7 +38,7 @@ NONDETERMINISTIC = (
     "argument, and keep everything else that matters in variables"
 )
 _UNKNOWN = -1
-_ANSWERS = -2  # and below: the edge leads to an answer
+_RESULTS = -2  # and below: the edge leads to a result
 
 
 class SpecRaised(UsageError):
@@ -139,7 +139,7 @@ class Rows:
 
 
 class DenseMemo:
-    """Answers in an array, with a place for each combination of values in the columns `reads`.
+    """Results in an array, with a place for each combination of values in the columns `reads`.
 
     This is the fastest way if there are few combinations.
     """
@@ -151,9 +151,9 @@ class DenseMemo:
         self._sizes: list[int] | None = None
 
     def of(self, rows: Rows, ask: Callable[[Rows], Numbers]) -> Numbers | None:
-        """The answers for some rows; None if there are too many combinations.
+        """The results for some rows; None if there are too many combinations.
 
-        `ask` gives the answers for new rows, and may add to `reads`.
+        `ask` gives the results for new rows, and may add to `reads`.
         """
         while self._fits() and len(rows):
             key = np.zeros(len(rows), np.int64)
@@ -161,18 +161,18 @@ class DenseMemo:
                 if size > 1:
                     key *= size
                     key += rows.column(column)
-            found: Numbers = self._answers.take(key).astype(np.int64)
+            found: Numbers = self._results.take(key).astype(np.int64)
             unknown = np.flatnonzero(found == _UNKNOWN)
             if not unknown.size:
                 return found
             known = len(self.reads)
             keys, first = np.unique(key.take(unknown), return_index=True)
-            answers = ask(rows.some(unknown.take(first)))
+            results = ask(rows.some(unknown.take(first)))
             # The key stands for a state only if it covers every column that the function has read.
             # If these calls read a further column, two states with one key may have different
             # results, so nothing is stored, and the keys are computed again.
             if len(self.reads) == known:
-                self._answers[keys] = answers
+                self._results[keys] = results
         return None
 
     def sizes(self, columns: Iterable[int]) -> list[int]:
@@ -186,7 +186,7 @@ class DenseMemo:
         if sizes != self._sizes:
             self._sizes = sizes
             if count <= self._places_max:
-                self._answers = np.full(count, _UNKNOWN, np.int32)
+                self._results = np.full(count, _UNKNOWN, np.int32)
         return count <= self._places_max
 
 
@@ -195,13 +195,13 @@ class _Stale(Exception):
 
 
 class Unprofitable(Exception):
-    """A table costs more than it saves, so `call_plainly` must give its answers."""
+    """A table costs more than it saves, so `call_plainly` must give its results."""
 
 
 class MemoTable:
     """A function of a state, which is called once for each distinct way of reading a state.
 
-    `ask`: gets a state, which may note what is read, and returns the number of an answer. `name`:
+    `ask`: gets a state, which may note what is read, and returns the number of a result. `name`:
     used in error messages.
     """
 
@@ -216,7 +216,7 @@ class MemoTable:
         self._scanned: dict[str, int] = {}
         # By node: the column that is read, the first edge, and the number of edges; 0: see _many.
         self._nodes: list[tuple[int, int, int]] = []
-        # By edge: the node that it leads to, _UNKNOWN, or an answer. The first leads to the root.
+        # By edge: the node that it leads to, _UNKNOWN, or a result. The first leads to the root.
         self._edges = [_UNKNOWN]
         # Edges of nodes with many values, by node and value.
         self._many: dict[tuple[int, int], int] = {}
@@ -240,26 +240,26 @@ class MemoTable:
 
     @property
     def reads_nothing(self) -> bool:
-        """Whether it answered without reading anything."""
-        return self._edges[0] <= _ANSWERS
+        """Whether the function returned without reading anything."""
+        return self._edges[0] <= _RESULTS
 
     @property
     def scanned(self) -> int:
         """The number of entries of the variables that it reads completely.
 
-        With more entries, its answers may change.
+        With more entries, its results may change.
         """
         return sum(len(self._variables.entries[name]) for name in self._scanned)
 
     def of(self, rows: Rows) -> Numbers:
-        """The numbers of the answers for some rows."""
+        """The numbers of the results for some rows."""
         try:
-            answers = self.look_up(rows)
+            results = self.look_up(rows)
         except Unprofitable:
-            (answers,) = call_plainly(self._variables, [self], rows)
+            (results,) = call_plainly(self._variables, [self], rows)
         else:
             self.budget.record(len(rows))
-        return answers
+        return results
 
     def look_up(self, rows: Rows) -> Numbers:
         """The same from the table alone; the caller records it in `budget`. Raises Unprofitable."""
@@ -274,49 +274,49 @@ class MemoTable:
         raise Unprofitable
 
     def require_deterministic(self, rows: Iterable[Row]) -> None:
-        """Raise UsageError unless it gives the same answers again for some states."""
+        """Raise UsageError unless it gives the same results again for some states."""
         with suppress(_Stale):
             self._check_fresh()
             for row in rows:
-                known = self._answer_for(row, None)
+                known = self._result_for(row, None)
                 if known != self.ask(self._variables.tracked_state(row)):
                     raise UsageError(NONDETERMINISTIC.format(self.name))
 
     def _look_up(self, rows: Rows) -> Numbers:
-        """The answers for some rows. Raises _Stale and Unprofitable."""
+        """The results for some rows. Raises _Stale and Unprofitable."""
         self._check_fresh()
         found = self._dense.of(rows, self._walk)
         return self._walk(rows) if found is None else found
 
     def _walk(self, rows: Rows) -> Numbers:
-        """The answers for some rows, by walking down the tree."""
+        """The results for some rows, by walking down the tree."""
         if len(rows) <= FEW:
-            return np.array([self._answer_for(row, self.budget) for row in rows.all()], np.int64)
+            return np.array([self._result_for(row, self.budget) for row in rows.all()], np.int64)
         places = np.arange(len(rows))
         edges = np.zeros(len(rows), np.int64)
-        answers = np.empty(len(rows), np.int64)
+        results = np.empty(len(rows), np.int64)
         while places.size:
             leads = self._follow(rows, places, edges)
-            ends = leads <= _ANSWERS
+            ends = leads <= _RESULTS
             if ends.any():
-                answers[places.compress(ends)] = _ANSWERS - leads.compress(ends)
+                results[places.compress(ends)] = _RESULTS - leads.compress(ends)
                 goes_on = ~ends
                 places = places.compress(goes_on)
                 leads = leads.compress(goes_on)
             if places.size:
                 edges = self._edge(leads, rows.values(places, self._all_nodes.rows[0].take(leads)))
-        return answers
+        return results
 
-    def _answer_for(self, row: Row, budget: Budget | None) -> int:
-        """The answer for one row."""
+    def _result_for(self, row: Row, budget: Budget | None) -> int:
+        """The result for one row."""
         edge = 0
-        while (lead := self._edges[edge]) > _ANSWERS:
+        while (lead := self._edges[edge]) > _RESULTS:
             if lead == _UNKNOWN:
                 self._learn(row, budget)
             else:
                 column = self._nodes[lead][0]
                 edge = self._edge_of(lead, row[column] if column < len(row) else 0)
-        return _ANSWERS - lead
+        return _RESULTS - lead
 
     def _follow(self, rows: Rows, places: Numbers, edges: Numbers) -> Numbers:
         """The targets of edges; calls the function for rows that reach an unknown edge."""
@@ -365,7 +365,7 @@ class MemoTable:
         return edge
 
     def _learn(self, row: Row, budget: Budget | None) -> None:
-        """Call the function for a row, and record what it read before it answered."""
+        """Call the function for a row, and record what it read before it returned."""
         # A deterministic function can tell two states apart only by what it reads. In a state with
         # the same value in the first column that it read here, it reads the same column next, and
         # so on to the same result. So the result is reused for every state on this path of the
@@ -374,7 +374,7 @@ class MemoTable:
         # `require_deterministic` test for that, but cannot rule it out.
         state = self._variables.tracked_state(row)
         try:
-            answer = self.ask(state)
+            result = self.ask(state)
         except Exception:
             with calling(self.name, self._variables, row):  # too slow to enter for every call
                 raise
@@ -393,10 +393,10 @@ class MemoTable:
                 room = max(2, values + values // 2) if values <= VALUES_MAX else 0
                 self._nodes.append((column, len(self._edges), room))
                 self._edges += [_UNKNOWN] * room
-            elif node <= _ANSWERS or self._nodes[node][0] != column:
+            elif node <= _RESULTS or self._nodes[node][0] != column:
                 raise UsageError(NONDETERMINISTIC.format(self.name))
             edge = self._edge_of(node, row[column] if column < len(row) else 0)
-        self._edges[edge] = _ANSWERS - answer
+        self._edges[edge] = _RESULTS - result
         self._dirty.append(edge)
 
     def _check_fresh(self) -> None:
@@ -410,11 +410,11 @@ class MemoTable:
 
 
 def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> list[Numbers]:
-    """The answers of some functions, each called for every row, with an ordinary state."""
+    """The results of some functions, each called for every row, with an ordinary state."""
     found = [np.empty(len(rows), np.int64) for _ in tables]
     for start in range(0, len(rows) if tables else 0, PLAIN_MAX):
         states = plain_states(variables, rows.table(start, start + PLAIN_MAX))
-        for table, answers in zip(tables, found, strict=True):
+        for table, results in zip(tables, found, strict=True):
             some: list[int] = []
             try:
                 some.extend(map(table.ask, states))
@@ -422,19 +422,19 @@ def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> l
                 (row,) = rows.rows(np.array([start + len(some)]))
                 with calling(table.name, variables, row):
                     raise
-            answers[start : start + len(some)] = some
+            results[start : start + len(some)] = some
     for table in tables:
         table.budget.record(len(rows))
     return found
 
 
 def predicate_table(variables: Variables, name: str, holds: Callable[[Any], Any]) -> MemoTable:
-    """The table of a predicate, whose answers are 0 and 1."""
-    require_answer(name, holds)
+    """The table of a predicate, whose results are 0 and 1."""
+    require_result(name, holds)
     return MemoTable(variables, name, lambda state: int(truth(name, holds(state))))
 
 
-def require_answer(name: str, holds: Callable[..., Any]) -> None:
+def require_result(name: str, holds: Callable[..., Any]) -> None:
     """Raise UsageError if a predicate lacks a return statement."""
     function = getattr(holds, "func", holds)  # of a partial
     if returns_nothing(getattr(function, "__code__", None)) and not isgeneratorfunction(function):

@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.kernel import truth
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.specs.lint import require_all_declared
-from quorate.workbench.modelcheck.specs.memo import require_answer
+from quorate.workbench.modelcheck.specs.memo import require_result
 from quorate.workbench.modelcheck.specs.result import Step, Verdict
 from quorate.workbench.modelcheck.specs.verdicts import NO_DEADLOCK, NO_FAILURE, location_of
 from quorate.workbench.spec import (
@@ -77,7 +77,7 @@ class Rules:
         self.properties = properties_of(type(spec), self.relation.initials[0])
         self.abstract: dict[str, StepRelation] = {}
         for prop in self.properties:
-            require_answer(prop.name, prop.holds)
+            require_result(prop.name, prop.holds)
             if prop.kind is PropertyKind.REFINES:
                 other = prop.abstract(spec) if callable(prop.abstract) else prop.abstract
                 if not isinstance(other, Spec):

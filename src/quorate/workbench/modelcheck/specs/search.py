@@ -228,9 +228,9 @@ class SpecSearch(NumpySearch):
         return targets, np.append(source, places), np.append(taken, labels)
 
     def require_deterministic(self) -> None:
-        """Raise UsageError if actions or predicates give another answer the second time.
+        """Raise UsageError if actions or predicates give another result the second time.
 
-        With symmetry, also if they give another answer after a permutation.
+        With symmetry, also if they give another result after a permutation.
         """
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
@@ -257,8 +257,8 @@ class SpecSearch(NumpySearch):
                 tables = self.evaluator.resting.undecided.values()
                 canonicalizer.require_symmetric_predicates(tables, resting)
 
-    def answers(self, table: MemoTable) -> Numbers:
-        """The answer of a table for each state."""
+    def results(self, table: MemoTable) -> Numbers:
+        """The result of a table for each state."""
         words = self._states.words[:, : len(self)]
         parts = (words[:, start : start + BLOCK] for start in range(0, len(self), BLOCK))
         return np.concatenate([table.of(self._successors.rows(part)) for part in parts])
@@ -266,7 +266,7 @@ class SpecSearch(NumpySearch):
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds. Pass the goal of a property last."""
         table = predicate_table(self.views.variables, name, holds)
-        found = self.answers(table) == 1
+        found = self.results(table) == 1
         # `on ~> TRUE` checks nothing, but `on ~> FALSE` and `TRUE ~> on` do.
         is_trivial = self.reads_nothing.get(name, True) or bool(found.all())
         self.reads_nothing[name] = table.reads_nothing and is_trivial

@@ -42,7 +42,7 @@ from quorate.workbench.spec import (
 )
 
 NO_OUTCOMES = 0
-"""The answer of an action that is not enabled."""
+"""The result of an action that is not enabled."""
 SPARE = 8  # the fewest columns kept free for new entries
 GROUP_MAX = 1 << 10
 """The most combinations of values that actions evaluated together may read."""
@@ -71,10 +71,10 @@ class Actions:
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
         self.label_of: list[int] = []  # by outcome
-        self.answers: list[tuple[int, ...]] = [()]  # outcomes
+        self.results: list[tuple[int, ...]] = [()]  # outcomes
         self._outcome_ids: dict[tuple[int, Writes], int] = {}
         self._label_ids: dict[Label, int] = {}
-        self._answer_ids: dict[tuple[int, ...], int] = {(): NO_OUTCOMES}
+        self._result_ids: dict[tuple[int, ...], int] = {(): NO_OUTCOMES}
         self._asks: list[tuple[str, Callable[[Any], int]]] = [
             (action.name, partial(self._ask, action, given, action.label(given)))
             for action in declared(variables.spec, Action)
@@ -118,11 +118,11 @@ class Actions:
 
     def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
         outcomes = [self._outcome(label, state, each) for each in action.successors(state, given)]
-        return self._answer(outcomes) if outcomes else NO_OUTCOMES
+        return self._result(outcomes) if outcomes else NO_OUTCOMES
 
     def _ask_next(self, state: Any) -> int:
         steps = named_steps(self.variables.spec, state)
-        return self._answer(self._outcome(label, state, each) for label, each in steps)
+        return self._result(self._outcome(label, state, each) for label, each in steps)
 
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
@@ -148,21 +148,21 @@ class Actions:
             self.label_of.append(number)
         return known
 
-    def joint(self, answers: Iterable[int]) -> int:
-        """The answer that combines the outcomes of several answers."""
-        return self._answer(outcome for answer in answers for outcome in self.answers[answer])
+    def joint(self, results: Iterable[int]) -> int:
+        """The result that combines the outcomes of several results."""
+        return self._result(outcome for result in results for outcome in self.results[result])
 
-    def _answer(self, outcomes: Any) -> int:
-        answer = tuple(outcomes)
-        known = self._answer_ids.setdefault(answer, len(self.answers))
-        if known == len(self.answers):
-            self.answers.append(answer)
+    def _result(self, outcomes: Any) -> int:
+        result = tuple(outcomes)
+        known = self._result_ids.setdefault(result, len(self.results))
+        if known == len(self.results):
+            self.results.append(result)
         return known
 
     def after(self, row: Row) -> Iterator[tuple[Label, Row]]:
         """The successors of one state."""
         for _, ask in self._asks:
-            for outcome in self.answers[ask(self.variables.tracked_state(row))]:
+            for outcome in self.results[ask(self.variables.tracked_state(row))]:
                 yield self.labels[self.label_of[outcome]], self.applied(row, outcome)
 
     def applied(self, row: Row, outcome: int) -> Row:
@@ -176,7 +176,7 @@ class Actions:
 class ActionGroup:
     """Actions that are evaluated together, because what they read has few combinations of values.
 
-    A row then has one answer, with the outcomes of all of them.
+    A row then has one result, with the outcomes of all of them.
     """
 
     def __init__(self, actions: Actions) -> None:
@@ -197,7 +197,7 @@ class ActionGroup:
         self._dense.reads |= table.reads
 
     def of(self, rows: Rows) -> Numbers | None:
-        """The joint answers for some rows; None if the tables must be asked one by one."""
+        """The joint results for some rows; None if the tables must be asked one by one."""
         try:
             found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
         except Unprofitable:
@@ -208,16 +208,16 @@ class ActionGroup:
         return found
 
     def _ask(self, rows: Rows) -> Numbers:
-        answers = [table.look_up(rows).tolist() for table in self.tables]
+        results = [table.look_up(rows).tolist() for table in self.tables]
         for table in self.tables:
             self._dense.reads |= table.reads
-        return np.array([self._actions.joint(each) for each in zip(*answers, strict=True)])
+        return np.array([self._actions.joint(each) for each in zip(*results, strict=True)])
 
 
 class Successors:
     """The successors of many packed rows: each outcome is a mask and the bits that it sets.
 
-    `within`: answers 1 for states to explore.
+    `within`: results 1 for states to explore.
     """
 
     def __init__(self, actions: Actions, within: MemoTable | None) -> None:
@@ -244,10 +244,10 @@ class Successors:
         self.fields = RowLayout(sizes + [2] * min(spare, free))
         self._masks = GrowableArrays(np.uint64, 2 * self.fields.width)
         self._labels = GrowableArrays(np.int64, 1)
-        # The outcomes of an answer are adjacent, and so are their masks.
+        # The outcomes of a result are adjacent, and so are their masks.
         self._outcomes = GrowableArrays(np.int64, 1)
         self._placed = GrowableArrays(np.uint64, 2 * self.fields.width)
-        self._answers = GrowableArrays(
+        self._results = GrowableArrays(
             np.int64, 2
         )  # the first of its outcomes, and how many there are
         return self.fields
@@ -266,8 +266,8 @@ class Successors:
         return rows.take(places, axis=1), places
 
     def _ask(self, rows: Rows) -> list[Numbers]:
-        """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
-        answers = []
+        """Arrays of results for some rows; a row has the outcomes of all of its results."""
+        results = []
         single = self.actions.tables
         if len(rows) >= JOINT_ROWS_MIN:
             single = [table for table in single if table.budget.is_suspended]
@@ -276,7 +276,7 @@ class Successors:
                 if joint is None:
                     single += group.tables
                 else:
-                    answers.append(joint)
+                    results.append(joint)
         found = {}
         for table in single:
             with suppress(Unprofitable):
@@ -284,7 +284,7 @@ class Successors:
                 table.budget.record(len(rows))
         plain = [table for table in single if table not in found]
         found |= zip(plain, call_plainly(self.actions.variables, plain, rows), strict=True)
-        return answers + [found[table] for table in single]
+        return results + [found[table] for table in single]
 
     def _current_groups(self) -> list[ActionGroup]:
         """The tables that are in use, in groups. These change with what the tables read."""
@@ -310,16 +310,16 @@ class Successors:
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
-        answers = self._pending or self._ask(self.rows(rows))
-        self._pending = answers  # after an overflow, the same rows come again
+        results = self._pending or self._ask(self.rows(rows))
+        self._pending = results  # after an overflow, the same rows come again
         self._learn()
         self._pending = []
-        first, count = self._answers.rows
+        first, count = self._results.rows
         found = []
-        for answer in answers:
-            many = count.take(answer)
+        for result in results:
+            many = count.take(result)
             source = np.flatnonzero(many)
-            start = first.take(answer.take(source))
+            start = first.take(result.take(source))
             many = many.take(source)
             if many.size and many.max() > 1:
                 begin = np.repeat(start - np.cumsum(many) + many, many)
@@ -359,7 +359,7 @@ class Successors:
             raise ColumnOverflow
 
     def _learn(self) -> None:
-        """Add the answers that are new since the last call. Raises ColumnOverflow."""
+        """Add the results that are new since the last call. Raises ColumnOverflow."""
         self.check_overflow()
         actions = self.actions
         fields = self.fields
@@ -374,10 +374,10 @@ class Successors:
         keep = [~np.array(each, np.uint64) if i % 2 == 0 else each for i, each in enumerate(masks)]
         self._masks.add(keep)
         self._labels.add([actions.label_of[len(self._labels) :]])
-        answers = actions.answers[len(self._answers) :]
-        counts = [len(answer) for answer in answers]
+        results = actions.results[len(self._results) :]
+        counts = [len(result) for result in results]
         ends = np.cumsum([len(self._outcomes), *counts])
-        self._answers.add([ends[:-1], counts])
-        outcomes = np.array([outcome for answer in answers for outcome in answer], np.int64)
+        self._results.add([ends[:-1], counts])
+        outcomes = np.array([outcome for result in results for outcome in result], np.int64)
         self._outcomes.add([outcomes])
         self._placed.add(self._masks.rows.take(outcomes, axis=1))

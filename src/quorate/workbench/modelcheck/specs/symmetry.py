@@ -159,7 +159,7 @@ class Canonicalizer:
             (row, self._actions.applied(row, outcome))
             for table in self._actions.tables
             for row, result in zip(rows, table.of(packed).tolist(), strict=True)
-            for outcome in self._actions.answers[result]
+            for outcome in self._actions.results[result]
         ]
         found: dict[Row, set[Row]] = {row: set() for row in rows}
         for (row, _), orbit in zip(steps, self.orbits([after for _, after in steps]), strict=True):

@@ -115,9 +115,9 @@ class _Reader:
         self._others: dict[str, None] = {}
         self.read = False
         for name in unlogged - self.actions.keys():
-            self._refuse(name)
+            self._reject(name)
 
-    def _refuse(self, name: str) -> None:
+    def _reject(self, name: str) -> None:
         raise UsageError(f"action must be one of {', '.join(self.actions)}; got {name!r}")
 
     @property
@@ -137,7 +137,7 @@ class _Reader:
         name = str(line.get("action") or "").partition("(")[0]
         action = self.actions.get(name)
         if name and action is None and self.spec.next is Spec.next:
-            self._refuse(name)
+            self._reject(name)
         known = {"action", "before", *(action.domains if action else ())}
         for name in (*line, *line.get("before", ())):
             if name in known or self._has(name):

@@ -23,7 +23,7 @@ from quorate.workbench.traces.step_descriptions import describe
 
 
 class Query(enum.IntEnum):
-    """A function of the model whose answers are verified."""
+    """A function of the model whose results are verified."""
 
     START = enum.auto()
     INTERNAL = enum.auto()
@@ -39,10 +39,10 @@ Question = tuple[Query, int, int]
 
 
 class SymmetricModel(Model):
-    """Raises UsageError, with the step, if an answer is not symmetric.
+    """Raises UsageError, with the step, if a result is not symmetric.
 
-    For each question, the model applies each generator of the group to its answer, and compares the
-    result with the answer to the renamed question. It then does the same for that question, until
+    For each query, the model applies each generator of the group to its result, and compares the
+    outcome with the result of the renamed query. It then does the same for that query, until
     the orbit is complete.
     """
 
@@ -74,12 +74,12 @@ class SymmetricModel(Model):
         return super().intern(process, with_sorted_options(state))
 
     def _verified(self, question: Question) -> tuple[Move, ...]:
-        answer = self._answer(question)
+        result = self._result(question)
         self.verify(question)
-        return answer
+        return result
 
     def verify(self, question: Question) -> None:
-        """Raise UsageError unless the answer commutes with every permutation."""
+        """Raise UsageError unless the result commutes with every permutation."""
         # The search expands one state of each orbit, and takes the others' successors to be images
         # of its own. If a handler favours n1, say by `min(nodes)`, a state in which n2 plays the
         # part of n1 has other successors, which nothing would explore. Every permutation is a
@@ -100,7 +100,7 @@ class SymmetricModel(Model):
                     self._compare(asked, renamed, permutation)
                 todo.append(renamed)
 
-    def _answer(self, question: Question) -> tuple[Move, ...]:
+    def _result(self, question: Question) -> tuple[Move, ...]:
         kind, first, second = question
         match kind:
             case Query.START:
@@ -136,14 +136,14 @@ class SymmetricModel(Model):
     def _compare(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
         process = self._process(asked)
         expected = {}
-        for move in self._answer(asked):
+        for move in self._result(asked):
             local = permutation.local(process, move.local)
             sent = self._in_any_order(map(permutation.envelope, move.sent))
             emitted = permutation.emitted(move.emitted)
             expected[local, sent, emitted, move.crashes, move.idle] = move
         found = {
             (move.local, self._in_any_order(move.sent), move.emitted, move.crashes, move.idle): move
-            for move in self._answer(renamed)
+            for move in self._result(renamed)
         }
         if expected.keys() == found.keys():
             return

@@ -6,7 +6,7 @@ export async function call(request) {
     headers: { "Content-Type": "application/json" },
     body: JSON.stringify(request),
   }).catch(() => null);
-  if (!response) throw new Error("The server does not answer. Is quorate play still running?");
-  if (!response.ok) throw new Error(`The server refuses the request: ${response.statusText}`);
+  if (!response) throw new Error("The server does not respond. Is quorate play still running?");
+  if (!response.ok) throw new Error(`The server rejects the request: ${response.statusText}`);
   return response.json();
 }

@@ -1,4 +1,4 @@
-// Keeps the run, sends it to Python after each click, and draws the answer. See api.py.
+// Keeps the run, sends it to Python after each click, and draws the response. See api.py.
 
 import { call } from "./backend.js";
 import { drawDiagram } from "./diagram.js";
@@ -9,8 +9,8 @@ import { drawRing } from "./ring.js";
 
 const MOVE_MS = 650;
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
-let state = null; // the latest answer
-let furthest = null; // the answer that reaches furthest into the same moves, to draw their future
+let state = null; // the latest response
+let furthest = null; // the response that reaches furthest into the same moves, to draw their future
 let queue = Promise.resolve();
 let waiting = 0;
 let playing = null; // a token for the loop that is playing
@@ -22,9 +22,9 @@ function send(request, progress = "") {
   queue = queue
     .then(async () => {
       if (progress) notify(progress);
-      const answer = await call(request());
-      if (answer.error) throw new Error(answer.error);
-      show(answer);
+      const response = await call(request());
+      if (response.error) throw new Error(response.error);
+      show(response);
     })
     .catch((error) => {
       pause();
@@ -47,9 +47,9 @@ const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const movesMade = ({ run }) => run.moves.slice(0, run.at);
 const violations = ({ properties }) => properties.filter(({ status }) => status === "violated").length;
 
-function show(answer) {
+function show(response) {
   const previous = state;
-  state = answer;
+  state = response;
   const isSameWorld = same(previous?.run.header, state.run.header);
   const follows = isSameWorld && same(movesMade(previous), movesMade(state).slice(0, -1));
   const isSameRun = isSameWorld && same(previous.run.moves, state.run.moves);

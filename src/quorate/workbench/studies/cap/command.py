@@ -95,7 +95,7 @@ def show(figures: CapFigures) -> None:
     )
     print()
     lines = [
-        (f"answered {words}, {side}", *(f"{row.answered[side][phase]:.0%}" for row in figures.rows))
+        (f"served {words}, {side}", *(f"{row.served[side][phase]:.0%}" for row in figures.rows))
         for phase, words in PHASES.items()
         for side in SIDES
     ]
@@ -104,7 +104,7 @@ def show(figures: CapFigures) -> None:
         for name, words in ROWS.items()
     ]
     lines.append(("writes reordered", *(f"{row.moved:,}" for row in figures.rows)))
-    lines.append(("answered writes that are lost", *(f"{row.lost:,}" for row in figures.rows)))
+    lines.append(("served writes that are lost", *(f"{row.lost:,}" for row in figures.rows)))
     terminal.table(("", *(row.kind for row in figures.rows)), lines)
     print()
     terminal.say(
@@ -118,7 +118,7 @@ def _held(row: StoreResult, name: str, runs: int) -> str:
 
 
 def draw(figures: CapFigures, path: Path) -> None:
-    """Draw what share of calls is answered on each side, over time, a row for each store."""
+    """Draw what share of calls is served on each side, over time, a row for each store."""
     plan = figures.plan
     with picture(path, (7, 6)) as figure:
         every = figure.subplots(len(figures.rows), sharex=True)
@@ -133,5 +133,5 @@ def draw(figures: CapFigures, path: Path) -> None:
             axes.set_ylim(-8, 108)
             axes.set_yticks((0, 50, 100))
         every[0].legend(loc="lower right")
-        figure.supylabel("calls answered, %", fontsize="medium")
+        figure.supylabel("calls served, %", fontsize="medium")
         every[-1].set_xlabel("time, s; the network is cut where it is grey")

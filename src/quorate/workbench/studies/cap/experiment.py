@@ -89,16 +89,16 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Call(msgspec.Struct, frozen=True):
-    """A client's call: was it answered before the next one, and in which phase of the network?
+    """A client's call: was it served before the next one, and in which phase of the network?
 
-    If the phase changed meanwhile, a call without an answer counts as made during the partition,
-    and one with an answer as made outside it.
+    If the phase changed in the meantime, a call without a response counts as made during the
+    partition, and one with a response as made outside it.
     """
 
     client: NodeId
     number: int
     phase: str
-    answered: bool
+    served: bool
 
 
 def calls_of(transcript: Transcript) -> list[Call]:
@@ -108,10 +108,10 @@ def calls_of(transcript: Transcript) -> list[Call]:
     made: Counter[NodeId] = Counter()
     begun: dict[NodeId, str] = {}
 
-    def end(client: NodeId, answered: bool) -> None:
+    def end(client: NodeId, served: bool) -> None:
         phases = begun.pop(client), phase
-        met = next((each for each in phases if (each == DURING) != answered), phase)
-        calls.append(Call(client, made[client] - 1, met, answered))
+        met = next((each for each in phases if (each == DURING) != served), phase)
+        calls.append(Call(client, made[client] - 1, met, served))
 
     for node, output in transcript:
         if isinstance(output, Partitioned | Healed):
@@ -137,7 +137,7 @@ def history_of(transcript: Transcript) -> tuple[Operation, ...]:
 class Guarantees(msgspec.Struct, frozen=True, kw_only=True):
     """Verdicts on one run: "holds", "violated" or "unknown".
 
-    `moved` and `lost` count answered writes that changed places in the order, or are lost.
+    `moved` and `lost` count served writes that changed places in the order, or are lost.
     """
 
     linearizable: str
@@ -245,13 +245,13 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
 class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
     """All runs of one store.
 
-    `answered` is the share of calls by side and phase, and `series` by side and number of the call.
+    `served` is the share of calls by side and phase, and `series` by side and number of the call.
     `holds` counts the runs in which each guarantee held, and `unknown` those without a verdict.
     """
 
     kind: str
     protocol: str
-    answered: dict[str, dict[str, float]]
+    served: dict[str, dict[str, float]]
     holds: dict[str, int]
     unknown: dict[str, int]
     moved: int
@@ -259,13 +259,13 @@ class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
     series: dict[str, list[float]]
 
     def is_as_expected(self, runs: int) -> bool:
-        """Return whether the store either stays consistent and refuses the minority's calls, or
-        answers them and is inconsistent: for a while (AP), or until somebody repairs it (CA)."""
-        refuses = self.answered["minority"][DURING] == 0
+        """Return whether the store either stays consistent and rejects the minority's calls, or
+        serves them and is inconsistent: for a while (AP), or until somebody repairs it (CA)."""
+        rejects = self.served["minority"][DURING] == 0
         if self.kind in ("AP", "CA"):
             kept = self.holds["sessions"] == runs
-            return not refuses and self.holds["linearizable"] < runs and kept == (self.kind == "AP")
-        return refuses and self.holds["linearizable"] == runs
+            return not rejects and self.holds["linearizable"] < runs and kept == (self.kind == "AP")
+        return rejects and self.holds["linearizable"] == runs
 
 
 def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
@@ -282,7 +282,7 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
     return StoreResult(
         kind=store.kind,
         protocol=store.protocol,
-        answered={
+        served={
             side: {phase: _share(call for call in each if call.phase == phase) for phase in PHASES}
             for side, each in by_side.items()
         },
@@ -301,5 +301,5 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
 
 
 def _share(calls: Iterable[Call]) -> float:
-    answered = [call.answered for call in calls]
-    return round(sum(answered) / len(answered), 4) if answered else 0.0
+    served = [call.served for call in calls]
+    return round(sum(served) / len(served), 4) if served else 0.0

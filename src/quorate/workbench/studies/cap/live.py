@@ -54,5 +54,5 @@ async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
             group.note(NETWORK, Healed())
             group.switch.cut(())
             await until(plan.calls)
-            await asyncio.sleep(plan.pace_ms / 1_000)  # for the last answers
+            await asyncio.sleep(plan.pace_ms / 1_000)  # for the last responses
         return tuple((role, output) for _, role, output in group.emitted)

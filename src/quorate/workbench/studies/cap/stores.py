@@ -1,7 +1,7 @@
 """The stores of the CAP experiment: consistent, available, or both until there is a partition.
 
 Each site is a node with a replica and a client. The clients read and write keys at a steady pace,
-whether or not the last call was answered, and output `Called` and `Returned`.
+whether or not the last call was served, and output `Called` and `Returned`.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class Ask(Message, frozen=True):
     value: str | None
 
 
-class Answer(Message, frozen=True):
+class Response(Message, frozen=True):
     """Machine → client: the call is done; `value` is what was read."""
 
     number: int
@@ -85,8 +85,8 @@ class Caller(Actor):
         ctx.output(Called("read" if value is None else "write", value, key))
         ctx.send(self.machine, Ask(self.number, key, value))
 
-    def on_answer(self, ctx: Context, src: NodeId, m: Answer) -> None:
-        """Take the first answer: all machines send one."""
+    def on_response(self, ctx: Context, src: NodeId, m: Response) -> None:
+        """Take the first response: all machines send one."""
         if not self.open or m.number != self.number:
             return ctx.ignore("not the current call")
         self.open = False
@@ -94,7 +94,7 @@ class Caller(Actor):
 
 
 class Machine(Actor):
-    """Applies the decisions of the log replica that it runs, and answers the clients."""
+    """Applies the decisions of the log replica that it runs, and responds to the clients."""
 
     replicas: tuple[NodeId, ...]
     items: Map[str, str] = Map()
@@ -117,7 +117,7 @@ class Machine(Actor):
         if value is not None:
             self.items = self.items.put(key, value)
         found = self.items.get(key) if value is None else None
-        ctx.send(command.client, Answer(command.ask.number, found))
+        ctx.send(command.client, Response(command.ask.number, found))
 
 
 def consistent(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
@@ -136,7 +136,7 @@ def consistent(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]
 
 
 class Session(bayou.Session):
-    """A session that does not wait for the last answer."""
+    """A session that does not wait for the last response."""
 
     pace_ms: int = 0
 
@@ -172,7 +172,7 @@ def available(tasks: tuple[tuple[Task, ...], ...], pace_ms: int) -> list[Actor]:
 
 
 class Client(read_one_write_all.Client):
-    """A client that does not wait for the last answer."""
+    """A client that does not wait for the last response."""
 
     pace_ms: int = 0
 
@@ -191,9 +191,9 @@ def both(tasks: tuple[tuple[Task, ...], ...], pace_ms: int, votes: int = 1) -> l
     """Read one, write all available."""
     sites = range(1, len(tasks) + 1)
     quorum = Threshold(tuple(f"s{site}" for site in sites), votes)
-    patience = (pace_ms * 4 // 10, pace_ms * 4 // 10)
+    timeout_ms = (pace_ms * 4 // 10, pace_ms * 4 // 10)
     clients = [
-        Client(f"c{site}", quorum, mine, patience, pace_ms=pace_ms)
+        Client(f"c{site}", quorum, mine, timeout_ms, pace_ms=pace_ms)
         for site, mine in enumerate(tasks, start=1)
     ]
     return [*clients, *(read_one_write_all.Replica(name) for name in quorum.nodes)]

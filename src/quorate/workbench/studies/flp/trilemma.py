@@ -173,7 +173,7 @@ class _Search:
     def __init__(self, runs: FairRuns, decision: Decision) -> None:
         self._runs = runs
         self._decision = decision
-        self._refuse_coins(runs.graph.model)
+        self._reject_coins(runs.graph.model)
         self.decisions: set[Hashable] = set()
         self._deciders: set[NodeId] = set()
         where = runs.graph.where
@@ -182,7 +182,7 @@ class _Search:
         self._waiting = where(self._some_waits)
 
     @staticmethod
-    def _refuse_coins(model: Model) -> None:
+    def _reject_coins(model: Model) -> None:
         for initial, locals in zip(model.initials, model.locals, strict=True):
             if any(local.offers for local in locals):
                 raise UsageError(

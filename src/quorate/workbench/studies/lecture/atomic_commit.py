@@ -204,7 +204,7 @@ CLAIMS = (
                 "that participant asks the others", THREE_PHASE, "commits", LATE, settings=BOTH
             ),
             scripted(
-                "it asks, but the answers are late",
+                "it asks, but the responses are late",
                 THREE_PHASE,
                 "inconsistent",
                 LATE,

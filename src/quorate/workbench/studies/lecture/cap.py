@@ -46,11 +46,11 @@ def _ran(kind: str, plan: Plan) -> StoreResult:
 
 
 def _minority(kind: str, expected: str) -> Finding:
-    """The share of calls that are answered on the smaller side of a partition."""
+    """The share of calls that are served on the smaller side of a partition."""
     return Finding(
-        what=f"{kind}: calls answered on the minority side during a partition",
+        what=f"{kind}: calls served on the minority side during a partition",
         expected=expected,
-        found=f"{_ran(kind, PLAN).answered['minority'][DURING]:.0%}",
+        found=f"{_ran(kind, PLAN).served['minority'][DURING]:.0%}",
         command=f"quorate lecture cap --runs {RUNS}",
         example=examples.with_faults(BAYOU, (MINORITY,), caption=MINORITY_CAPTION)
         if kind == "AP"
@@ -74,11 +74,11 @@ def _left_alone(votes: int, expected: str) -> Finding:
     """Two of three replicas stop, and nothing else happens."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
     stop = [Crash(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
-    answers = run_scripted(world, stop, until_ms=10_000).monitor.view().outputs(Returned)
+    responses = run_scripted(world, stop, until_ms=10_000).monitor.view().outputs(Returned)
     return Finding(
         what=f"one replica of three is up, and a write needs {votes}: the write",
         expected=expected,
-        found="is answered" if answers else "is denied",
+        found="is served" if responses else "is denied",
     )
 
 
@@ -86,24 +86,24 @@ CLAIMS = (
     Claim(
         name="choose-two",
         section="Final Thoughts: CAP",
-        says="A partitioned store either refuses some clients or is inconsistent.",
+        says="A partitioned store either rejects some clients or is inconsistent.",
         source=GILBERT,
         protocols=(PAXOS, BAYOU, CODA),
         show=lambda: tuple(
             finding
-            for kind, answered, verdict in (
+            for kind, served, verdict in (
                 ("CP", "0%", "holds"),
                 ("AP", "100%", "violated"),
                 ("CA", "100%", "violated"),
             )
             for finding in (
-                _minority(kind, answered),
+                _minority(kind, served),
                 _consistent(kind, verdict, "partitioned and healed"),
             )
         ),
     ),
     Claim(
-        name="paxos-is-consistent-and-may-refuse",
+        name="paxos-is-consistent-and-may-reject",
         section=EXAMPLES,
         says="Paxos is consistent even in a partition, but denies service without a quorum.",
         source="Lamport, Paxos Made Simple, 2001",
@@ -114,7 +114,7 @@ CLAIMS = (
         ),
     ),
     Claim(
-        name="bayou-answers-everybody",
+        name="bayou-serves-everybody",
         section=EXAMPLES,
         says="Any reachable replica is enough, but it may be behind even without a partition.",
         source=TERRY,
@@ -154,7 +154,7 @@ CLAIMS = (
             *(
                 checked(f"a replica that {does}", BAYOU, guarantee, "violated", mutant=mutant)
                 for does, guarantee, mutant in (
-                    ("is behind but still answers", "read your writes", "reads_anyway"),
+                    ("is behind but still responds", "read your writes", "reads_anyway"),
                     ("is behind but still accepts writes", "monotonic writes", "writes_anyway"),
                 )
             ),
@@ -201,7 +201,7 @@ CLAIMS = (
             simulated("any faults", CODA, 50, settings={"votes": 2}),
             _consistent("CA, voting", "holds", "partitioned and healed"),
             _minority("CA, voting", "0%"),
-            _left_alone(1, "is answered"),
+            _left_alone(1, "is served"),
             _left_alone(2, "is denied"),
         ),
     ),

@@ -65,7 +65,7 @@ def _retries() -> Finding:
     pinging = next(each for each in GRADED if each.name == "ping, fixed")
     rows = {row.quantity: row.measured for row in grade(pinging, loss, seeds)}
     rate = rows["mistake rate λ_M"]
-    fails = 1 - 0.9**2  # the ping is lost, or the answer
+    fails = 1 - 0.9**2  # the ping is lost, or the response
     probe_ms = sum(REST_MS) / 2 + fails * PING_MS
     formula = fails**TRIES * 60_000 / probe_ms
     minutes = seeds * NODES * (NODES - 1) * WATCHED_MS / 60_000

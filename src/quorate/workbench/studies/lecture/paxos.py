@@ -263,7 +263,7 @@ CLAIMS = (
         show=lambda: (_lacking("reuses_ballot", "a ballot reused after a crash"),),
     ),
     Claim(
-        name="agents-log-before-they-answer",
+        name="agents-log-before-they-respond",
         section="The Agents",
         says="Agents keep the ballot they promised and the value they accepted in stable storage.",
         source=SIMPLE,

@@ -79,13 +79,13 @@ def _replaced() -> Finding:
     )
 
 
-def _answered(what: str, delay: Fault, expected: int) -> Finding:
-    """How many of six requests are answered within a minute, if messages are delayed."""
+def _served(what: str, delay: Fault, expected: int) -> Finding:
+    """How many of six requests are served within a minute, if messages are delayed."""
     settings = {"clients": 1, "operations": 6}
     world = build_world(PBFT, settings=settings)
     view = run_scripted(world, (delay,), until_ms=60_000).monitor.view()
     return Finding(
-        what=f"{what}: requests answered within a minute, of 6",
+        what=f"{what}: requests served within a minute, of 6",
         expected=str(expected),
         found=str(len(view.outputs(Accepted))),
         example=examples.with_faults(PBFT, (delay,), settings, 60_000),
@@ -102,7 +102,7 @@ class _AtLeast(Byzantine, frozen=True, tag=True, kw_only=True):
 
 
 def _among_three(world: World, quorum: int) -> World:
-    """A world of four replicas without r4. PBFT itself refuses to run with so few."""
+    """A world of four replicas without r4. PBFT itself rejects so small a group."""
     names = ("r1", "r2", "r3")
     quorums = {"strong": _AtLeast(names, 0, votes=quorum), "weak": Threshold(names, 2)}
     members = [each for each in world.processes if each.me != "r4"]
@@ -136,7 +136,7 @@ def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
     four = build_world(PBFT, settings={"signed": True, "clients": 1, "operations": 1})
     view = run_scripted(_among_three(four, quorum=3), faults, until_ms=10_000).monitor.view()
     return Finding(
-        what=f"three that sign and wait for all; {what}: requests answered, of 1",
+        what=f"three that sign and wait for all; {what}: requests served, of 1",
         expected=str(expected),
         found=str(len(view.outputs(Accepted))),
     )
@@ -255,12 +255,12 @@ CLAIMS = (
         source=f"{CASTRO}, sections 2.2 and 4.5.2",
         protocols=(PBFT,),
         show=lambda: (
-            _answered(
+            _served(
                 "each message takes 600 ms, and the first timeout is 500 ms",
                 Delivery(arrives_ms=(600,)),
                 6,
             ),
-            _answered(
+            _served(
                 "each message takes twice as long as the run has lasted", GrowingDelay(times=2), 1
             ),
         ),

@@ -87,8 +87,8 @@ def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
     )
 
 
-def _answered(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int) -> Finding:
-    """How many requests are answered if each of these nodes omits all that it can."""
+def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int) -> Finding:
+    """How many requests are served if each of these nodes omits all that it can."""
     kinds = (LEFT if incentive else ALL).replace(", ", "+")
     selfish = dict.fromkeys(nodes, f"selfish:{kinds}")
     task = Task(
@@ -100,7 +100,7 @@ def _answered(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: i
     ran = run_scripted(task.build(), until_ms=UNTIL_MS, header=task.header())
     view = ran.monitor.view()
     return Finding(
-        what=f"{what}: requests answered, of {REQUESTS}",
+        what=f"{what}: requests served, of {REQUESTS}",
         expected=str(expected),
         found=str(len(view.outputs(Accepted))),
         command=task.command(0),
@@ -118,12 +118,12 @@ CLAIMS = (
         show=lambda: (
             _spared("a participant in 2PC", build_world(TWO), "rm2", "nothing"),
             _spared("a replica in PBFT", _replicas(False), "r2", ALL),
-            _answered("one of four replicas omits them", False, ("r2",), REQUESTS),
-            _answered("two of four replicas omit them", False, ("r2", "r3"), 0),
+            _served("one of four replicas omits them", False, ("r2",), REQUESTS),
+            _served("two of four replicas omit them", False, ("r2", "r3"), 0),
         ),
     ),
     Claim(
-        name="no-work-no-answer",
+        name="no-work-no-reply",
         section=SECTION,
         says="Rational behaviour is predictable, and can be controlled by incentives.",
         source=f"{BAR}, section 3",
@@ -135,7 +135,7 @@ CLAIMS = (
                 "r2",
                 LEFT,
             ),
-            _answered("two of four replicas omit them", True, ("r2", "r3"), REQUESTS),
+            _served("two of four replicas omit them", True, ("r2", "r3"), REQUESTS),
             simulated("reciprocating replicas", PBFT, 10, adversaries=RECIPROCAL),
         ),
     ),

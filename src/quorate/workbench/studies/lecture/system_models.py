@@ -344,7 +344,7 @@ CLAIMS = (
     Claim(
         name="interruptions-pass",
         section="Standard assumptions",
-        says="The network may be interrupted for a while: lost messages are sent again.",
+        says="The network may be interrupted for a while: lost messages are resent.",
         source="Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, section 2",
         protocols=(PAXOS,),
         show=lambda: (

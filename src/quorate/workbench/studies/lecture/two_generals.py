@@ -32,7 +32,7 @@ CLAIMS = (
         source="Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3",
         protocols=("bank", "two_phase_commit"),
         show=lambda: (
-            checked("the bank deducts, then answers", "bank", BALANCE, "violated", world="naive"),
+            checked("the bank deducts, then responds", "bank", BALANCE, "violated", world="naive"),
             checked(
                 "cash is issued, then the bank is asked",
                 "bank",

@@ -148,7 +148,7 @@ def _two_generals(scenario: Scenario, protocol: str, world: World) -> Scenario:
     assert isinstance(general, General)
     waits = max(general.letters - 2, 1)
     acts = [
-        Act(do=Action.SAY, once="Letter", says=f"Letter {number} arrives, and is answered.")
+        Act(do=Action.SAY, once="Letter", says=f"Letter {number} arrives, and gets a reply.")
         for number in range(1, waits)
     ]
     acts += [
