@@ -58,7 +58,7 @@ jobs:
         uses: ikalnytskyi/action-setup-postgres@v8
       - run: python -m pip install --upgrade pip
       - run: python -m pip install --group platforms ".[lab,server,postgres,etcd]"
-      - run: python -m pytest --confcutdir tests/platforms tests/platforms
+      - run: python -m pytest -o faulthandler_timeout=1800 --confcutdir tests/platforms tests/platforms
         env:
           QUORATE_TEST_POSTGRES_URL: ${{ steps.postgres.outputs.connection-uri }}
 

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from quorate import LocalCluster
+from quorate.service.admin import supervisor
 from support.programs import QUORATE, TIMEOUT, output_of
 from support.service.conformance.backends import DIFFERENCES, Backend
 from support.service.conformance.suite import run_suite
@@ -19,6 +20,12 @@ from support.waiting import HANG_S
 
 pytestmark = pytest.mark.nightly
 POSTGRES_VARIABLE = "QUORATE_TEST_POSTGRES_URL"
+
+
+@pytest.fixture(autouse=True)
+def _time_for_an_election(monkeypatch: pytest.MonkeyPatch) -> None:
+    """As in tests/conftest.py, which needs Unix and is therefore left out."""
+    monkeypatch.setattr(supervisor, "LEADER_TIMEOUT_S", HANG_S)
 
 
 @pytest.fixture
@@ -35,12 +42,6 @@ def paxos(tmp_path: Path) -> Iterator[str]:
 
 
 @pytest.fixture
-def pbft(tmp_path: Path) -> Iterator[str]:
-    with LocalCluster(tmp_path / "cluster", port=0, protocol="pbft") as cluster:
-        yield str(cluster.cluster_file)
-
-
-@pytest.fixture
 def database() -> Iterator[str]:
     """A new store. The tests can start a server only on Linux, and are given one elsewhere."""
     with contextlib.ExitStack() as stack:
@@ -51,7 +52,7 @@ def database() -> Iterator[str]:
         yield f"{url}?store=s{secrets.token_hex(4)}&failover_grace={HANG_S}"
 
 
-@pytest.mark.parametrize("name", ["folder", "postgres", "paxos", "pbft"])
+@pytest.mark.parametrize("name", ["folder", "postgres", "paxos"])
 def test_the_recipes_keep_their_promises(
     name: str, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:

@@ -148,19 +148,24 @@ class Writers:
             self.tokens.append(lock.token)
 
 
+def phases_in(data: Path) -> list[str]:
+    """What the server is doing, or was doing when it died. Clients are writing in each phase."""
+    return [name for name, file in UNFINISHED_FILES.items() if (data / file).exists()] or ["write"]
+
+
 def terminate_during(phase: str, folder: Path) -> str:
     """Terminate the server when a phase begins, and return the phase that was interrupted."""
     (data,) = data_directories(folder)
     server = wait_until(lambda: server_of(folder))
     deadline = time.monotonic() + HANG_S
-    while phase in UNFINISHED_FILES and not (data / UNFINISHED_FILES[phase]).exists():
+    while phase not in phases_in(data):
         assert time.monotonic() < deadline, f"no {phase} has begun"
         time.sleep(0.001)
     server.kill()
     while is_running(server):
         time.sleep(0.001)
-    left = [name for name, file in UNFINISHED_FILES.items() if (data / file).exists()]
-    return phase if phase in left else next(iter(left), "write")
+    interrupted = phases_in(data)
+    return phase if phase in interrupted else interrupted[0]
 
 
 def test_terminations_of_the_server_lose_no_write_and_repeat_no_token(directory: Path) -> None:

@@ -48,6 +48,8 @@ fcntl.fcntl = fcntl_with_full_sync
 for module, names in LINUX_ONLY.items():
     for name in names:
         vars(module).pop(name, None)
+    if hasattr(module, "__all__"):
+        module.__all__ = [name for name in module.__all__ if name not in names]
 for name in ("access", "listdir", "open", "readlink", "scandir", "stat"):
     setattr(os, name, without_linux_paths(getattr(os, name)))
 builtins.open = io.open = without_linux_paths(io.open)
