@@ -17,6 +17,7 @@ import pytest
 
 from quorate import Client, Fenced, fence_file
 from quorate._platform import file_locks, files, local_sockets, processes
+from quorate.service.api import folder_layout
 from quorate.service.api.folder_layout import LOCK_FILE, SOCKET, data_directories
 from quorate.service.replication.snapshots import SAVING_FILE
 from support.meta.source import BLOCK
@@ -168,7 +169,12 @@ def terminate_during(phase: str, folder: Path) -> str:
     return phase if phase in interrupted else interrupted[0]
 
 
-def test_terminations_of_the_server_lose_no_write_and_repeat_no_token(directory: Path) -> None:
+def test_terminations_of_the_server_lose_no_write_and_repeat_no_token(
+    directory: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Under Wine, a server starts so slowly that the waiting clients would start a second one.
+    monkeypatch.setattr(folder_layout, "LOCK_ATTEMPTS", 500)
+    monkeypatch.setattr(folder_layout, "LOCK_RETRY_S", HANG_S / 500)
     writers = Writers(directory)
     interrupted = Counter[str]()
     with writers.running():
