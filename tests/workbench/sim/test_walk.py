@@ -215,6 +215,15 @@ def test_a_campaign_has_walks_unless_faults_are_chosen(task: Task, has_walks: bo
     assert bool(campaign(task, first=0, count=1).walks) is has_walks
 
 
+def test_a_round_ends_for_every_role_of_a_node() -> None:
+    task = Task(protocol="interactive_generals")
+    world = task.build()
+    walk = take_walk(world, 323, task.allowance(world))
+    lines = [record.line for record in walk.trace(task.header()).records]
+    ends_first_round = ["1→2" in line for line in lines if " timeout round " in line]
+    assert ends_first_round == [True] * 9 + [False] * 9
+
+
 def test_a_protocol_for_one_failure_gets_only_one_crash() -> None:
     task = Task(protocol="interactive_consistency", world="consensus")
     world = task.build()

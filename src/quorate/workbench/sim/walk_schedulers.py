@@ -229,9 +229,11 @@ def lockstep(walk: Walk) -> None:
                 walk.lie(pick(walk.lies[node]))
         elif walk.links:
             walk.deliver(pick(list(walk.links)))
-        elif timers := [pick(armed) for armed in map(walk.timers, walk.nodes) if armed]:
-            for armed in timers:
-                walk.expire(armed)
+        elif timers := [armed for each in walk.nodes for armed in walk.timers(each)]:
+            # The round ends for every role. If it ended for only one role of each node, the others
+            # would take messages of the next round for timely, and correct generals would disagree.
+            for role in dict.fromkeys(armed.role for armed in timers):
+                walk.expire(pick([armed for armed in timers if armed.role == role]))
         else:
             return
 
