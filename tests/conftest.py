@@ -34,6 +34,8 @@ settings.register_profile("gate", deadline=None, derandomize=True)
 settings.register_profile("nightly", deadline=None, max_examples=2_000, print_blob=True)
 settings.load_profile("nightly" if "QUORATE_SEEDS" in os.environ else "gate")
 
+pytest.register_assert_rewrite("support.service.conformance")  # before any test imports it
+
 os.environ["container"] = ""  # noqa: SIM112 (programs must print the same in and outside containers)
 
 SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
