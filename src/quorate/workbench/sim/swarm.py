@@ -47,7 +47,7 @@ def draw_settings(
     draw = random.Random(f"{seed}/swarm")
     if world is not None and world.synchronous:
         return _synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
-    if world is not None and as_declared and (world.delivers or world.network in LOSSLESS):
+    if world is not None and _has_reliable_links(world, as_declared):
         return _reliable(draw, world) | fixed
 
     def maybe(most: float) -> float:
@@ -82,6 +82,15 @@ def draw_settings(
     if world is not None and as_declared:
         drawn |= _lossy(draw, world)
     return _fewer(draw, drawn) | compatible_with(fixed) | fixed
+
+
+def _has_reliable_links(world: World, as_declared: bool) -> bool:
+    """In the catalogue, a lossless network only keeps the checker's search small, unless the
+    world promises progress in a model without any failures."""
+    if as_declared:
+        return world.delivers or world.network in LOSSLESS
+    has_no_failures = world.network is Network.MULTISET and world.crashable == frozenset()
+    return has_no_failures and any(prop.kind is Kind.EVENTUALLY for prop in world.properties)
 
 
 def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
