@@ -9,7 +9,7 @@ import pytest
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, SetTimer, Start, Timeout
 from quorate.properties.commit import Decided, Outcome, ending
 from quorate.protocols import build_world
-from quorate.protocols.gray_lamport_commit import Commit, Prepared
+from quorate.protocols.gray_lamport_commit import Abort, Commit, Prepared
 from quorate.protocols.paxos_commit import Accept, Accepted, Acceptor, Leader, Promise, Vote
 from quorate.protocols.replicated_commit import (
     AT_ONCE,
@@ -54,7 +54,8 @@ def test_a_coordinator_decides_once() -> None:
     after, effects = decided.step(Receive("rm1", Prepared()))
     assert (after, effects) == (decided, (Ignore("already decided"),))
     restarted, effects = decided.restart(coordinator()).step(Start(recovered=True))
-    assert (restarted, effects) == (coordinator(), (Ignore("may have decided before"),))
+    assert effects == ()
+    assert restarted.step(Receive("rm1", Abort()))[1] == (Ignore("may have decided before"),)
 
 
 def test_a_waiting_participant_asks_every_leader() -> None:

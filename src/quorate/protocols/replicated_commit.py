@@ -41,11 +41,20 @@ class Coordinator(gray_lamport_commit.Coordinator, kw_only=True):
 
     tx: Transaction
     outcome: Outcome | None = None  # the decision it proposes; a leader learns whether it is chosen
+    is_restarted: bool = False
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        if recovered:
-            return ctx.ignore("may have decided before")  # a ballot must not be used for two values
-        gray_lamport_commit.Coordinator.on_start(self, ctx, recovered)
+        self.is_restarted = recovered
+        if not recovered:
+            gray_lamport_commit.Coordinator.on_start(self, ctx, recovered)
+
+    def decide(self, ctx: Context, outcome: Outcome) -> None:
+        # Before its crash, the coordinator may have proposed to abort. If late copies of the
+        # participants' votes now made it propose to commit, ballot 0 would have two values, and two
+        # leaders could learn different outcomes.
+        if self.is_restarted:
+            return ctx.ignore("may have decided before")
+        gray_lamport_commit.Coordinator.decide(self, ctx, outcome)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer != "vote":
