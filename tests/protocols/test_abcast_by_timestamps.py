@@ -96,3 +96,10 @@ def test_all_members_agree_in_every_schedule_with_a_crash_and_a_join(
     result = check(build_world("abcast_by_timestamps", "small", settings))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}
     pin("three nodes", result, distinct=distinct, transitions=transitions)
+
+
+def test_a_member_that_is_alone_places_each_queued_text_once() -> None:
+    group = Group(Weighted(("n1",), (1,), 1), members=1)
+    _, effects = Member("n1", group, outbox=(Payload("a"), Payload("b"))).step(Start())
+    outputs = [effect.output for effect in effects if isinstance(effect, Emit)]
+    assert [each.message for each in outputs if isinstance(each, Delivered)] == ["a", "b"]

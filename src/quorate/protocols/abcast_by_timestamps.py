@@ -89,7 +89,13 @@ class Member(Speaker[Payload | Place]):
         if self.view is None or self.is_wedged or entry is None or entry.is_final:
             return ctx.ignore("its position is final, or it gets none in this view")
         self.offers = self.offers.put((m.message, src), m.time)
-        mine = (each for each in self.waiting.items() if each[1].sender == self.me)
+        # A member that is alone in its view gets its offers while it is still sending its outbox.
+        queued = {each.message for each in self.outbox if isinstance(each, Place)}
+        mine = (
+            (message, entry)
+            for message, entry in self.waiting.items()
+            if entry.sender == self.me and message not in queued
+        )
         for _, message in sorted(
             (entry.time, message) for message, entry in mine if not entry.is_final
         ):
