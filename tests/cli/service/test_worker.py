@@ -59,7 +59,10 @@ def test_a_worker_runs_jobs_logs_with_times_and_stops_in_order(kind: str, spawn:
         ("jobless:q", "cron()"),
     ],
 )
-def test_a_wrong_target_is_explained(quorate: Quorate, target: str, message: str) -> None:
+def test_a_wrong_target_is_explained(
+    quorate: Quorate, target: str, message: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delitem(sys.modules, "quorate.contrib.django", raising=False)  # of other tests
     Path("jobless.py").write_text("import quorate\nq = quorate.AsyncClient()")
     Path("broken.py").write_text("import absent")
     code, _, err = quorate("worker", target)

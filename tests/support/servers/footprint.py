@@ -34,6 +34,12 @@ class Footprint:
     def __init__(self) -> None:
         self.sessions = 0
         self.statements: dict[int, set[str]] = {}
+        self._sightings = 0
+
+    def wait_for_sample(self) -> None:
+        """Wait until the present sessions are counted. A short test may end between two samples."""
+        before = self._sightings
+        wait_until(lambda: self._sightings > before + 1)
 
     def sample(self, server: Postgres, is_over: threading.Event) -> None:
         """Observe a server until the event is set. It may be killed and paused meanwhile."""
@@ -45,6 +51,7 @@ class Footprint:
                 while True:
                     [(sessions,)] = connection.execute(SESSIONS).fetchall()
                     self.sessions = max(self.sessions, sessions)
+                    self._sightings += sessions > 0
                     for database, statement in connection.execute(STATEMENTS):
                         self.statements.setdefault(database, set()).add(statement)
                     if is_over.wait(SAMPLE_S):
@@ -77,6 +84,6 @@ def bounded_footprint(*servers: Postgres, processes: int) -> Iterator[Footprint]
         is_over.set()
     for thread in threads:
         thread.join()
-    assert 0 < footprint.sessions <= SESSIONS_MAX * processes
+    assert footprint.sessions <= SESSIONS_MAX * processes, footprint.sessions
     statements = max(footprint.statements.values(), key=len)
     assert len(statements) <= STATEMENTS_MAX, sorted(statements)

@@ -66,7 +66,7 @@ def test_no_session_is_left_waiting_behind_a_table_lock(
 ) -> None:
     with contextlib.ExitStack() as stack:
         entrance = stack.enter_context(PgBouncer(server)) if is_pooled else server
-        stack.enter_context(bounded_footprint(server, processes=2))
+        footprint = stack.enter_context(bounded_footprint(server, processes=2))
         failures = stack.enter_context(counting_failures())
         client = stack.enter_context(Client(role_url(database, entrance.port), timeout=HANG_S))
         client.get("created")
@@ -75,6 +75,7 @@ def test_no_session_is_left_waiting_behind_a_table_lock(
             blocker.execute(f"LOCK {TABLES}")
             writing = pool.submit(client.put, "a", "1")
             wait_until(lambda: failures.call_count >= 4)
+            footprint.wait_for_sample()
         assert writing.result() == 2
 
 
@@ -145,7 +146,7 @@ def test_dumps_of_the_primary_and_of_a_standby_succeed_during_writes(
     database.sql("CREATE TABLE orders AS SELECT md5(n::text) FROM generate_series(1, 20000) n")
     with contextlib.ExitStack() as stack:
         stack.enter_context(mock.patch.object(snapshots, "SNAPSHOT_SLOTS", 20))
-        stack.enter_context(bounded_footprint(server, processes=1))
+        footprint = stack.enter_context(bounded_footprint(server, processes=1))
         client = stack.enter_context(Client(role_url(database), timeout=HANG_S))
         standby = stack.enter_context(Standby(server))
         standby.catch_up()
@@ -158,6 +159,7 @@ def test_dumps_of_the_primary_and_of_a_standby_succeed_during_writes(
         for number in range(100):
             client.put("counter", str(number))
         standby.catch_up()
+        footprint.wait_for_sample()
         waiting = database.sql("SELECT 1 FROM pg_locks WHERE NOT granted")
         outputs = [dump.communicate()[0] for dump in dumps]
     assert (waiting, [dump.returncode for dump in dumps]) == ([], [0, 0])
@@ -183,8 +185,9 @@ def test_waits_for_locks_add_no_statements(server: Postgres, database: Database)
             for _ in range(40):
                 with client.lock("invoices"):
                     client.put("a", "1")
+            footprint.wait_for_sample()
 
-    with bounded_footprint(server, processes=3), ThreadPoolExecutor(3) as pool:
+    with bounded_footprint(server, processes=3) as footprint, ThreadPoolExecutor(3) as pool:
         list(pool.map(work, range(3)))
 
 
