@@ -13,10 +13,6 @@ SOLUTIONS = TESTS / "workbench/labs"
 PROTOCOLS = ROOT / "src/quorate/protocols"
 REASONS = tomllib.loads((Path(__file__).parent / "correct.toml").read_text())
 MISSED = {
-    # An old Nack lowers the round, so a token is used twice, and a late Release ends its new lease.
-    "lease | Client.on_nack | unguarded: m.token < self.token",
-    # A new leader prefers a peer's older vote to its own.
-    "multi_paxos.replica | Replica.on_promise | unguarded: known is None or known < vote",
     # A leader that crashed before its own vote counts an acceptance of its earlier ballot.
     "multi_paxos.replica | Replica.on_accepted | unguarded: m.ballot != self.promised",
 }

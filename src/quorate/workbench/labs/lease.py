@@ -198,6 +198,12 @@ def ticking(roles: Roles) -> World:
     return msgspec.structs.replace(world(roles), clocks=WALK_CLOCKS)
 
 
+def rivals(roles: Roles) -> World:
+    """Two clients, one acceptor and short ticks, so that a walk reaches several leases."""
+    clocks = Clocks(tick_ms=TERM_MS // 40, ticks=10_000, drift_ppm=0)
+    return msgspec.structs.replace(_world(roles, 2, ACCEPTORS[:1], TERM_MS), clocks=clocks)
+
+
 def minority(roles: Roles, up: str = "a1") -> World:
     """Only the acceptor `up` runs, so nobody may get the lease."""
 
@@ -271,6 +277,7 @@ LAB = Lab(
     worlds={
         "main": world,
         "ticking": ticking,
+        "rivals": rivals,
         "minority": minority,
         "without_resource": without_resource,
         "small": small,
@@ -328,6 +335,13 @@ LAB = Lab(
             cases=(Case("ticking"),),
             walks=600,
             crashes=3,
+        ),
+        Walks(
+            name="rivals",
+            summary="The same with two clients, one acceptor and one crash, which leaves more "
+            "steps for retries and old responses.",
+            cases=(Case("rivals"),),
+            walks=1_500,
         ),
         Exhaustive(
             name="model-check",

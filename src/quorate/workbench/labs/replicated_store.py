@@ -197,6 +197,18 @@ def split_brain(roles: Roles, requests: int = 12) -> World:
     )
 
 
+def succession(roles: Roles) -> World:
+    """Each replica tries to lead once, and n1 and n2 reach only n3, so their logs may differ."""
+    base = world(roles, requests=1)
+    n1, n2, n3, *clients = base.processes
+    replicas = limited(n1, 1, ["n2"]), limited(n2, 1, ["n1"]), limited(n3, 1)
+    return msgspec.structs.replace(
+        base,
+        processes=(*replicas, *(limited(client, timeouts=10) for client in clients)),
+        properties=PROPERTIES[:-1],
+    )
+
+
 def small(roles: Roles) -> World:
     """c1 appends at n1 and c2 reads at n2, which reach each other only by n3, for the checker."""
     replicas = [
@@ -225,6 +237,11 @@ def _late_and_restarting(draw: random.Random) -> Faults:
     )
 
 
+def _losing(draw: random.Random) -> Faults:
+    """Only losses, which are rare enough for three elections in a row to succeed."""
+    return Faults(drop=draw.choice((0.1, 0.2)), unsafe_ms=3_000)
+
+
 _CASES = (
     Case(),
     Case(settings={"down": "n1"}),
@@ -245,7 +262,13 @@ LAB = Lab(
     handout=HANDOUT,
     skeleton=SKELETON,
     roles=("replica",),
-    worlds={"main": world, "busy": busy, "split_brain": split_brain, "small": small},
+    worlds={
+        "main": world,
+        "busy": busy,
+        "split_brain": split_brain,
+        "succession": succession,
+        "small": small,
+    },
     stages=(
         Simulated(
             name="no-faults",
@@ -281,6 +304,14 @@ LAB = Lab(
             cases=(Case("split_brain"), Case("split_brain"), Case()),
             faults=_late_and_restarting,
             runs=150,
+        ),
+        Simulated(
+            name="succession",
+            summary="Each replica has one timeout, and n1 and n2 cannot reach each other. Some "
+            "messages are lost; here only the invariants must hold.",
+            cases=(Case("succession"),),
+            faults=_losing,
+            runs=600,
         ),
         Walks(
             name="walks",
