@@ -42,6 +42,12 @@ def paxos(tmp_path: Path) -> Iterator[str]:
 
 
 @pytest.fixture
+def pbft(tmp_path: Path) -> Iterator[str]:
+    with LocalCluster(tmp_path / "cluster", port=0, protocol="pbft") as cluster:
+        yield cluster.connection_string
+
+
+@pytest.fixture
 def database() -> Iterator[str]:
     """A new store. The tests can start a server only on Linux, and are given one elsewhere."""
     with contextlib.ExitStack() as stack:
@@ -52,7 +58,7 @@ def database() -> Iterator[str]:
         yield f"{url}?store=s{secrets.token_hex(4)}&failover_grace={HANG_S}"
 
 
-@pytest.mark.parametrize("name", ["folder", "postgres", "paxos"])
+@pytest.mark.parametrize("name", ["folder", "postgres", "paxos", "pbft"])
 def test_the_recipes_keep_their_promises(
     name: str, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
