@@ -100,6 +100,7 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.KeepAlive(1), ALL),  # the leases of others: test_auth.py
     (m.Revoke(1), ALL),
     (m.ForceRevoke(1), ALL),
+    (m.Release(1), ALL),
     (m.TimeToLive(1), ALL),
     (m.LeaveRevisionZero(), ALL),
     (m.Enqueue(QUEUE, 1, b""), LOCK),

@@ -302,6 +302,11 @@ class ForceRevoke(Revoke, frozen=True, tag=38):
     same effect, and is audited if it breaks a lock or an administrator sends it."""
 
 
+class Release(Revoke, frozen=True, tag=39):
+    """A Revoke by the holder of a lock or the member of a group, which needs no result. A store may
+    respond to a batch of these with ReleaseOrdered before it is durable."""
+
+
 class TimeToLive(StrictStruct, frozen=True, tag=12):
     """Get the remaining time of a lease. Succeeds unless the lease no longer exists.
 
@@ -435,8 +440,8 @@ UserCommand = (
 
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | ForceRevoke | TimeToLive | Compact | LeaveRevisionZero
-    | SetLimits | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
+    | Grant | KeepAlive | Revoke | ForceRevoke | Release | TimeToLive | Compact
+    | LeaveRevisionZero | SetLimits | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -881,6 +886,16 @@ class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
     results: list[Result]
 
 
+class ReleaseOrdered(msgspec.Struct, frozen=True, array_like=True, tag="O", gc=False):
+    """Reports that every later request will see the effect of the `count` Release commands from
+    number `first`, unless the store crashes. Written follows once they are durable; until then, the
+    client resends them like any other commands."""
+
+    session: int
+    first: int
+    count: int
+
+
 class ReadResponse(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
     """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store. A read that
     failed has a Code as its result."""
@@ -1204,6 +1219,7 @@ FromClient = Hello | Ping | Request
 FromServer = (
     Hello
     | Written
+    | ReleaseOrdered
     | ReadResponse
     | Changes
     | Progress

@@ -346,9 +346,10 @@ class ClientCore:
     async def revoke(self, lease_id: int, timeout: float, *, forced: bool = False) -> None:
         """Revoke a lease and delete its keys. This works even after the client was closed.
 
-        `forced` says that the lease is somebody else's, which the audit log records.
+        `forced` says that the lease is somebody else's, which the audit log records. Otherwise this
+        is a release, which may return before it is durable: see `messages.ReleaseOrdered`.
         """
-        command = messages.ForceRevoke(lease_id) if forced else messages.Revoke(lease_id)
+        command = messages.ForceRevoke(lease_id) if forced else messages.Release(lease_id)
         if not self.closed:
             await self.write(command, timeout)
             return

@@ -119,6 +119,10 @@ class Watchers:
         """The number of open watches."""
         return sum(map(len, self._watches.values()))
 
+    def is_watched(self, key: bytes) -> bool:
+        """Whether a client may be waiting for a change of this key."""
+        return bool(self._lagging or self._in_sync.containing(key))
+
     def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
         """Send a snapshot or the changes since a revision, and then new ones as they happen. With
         `snapshot`, the items as they were at that revision precede the changes."""

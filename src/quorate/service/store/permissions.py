@@ -223,6 +223,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.KeepAlive: Permissions._anybody,
     messages.Revoke: Permissions._anybody,
     messages.ForceRevoke: Permissions._anybody,
+    messages.Release: Permissions._anybody,
     messages.TimeToLive: Permissions._anybody,
     # Commands on the store as a whole.
     messages.LeaveRevisionZero: Permissions._anybody,

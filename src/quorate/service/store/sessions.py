@@ -192,6 +192,12 @@ class Sessions:
             self._raise_floor(batch.session, session, batch.first + len(batch.commands))
         return results
 
+    def will_execute(self, batch: Write, owner: str) -> bool:
+        """Whether `execute_once` will accept all commands of a batch, however full the store is."""
+        session = self._sessions.get(batch.session)
+        is_open = session is not None and session.owner == owner
+        return is_open and batch.first + len(batch.commands) <= batch.floor + GUARANTEED_COMMANDS
+
     def _raise_floor(self, id: int, session: Session, floor: int) -> None:
         """Drop the results below `floor`."""
         known = session.results

@@ -343,6 +343,18 @@ class StateMachine:
             raise violation("memory is never negative")
         return results
 
+    def is_certain_release(self, batch: messages.Write) -> bool:
+        """Whether a batch without a user has only releases, and will not be rejected or deferred.
+
+        Only such a batch may get ReleaseOrdered before it is applied. The client resends a rejected
+        release, but until then, others would find the lock taken.
+        """
+        return all(
+            # The work limit may defer the revocation of a lease with more keys.
+            type(command) is messages.Release and self.leases.key_count(command.lease) <= 1
+            for command in batch.commands
+        ) and self.sessions.will_execute(batch, owner="")
+
     def _set_caller(self, caller: Caller | None) -> None:
         """Apply the following commands with the permissions and the quota of a user."""
         self._caller = caller
@@ -721,6 +733,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.TimeToLive: StateMachine._time_to_live,
     messages.Revoke: StateMachine._revoke,
     messages.ForceRevoke: StateMachine._revoke,
+    messages.Release: StateMachine._revoke,
     messages.Compact: StateMachine._compact,
     messages.LeaveRevisionZero: StateMachine._leave_revision_zero,
     messages.SetLimits: StateMachine._set_limits,

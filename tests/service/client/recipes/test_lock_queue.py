@@ -99,7 +99,8 @@ async def test_a_free_lock_takes_one_round_trip_and_so_does_its_release(world: W
         with frames() as sent:
             async with client.lock("a"):
                 pass
-    assert [kind for kind, _ in sent] == [messages.Write, messages.Written] * 2
+    kinds = [kind for kind, _ in sent]
+    assert kinds == [messages.Write, messages.Written, messages.Write, messages.ReleaseOrdered]
 
 
 @simulate(seeds=1)

@@ -375,6 +375,37 @@ async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -
 
 
 @on_a_loop
+async def test_an_ordered_release_returns_but_is_resent_until_it_is_written() -> None:
+    session = ClientSession(0.0)
+    [release] = sent(session, messages.Release(7))
+    session.on_ordered(messages.ReleaseOrdered(session.id + 1, 2, 1))
+    assert not release.future.done()
+    for _ in range(2):  # a resent release may be ordered again
+        session.on_ordered(messages.ReleaseOrdered(session.id, 2, 1))
+    assert release.future.result().succeeded
+    session.expire(1.0, "timed out")
+    assert numbered(session.retry_frames(1.0, 0)) == [(1, [OpenSession(), messages.Release(7)])]
+    session.on_written(Written(session.id, 1, [DONE, DONE]), 1.0)
+    session.on_ordered(messages.ReleaseOrdered(session.id, 2, 1))
+    assert not session
+
+
+@pytest.mark.parametrize("is_ordered", [False, True])
+@on_a_loop
+async def test_an_ordered_release_does_not_keep_the_session_open(is_ordered: bool) -> None:
+    session = ClientSession(0.0)
+    link = mock.Mock()
+    link.lost.is_set.return_value = False
+    sent(session, messages.Release(7))
+    session.on_written(Written(session.id, 1, [DONE]), 0.0)
+    if is_ordered:
+        session.on_ordered(messages.ReleaseOrdered(session.id, 2, 1))
+    session.leave(link)
+    written = [call.args[0].commands for call in link.write.call_args_list]
+    assert written == [[messages.CloseSession()]] * is_ordered
+
+
+@on_a_loop
 async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     session = ClientSession(0.0)
     long = messages.compare_and_set(

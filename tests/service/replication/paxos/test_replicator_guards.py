@@ -28,6 +28,7 @@ from quorate.service.replication.paxos.divergence_check import COMPARE_EVERY, Di
 from quorate.service.replication.paxos.member_probe import HealthPing, HealthPong
 from quorate.service.replication.paxos.replicator import (
     HISTORY_WORTH_DROPPING_BYTES,
+    RELEASE_DELAY_S,
     STALL_CHECK_S,
     TAKEOVER_RETRY_S,
     TAKEOVER_S,
@@ -35,6 +36,7 @@ from quorate.service.replication.paxos.replicator import (
 from quorate.service.replication.replicator import Replicator, clock_ms
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.store.log_entry import EntryKind
+from quorate.service.store.sessions import GUARANTEED_COMMANDS
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 from support.runtime.fixtures import FakeDisk
@@ -333,6 +335,126 @@ async def test_the_backup_of_a_disconnected_client_is_dropped(tmp_path: Path) ->
     assert replicator.read_snapshot(client)
     replicator.forget(client)
     assert replicator.read_snapshot(client)
+
+
+# Releases.
+
+LOCK = b"quorate/locks/a/"
+ORDERED = messages.ReleaseOrdered(1, 3, 1)
+
+
+async def holding(directory: Path, *others: str) -> tuple[Replica, messages.Write]:
+    """A replica in whose store session 1 holds a lock, and the write that releases the lock."""
+    replica = Replica(directory, others)
+    holder = await replica.begin(first_write(messages.Put(LOCK, b"", ttl_ms=60_000)))
+    replica.complete()
+    return replica, messages.Write(
+        1, 3, 3, 0, [messages.Release(holder.received[0].results[1].lease)]
+    )
+
+
+@in_virtual_time
+async def test_a_release_is_ordered_at_once_and_shares_the_next_entry(tmp_path: Path) -> None:
+    replica, release = await holding(tmp_path)
+    holder = await replica.begin(release)
+    assert (holder.received, len(replica.kinds())) == ([ORDERED], 1)
+    replica.send(first_write(PUT, session=2))
+    await asyncio.sleep(MOMENT_S)
+    assert [write.session for write in replica.node.entries()[1].batches] == [1, 2]
+    assert len(replica.machine.leases) == 1, "nobody sees the release before it is durable"
+    replica.complete()
+    assert (type(holder.received[1]), len(replica.machine.leases)) == (messages.Written, 0)
+    replica.send(first_write(PUT, session=3))  # the leader does not wait for a second write
+    await asyncio.sleep(MOMENT_S)
+    assert len(replica.kinds()) == 3
+
+
+@in_virtual_time
+async def test_an_ordered_release_is_proposed_soon_even_after_its_deadline(tmp_path: Path) -> None:
+    replica, release = await holding(tmp_path)
+    replica.send(msgspec.structs.replace(release, expires_ms=clock_ms() + 1))
+    await asyncio.sleep(RELEASE_DELAY_S + MOMENT_S)
+    replica.complete()
+    assert not replica.machine.leases
+
+
+@pytest.mark.parametrize("watches_first", [False, True])
+@in_virtual_time
+async def test_a_waiter_gets_the_lock_as_soon_as_the_release_is_durable(
+    tmp_path: Path, watches_first: bool
+) -> None:
+    replica, release = await holding(tmp_path)
+    await replica.begin(first_write(messages.Put(LOCK + b"z", b"", ttl_ms=60_000), session=2))
+    replica.complete()
+    watch = messages.QueueWatch(1, LOCK, LOCK + b"z\0", replica.machine.revision)
+    waiter = FakeClient()
+    for request in (watch, release) if watches_first else (release, watch):
+        replica.send(request, waiter if request is watch else None)
+        await asyncio.sleep(MOMENT_S)
+    assert (waiter.received, len(replica.kinds())) == ([], 3)
+    replica.complete()
+    assert [type(each) for each in waiter.received] == [messages.Changes]
+
+
+@in_virtual_time
+async def test_a_read_waits_for_an_ordered_release(tmp_path: Path) -> None:
+    replica, release = await holding(tmp_path)
+    replica.send(release)
+    reader = await replica.begin(messages.Query(1, [messages.Get(LOCK)]))
+    replica.output(ReadIndexReady(1, replica.machine.slot))
+    assert reader.received == []
+    replica.complete()
+    assert reader.received[0].results == [None]
+
+
+@pytest.mark.parametrize("steps_down", [False, True])
+@in_virtual_time
+async def test_an_ordered_release_keeps_its_place_until_the_leader_changes(
+    tmp_path: Path, steps_down: bool
+) -> None:
+    replica, release = await holding(tmp_path)
+    await replica.begin(first_write(PUT, session=2))
+    holder = replica.send(release)
+    if steps_down:
+        replica.step_down()
+        assert (holder.received[1].code, replica.replicator.pending_writes) == (Code.NOT_LEADER, 0)
+        replica.set(state=ReplicaState.LEADER, leader="n1")
+        reader = await replica.begin(QUERY)
+        replica.complete()
+        assert [type(each) for each in reader.received] == [messages.ReadResponse]
+    else:
+        await asyncio.sleep(STALL_S)
+        assert holder.received == [ORDERED]
+        replica.complete()
+        await asyncio.sleep(MOMENT_S)
+        replica.complete()
+        assert not replica.machine.leases
+
+
+@pytest.mark.parametrize(
+    "case", ["cluster", "user", "reader", "no session", "many pending", "put", "two keys", "revoke"]
+)
+@in_virtual_time
+async def test_a_release_that_others_might_not_see_is_not_ordered(
+    tmp_path: Path, case: str
+) -> None:
+    replica, release = await holding(tmp_path, *["n2"] * (case == "cluster"))
+    [lease] = replica.machine.leases.ids()
+    changes: dict[str, dict[str, Any]] = {
+        "no session": {"session": 2},
+        "many pending": {"first": release.floor + GUARANTEED_COMMANDS},
+        "put": {"commands": [*release.commands, PUT]},
+        "revoke": {"commands": [messages.Revoke(lease)]},
+    }
+    release = msgspec.structs.replace(release, **changes.get(case, {}))
+    if case == "reader":
+        replica.send(QUERY)
+    if case == "two keys":
+        replica.machine.write(first_write(messages.Put(b"k", b"", lease), session=3))
+    holder = FakeClient()
+    caller = Caller("ada", 0) if case == "user" else None
+    replica.replicator.write(holder, release, messages.encode_body(release), caller)
+    assert holder.received == []
 
 
 # A full disk.

@@ -306,6 +306,8 @@ class Dispatcher:
                 self._resend(link, deferred)
             if self._session.can_send and not self._flush_is_scheduled:
                 self._flush()  # the window has room again
+        elif kind is messages.ReleaseOrdered:
+            self._session.on_ordered(message)
         elif kind is messages.ReadResponse:
             self.store_id = message.store_id
             self._reads.on_response(message)

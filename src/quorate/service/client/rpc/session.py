@@ -80,6 +80,7 @@ class PendingWrite(msgspec.Struct, eq=False):
         frame_size: The size of the frame in which the command was last sent, in bytes.
         last_error: The code with which the leader last declined to execute the command.
         is_withdrawn: Whether the NoOp has been sent in place of the abandoned command.
+        is_ordered: Whether the call is a release that has returned, but may not be durable yet.
     """
 
     command: messages.Command
@@ -91,9 +92,15 @@ class PendingWrite(msgspec.Struct, eq=False):
     frame_size: int = 0
     last_error: Code | None = None
     is_withdrawn: bool = False
+    is_ordered: bool = False
 
     def __post_init__(self) -> None:
         self.size = messages.encoded_size(self.command)
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether the call has ended without a result, so that its command must not be resent."""
+        return self.future.done() and not self.is_ordered
 
     def settle(self, result: messages.Result) -> None:
         """Deliver the result to the caller, or to `resolve` if the call was abandoned."""
@@ -262,7 +269,7 @@ class ClientSession:
         for number in list(self._sent) if among is None else among:
             if (call := self._sent.get(number)) is None:
                 continue
-            if call.deadline != NO_DEADLINE and call.future.done():
+            if call.deadline != NO_DEADLINE and call.is_cancelled:
                 # The call was cancelled after the last `expire`; its command must not be resent.
                 call.abandon("the call was cancelled")
             full = len(calls) >= COMMANDS_PER_FRAME_MAX or size >= FRAME_BYTES
@@ -299,14 +306,14 @@ class ClientSession:
         if link.lost.is_set():
             return
         waiting = self.waiting
-        self.waiting = deque(call for call in waiting if type(call.command) is messages.Revoke)
+        self.waiting = deque(call for call in waiting if isinstance(call.command, messages.Revoke))
         for call in self.waiting:
             call.deadline = NO_DEADLINE
         self._pending_bytes = 0  # ignore the window: nothing will wait behind them
         for frame in self.new_frames(self.last_contact, 0):
             link.write(frame)
         self.waiting = waiting
-        if self.is_open and not self:
+        if self.is_open and not waiting and all(call.is_ordered for call in self._sent.values()):
             link.write(
                 messages.Write(
                     self.id, self._next_number, self._next_number, 0, [messages.CloseSession()]
@@ -331,6 +338,14 @@ class ClientSession:
                     self._pending_bytes -= call.size
                     call.settle(result)
         return deferred
+
+    def on_ordered(self, message: messages.ReleaseOrdered) -> None:
+        """Let releases return. They stay pending, so that they are resent if a crash loses them."""
+        if message.session == self.id:
+            for number in range(message.first, message.first + message.count):
+                if (call := self._sent.get(number)) is not None and not call.future.done():
+                    call.is_ordered = True
+                    call.future.set_result(WriteResult(True))
 
     def on_not_executed(self, message: messages.ErrorResponse) -> list[PendingWrite]:
         """Record that one copy of a frame had no effect. Returns the frame's pending calls."""
@@ -408,7 +423,7 @@ class ClientSession:
                 earliest = min(earliest, call.deadline)
         for call in self._sent.values():
             if call.outcome is None and call.deadline != NO_DEADLINE:
-                if call.deadline <= now or call.future.done():
+                if call.deadline <= now or call.is_cancelled:
                     call.abandon(why, failure)
                 else:
                     earliest = min(earliest, call.deadline)

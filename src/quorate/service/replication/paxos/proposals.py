@@ -22,7 +22,14 @@ from quorate.service.api.errors import (
     ServiceError,
     error_for,
 )
-from quorate.service.api.messages import FRAME_BYTES_MAX, ErrorResponse, Result, Write, Written
+from quorate.service.api.messages import (
+    FRAME_BYTES_MAX,
+    ErrorResponse,
+    ReleaseOrdered,
+    Result,
+    Write,
+    Written,
+)
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.replicator import clock_ms
@@ -46,6 +53,7 @@ class _Pending(msgspec.Struct, frozen=True):
     encoded: bytes
     weight: int  # in bytes
     caller: Caller | None
+    is_ordered: bool  # whether the client has been sent ReleaseOrdered
 
 
 class Proposals:
@@ -89,6 +97,8 @@ class Proposals:
         self._queued_by_user = Counter[str]()
         self._memory = memory
         self._proposed: list[_Pending] = []  # the writes in that entry
+        self._queued_ordered = 0  # how many queued writes have been reported as ReleaseOrdered
+        self._ordered_number = 0  # of the latest entry with such a write, until that is applied
         self._purged_s = -PURGE_INTERVAL_S
         self._dropped_history_s = -PURGE_INTERVAL_S
 
@@ -96,6 +106,11 @@ class Proposals:
     def ready(self) -> bool:
         """Whether there are writes to propose, and no entry is in flight."""
         return bool(self._queue) and not self.in_flight
+
+    @property
+    def has_ordered(self) -> bool:
+        """Whether a release has been reported as ReleaseOrdered, but has not been applied yet."""
+        return bool(self._queued_ordered or self._ordered_number)
 
     @property
     def needs_store_id(self) -> bool:
@@ -122,12 +137,21 @@ class Proposals:
             raise Overloaded("the leader's write queue is full")
 
     def add(
-        self, requester: Requester, write: Write, encoded: bytes, caller: Caller | None = None
+        self,
+        requester: Requester,
+        write: Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+        *,
+        is_ordered: bool = False,
     ) -> None:
-        """Queue a write."""
+        """Queue a write. `is_ordered` promises the client that later requests will follow it."""
         weight = len(encoded) + COMMAND_BYTES * len(write.commands)
-        self._queue.append(_Pending(requester, write, encoded, weight, caller))
+        self._queue.append(_Pending(requester, write, encoded, weight, caller, is_ordered))
         self._queued_bytes += weight
+        if is_ordered:
+            self._queued_ordered += 1
+            requester.send(ReleaseOrdered(write.session, write.first, len(write.commands)))
         if caller is not None:
             self._charge(caller.user, weight)
 
@@ -139,7 +163,7 @@ class Proposals:
 
     def delay_s(self, now: float) -> float:
         """How long to wait for more writes before `propose_writes`."""
-        return self.batcher.delay_s(now, len(self._queue))
+        return 0.0 if self._queued_ordered else self.batcher.delay_s(now, len(self._queue))
 
     def propose_writes(self, entry_bytes_max: int) -> None:
         """Propose an entry with the oldest writes. Only the last may exceed the size limit."""
@@ -155,7 +179,7 @@ class Proposals:
             size += pending.weight
             if pending.caller is not None:
                 self._charge(pending.caller.user, -pending.weight)
-            if 0 < pending.write.expires_ms < now_ms:
+            if 0 < pending.write.expires_ms < now_ms and not pending.is_ordered:
                 pending.requester.send(ErrorResponse.of(pending.write, _deadline_exceeded()))
             else:
                 taken.append(pending)
@@ -163,6 +187,9 @@ class Proposals:
         if not taken:
             return
         self._begin_round(taken)
+        if ordered := sum(pending.is_ordered for pending in taken):
+            self._queued_ordered -= ordered
+            self._ordered_number = self._number
         self.propose_store_id()  # the Leading output, which also does this, may still be pending
         batches = [pending.encoded for pending in taken]
         callers = [pending.caller for pending in taken if pending.caller is not None]
@@ -226,6 +253,8 @@ class Proposals:
             return  # another process's RESTORED does not count: it may be older than the copy
         if entry.kind is EntryKind.RESTORED:
             self._changed_store_id = True
+        if entry.number >= self._ordered_number:
+            self._ordered_number = 0
         if not entry.number or entry.number != self._number:
             return
         completed = self._proposed  # empty after `abort`
@@ -239,7 +268,9 @@ class Proposals:
                 pending.requester.send(ErrorResponse.of(write, outcome))
             else:
                 pending.requester.send(Written(write.session, write.first, outcome))
-        self.batcher.end(time.monotonic(), len(completed), len(self._queue))
+        # The sender of an ordered release does not wait for this response to send its next write.
+        awaited = sum(not pending.is_ordered for pending in completed)
+        self.batcher.end(time.monotonic(), awaited, len(self._queue))
 
     def _purge_sessions(self) -> None:
         now = time.monotonic()
@@ -256,14 +287,22 @@ class Proposals:
         unknown = OutcomeUnknown("the leader stepped down")
         for pending in self._proposed:
             pending.requester.send(ErrorResponse.of(pending.write, unknown, leader))
+        # An ordered release keeps its place. A slow disk also leads here, and if the release were
+        # dropped then, another client's request could overtake the resent one.
         for pending in self._queue:
-            pending.requester.send(ErrorResponse.of(pending.write, not_leader(), leader))
+            if not pending.is_ordered:
+                pending.requester.send(ErrorResponse.of(pending.write, not_leader(), leader))
         self._proposed = []
         self.in_flight = False
-        self._queue.clear()
+        self._queue = deque(pending for pending in self._queue if pending.is_ordered)
         for user, size in list(self._queued_by_user.items()):
             self._charge(user, -size)
-        self._queued_bytes = 0
+        self._queued_bytes = sum(pending.weight for pending in self._queue)
+
+    def drop_ordered(self) -> None:
+        """Before `abort`: stop keeping the order of releases, because the leader has changed."""
+        self._queue = deque(msgspec.structs.replace(each, is_ordered=False) for each in self._queue)
+        self._queued_ordered = self._ordered_number = 0
 
 
 def _deadline_exceeded() -> ServiceError:

@@ -63,6 +63,10 @@ class PendingReads:
         """Whether there are reads for a new round, and no earlier ones in flight."""
         return bool(self._queued) and not self._in_flight
 
+    def __bool__(self) -> bool:
+        """Whether any client is waiting for a read."""
+        return bool(self._queued or self._in_flight)
+
     def add(self, requester: Requester, read: Read) -> None:
         """Queue a read for the next round.
 

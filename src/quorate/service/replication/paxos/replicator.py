@@ -53,6 +53,8 @@ TAKEOVER_S = 0.5
 """How long a leader whose disk is full waits for another replica to take over."""
 TAKEOVER_RETRY_S = 60.0
 """How long a leader whose disk is full waits before it tries to transfer leadership again."""
+RELEASE_DELAY_S = 0.01
+"""How long a release for which nobody waits stays queued, to share the fsync of the next write."""
 HISTORY_WORTH_DROPPING_BYTES = 64 << 10
 """A larger history is discarded before a write is rejected for lack of disk space."""
 
@@ -99,6 +101,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._disk_is_copy = False
         self._flush_scheduled = False
         self._delayed_flush: asyncio.TimerHandle | None = None
+        self._release_flush: asyncio.TimerHandle | None = None
         self._stall_check: asyncio.TimerHandle | None = None
         self._offered_takeover_s = -TAKEOVER_RETRY_S
 
@@ -247,8 +250,35 @@ class PaxosReplicator(Replicator, RequestServer):
         self._proposals.admit(requester, write, caller)
         if not self._quota.admits(write, len(encoded)):
             raise self._handle_full_disk()
-        self._proposals.add(requester, write, encoded, caller)
-        self._flush_soon()
+        is_release = type(write.commands[0]) is messages.Release
+        is_ordered = is_release and caller is None and self._may_order(write)
+        self._proposals.add(requester, write, encoded, caller, is_ordered=is_ordered)
+        if not is_ordered or self._has_waiters(write):
+            self._flush_soon()
+        elif self._release_flush is None:
+            self._release_flush = asyncio.get_running_loop().call_later(
+                RELEASE_DELAY_S, self._flush
+            )
+
+    def _may_order(self, write: messages.Write) -> bool:
+        """Whether a release may return while it is only queued.
+
+        Nothing but the promise is early: the release is applied, and the next waiter gets the lock,
+        only once the entry is durable. So a crash takes back nothing that anyone has seen.
+        """
+        return (
+            self.machine.is_certain_release(write)
+            # Only the sole voter knows that it leads without asking. In a cluster, n1 could promise
+            # this after n2 was elected, and the next request would find the lock taken at n2.
+            and not self.replica.others
+            # Reads wait for ordered releases, so a stream of those could hold them back forever.
+            and not self._reads
+        )
+
+    def _has_waiters(self, release: messages.Write) -> bool:
+        leases = (each.lease for each in release.commands if isinstance(each, messages.Release))
+        keys = (key for lease in leases for key in self.machine.leases.keys(lease))
+        return any(map(self._watchers.is_watched, keys))
 
     def _handle_full_disk(self) -> ServiceError:
         """Try to free disk space, or to transfer leadership to a replica that may have some.
@@ -289,6 +319,8 @@ class PaxosReplicator(Replicator, RequestServer):
         is_waiter = isinstance(watch, messages.QueueWatch) and watch.start.startswith(LOCKS_PREFIX)
         if is_waiter and knows_revision(self.machine, watch):
             self._watchers.add(requester, watch)
+            if self._proposals.has_ordered:  # perhaps the release that this client waits for
+                self._flush_soon()
         else:
             self._queue_read(requester, watch)
 
@@ -337,6 +369,9 @@ class PaxosReplicator(Replicator, RequestServer):
     def _flush(self) -> None:
         """Start the rounds for which requests are waiting, now or after a short delay."""
         self._flush_scheduled = False
+        if self._release_flush is not None:
+            self._release_flush.cancel()
+            self._release_flush = None
         if not self.leads:
             return
         now = time.monotonic()
@@ -414,6 +449,7 @@ class PaxosReplicator(Replicator, RequestServer):
                 self._lease_clock.start()
                 self._proposals.propose_store_id()
             case multi_paxos.SteppedDown():
+                self._proposals.drop_ordered()
                 self._abort_requests()
                 # The rounds of this term will never end, and must not count as stalled later.
                 self._proposals.batcher = Batcher(self.statistics.write_latency)
@@ -473,6 +509,9 @@ class PaxosReplicator(Replicator, RequestServer):
         # transaction after the copy was taken. Recovery reads from the copy, finds no decision in
         # what seems to be the same store, and rolls back a branch of the committed transaction.
         if self._proposals.needs_store_id:
+            return
+        # A release may have returned although it is only queued, and this read must see it.
+        if self._proposals.has_ordered:
             return
         if self._reads.release(self.machine.slot, self._serve_read) and self._reads.ready:
             self._flush_soon()
