@@ -7,7 +7,7 @@ import pytest
 from quorate.kernel import Emit, Ignore, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Outcome
 from quorate.protocols import build_world
-from quorate.protocols.cooperative_termination import NEWS, Inquire, Participant
+from quorate.protocols.cooperative_termination import NOTIFICATIONS, Inquire, Participant
 from quorate.protocols.gray_lamport_commit import Abort, Prepare
 from quorate.workbench.modelcheck import check
 from support.pins import pin
@@ -32,7 +32,10 @@ def test_a_waiting_participant_asks_everyone() -> None:
 @pytest.mark.parametrize("outcome", list(Outcome))
 def test_a_participant_that_knows_the_outcome_responds(outcome: Outcome) -> None:
     before = participant(prepared=True, outcome=outcome)
-    assert before.step(Receive("rm2", Inquire())) == (before, (Send("rm2", NEWS[outcome]),))
+    assert before.step(Receive("rm2", Inquire())) == (
+        before,
+        (Send("rm2", NOTIFICATIONS[outcome]),),
+    )
 
 
 def test_an_uncertain_participant_cannot_help() -> None:

@@ -18,7 +18,7 @@ from quorate.kernel.cost import Cost
 from quorate.properties.commit import Decided, Outcome, informed, nonblocking
 from quorate.protocols import Protocol, gray_lamport_commit
 from quorate.protocols.gray_lamport_commit import (
-    NEWS,
+    NOTIFICATIONS,
     Coordinator,
     Inquire,
 )
@@ -44,7 +44,7 @@ class Participant(gray_lamport_commit.Participant, kw_only=True):
             return ctx.ignore("as uncertain as the sender")
         if self.outcome is None:
             self.abort(ctx)  # it has not voted, so that nobody can have committed
-        ctx.send(src, NEWS[self.outcome or Outcome.ABORTED])
+        ctx.send(src, NOTIFICATIONS[self.outcome or Outcome.ABORTED])
 
 
 PROPERTIES = (*gray_lamport_commit.PROPERTIES, informed)

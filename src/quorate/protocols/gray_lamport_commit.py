@@ -44,7 +44,7 @@ class Inquire(Message, frozen=True):
     """Participant → coordinator: it is prepared, and asks for the outcome."""
 
 
-NEWS = {Outcome.COMMITTED: Commit(), Outcome.ABORTED: Abort()}
+NOTIFICATIONS = {Outcome.COMMITTED: Commit(), Outcome.ABORTED: Abort()}
 
 
 class Coordinator(Actor):
@@ -92,12 +92,12 @@ class Coordinator(Actor):
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:
         ctx.output(Decided(outcome))
-        ctx.broadcast(self.participants, NEWS[outcome])
+        ctx.broadcast(self.participants, NOTIFICATIONS[outcome])
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
         if self.outcome is None:
             return self.on_prepared(ctx, src, Prepared())
-        ctx.send(src, NEWS[self.outcome])
+        ctx.send(src, NOTIFICATIONS[self.outcome])
 
 
 class Participant(Actor):

@@ -30,7 +30,7 @@ from quorate.kernel import (
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Decided, Outcome
 from quorate.protocols import Protocol, gray_lamport_commit
-from quorate.protocols.gray_lamport_commit import NEWS, Inquire, Prepare
+from quorate.protocols.gray_lamport_commit import NOTIFICATIONS, Inquire, Prepare
 
 LEAD_MS = (50, 400)
 
@@ -190,7 +190,7 @@ class Leader(Actor):
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
         if self.outcome is not None:
-            return ctx.send(src, NEWS[self.outcome])
+            return ctx.send(src, NOTIFICATIONS[self.outcome])
         if self.inquiries == 2:
             return ctx.ignore("about to lead")  # otherwise many inquiries could delay it forever
         self.inquiries += 1
@@ -234,7 +234,7 @@ class Leader(Actor):
             self.accepted = frozenset()
             ctx.cancel_timer("lead")
             ctx.output(Decided(self.outcome))
-            ctx.broadcast(self.tx.concerned(m.values), NEWS[self.outcome])
+            ctx.broadcast(self.tx.concerned(m.values), NOTIFICATIONS[self.outcome])
 
 
 PROPERTIES = gray_lamport_commit.PROPERTIES

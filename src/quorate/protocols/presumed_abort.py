@@ -18,7 +18,7 @@ from quorate.kernel import Context, Lazy, Message, NodeId, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Decided, Forgotten, Outcome, Released, forgetting
 from quorate.protocols import Protocol, gray_lamport_commit
-from quorate.protocols.gray_lamport_commit import NEWS, Abort, Commit, Prepared
+from quorate.protocols.gray_lamport_commit import NOTIFICATIONS, Abort, Commit, Prepared
 
 RETRY_MS = (300, 600)
 OTHER = {Outcome.ABORTED: Outcome.COMMITTED, Outcome.COMMITTED: Outcome.ABORTED}
@@ -64,7 +64,7 @@ class Coordinator(gray_lamport_commit.Coordinator):
         if timer != "again":
             return gray_lamport_commit.Coordinator.on_timer(self, ctx, timer)
         assert self.outcome is not None
-        ctx.broadcast(self.owing - self.readers - self.acks, NEWS[self.outcome])
+        ctx.broadcast(self.owing - self.readers - self.acks, NOTIFICATIONS[self.outcome])
         ctx.set_timer("again", RETRY_MS)
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
@@ -76,7 +76,7 @@ class Coordinator(gray_lamport_commit.Coordinator):
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:
         ctx.output(Decided(outcome))
-        ctx.broadcast((self.owing or self.participants) - self.readers, NEWS[outcome])
+        ctx.broadcast((self.owing or self.participants) - self.readers, NOTIFICATIONS[outcome])
 
     def on_ack(self, ctx: Context, src: NodeId, m: Ack) -> None:
         if self.outcome is not OTHER[self.presumed]:
