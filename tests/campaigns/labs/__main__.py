@@ -3,8 +3,8 @@
 Usage: PYTHONPATH=tests python -m campaigns.labs [LAB...]
 
 Prints the results as JSON. The exit code is 1 if a correct design fails, if a mutant passes without
-a reason in correct.toml or an entry in `MISSED`, or if one fails despite that. A mutant with a
-reason runs only the beginning of each stage, because the reason shows that it is correct.
+a reason in correct.toml, or if one fails despite its reason. A mutant with a reason runs only the
+beginning of each stage, because the reason shows that it is correct.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ import sys
 from collections.abc import Mapping
 from typing import Any
 
-from campaigns.labs.designs import CATALOGUE, MISSED, SECOND_DESIGNS, Module
+from campaigns.labs.designs import CATALOGUE, SECOND_DESIGNS, Module
 from campaigns.labs.grading import ABRIDGED, Verdict, grade
 
 
@@ -43,7 +43,7 @@ def problems_of(row: Mapping[str, Any]) -> list[str]:
     problems = [f"{row['module']} fails at {row['fails_at']}"] if row["fails_at"] else []
     for each in row["mutants"]:
         name = f"{row['module']} | {each['mutant']}"
-        should_pass = bool(each["reason"]) or name in MISSED
+        should_pass = bool(each["reason"])
         if bool(each["fails_at"]) == should_pass:
             verdict = (
                 "fails, but is listed as passing" if should_pass else "passes without a reason"

@@ -12,11 +12,6 @@ from support.paths import ROOT, TESTS
 SOLUTIONS = TESTS / "workbench/labs"
 PROTOCOLS = ROOT / "src/quorate/protocols"
 REASONS = tomllib.loads((Path(__file__).parent / "correct.toml").read_text())
-MISSED = {
-    # A leader that crashed before its own vote counts an acceptance of its earlier ballot.
-    "multi_paxos.replica | Replica.on_accepted | unguarded: m.ballot != self.promised",
-}
-"""The mutants that are wrong, and that their lab passes nevertheless."""
 
 
 class Module(NamedTuple):

@@ -17,6 +17,7 @@ from quorate.workbench.labs.handout import HANDOUT, SOLUTION, starter_files
 from quorate.workbench.labs.stages import Case, Grade, Mark, Stage, world_for
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim.walk_schedulers import take_walk
 from quorate.workbench.studies.lecture.outline import CHAPTERS
 from support.workbench.labs.catalogue import write_solution
 from support.workbench.labs.shortcuts import SHORTCUTS, solve_by_shortcut
@@ -58,6 +59,20 @@ def stage_of(lab: str, name: str) -> Stage:
 def shortened(stage: Stage) -> Stage:
     """A few runs of a stage, in a few of its cases."""
     return abridged(msgspec.structs.replace(stage, cases=stage.cases[:3]), share=0.0)
+
+
+def without_guard(folder: Path, name: str, place: str, guard: str) -> str:
+    """Write a solution that is a copy of a module of the catalogue, less one guard."""
+    module = next(each for each in CATALOGUE if each.name == name)
+    mutants = {(each.place, each.change): each for each in module.mutants()}
+    source = mutants[place, f"unguarded: {guard}"].applied_to(module.path.read_text())
+    (folder / SOLUTION).write_text(
+        f"{source}\n"
+        f"from {write_solution.__module__} import ROLES, find_lab\n"
+        f"roles = ROLES[{module.lab!r}](lambda role: globals()[role.__name__])\n"
+        f"WORLDS = find_lab({module.lab!r}).solution(**roles)\n"
+    )
+    return str(folder / SOLUTION)
 
 
 def failures(stages: tuple[Stage, ...], file: str) -> dict[str, Grade]:
@@ -171,6 +186,34 @@ def test_a_stage_catches_a_mutant(mutant: str, stage: str, tmp_path: Path) -> No
     lab, _, name = mutant.partition(".")
     grade = stage_of(lab, stage).grade(write_solution(tmp_path, lab, name))
     assert (grade.mark, grade.violated) == (Mark.FAILED, MUTANTS[mutant].breaks)
+
+
+def test_succession_fails_a_leader_that_prefers_an_older_vote(tmp_path: Path) -> None:
+    guard = "known is None or known < vote"
+    file = without_guard(tmp_path, "multi_paxos.replica", "Replica.on_promise", guard)
+    assert stage_of("replicated_store", "succession").grade(file).violated == "log agreement"
+
+
+def test_reelection_fails_a_leader_that_counts_an_acceptance_of_its_earlier_ballot(
+    tmp_path: Path,
+) -> None:
+    guard = "m.ballot != self.promised"
+    file = without_guard(tmp_path, "multi_paxos.replica", "Replica.on_accepted", guard)
+    assert stage_of("replicated_store", "re-election").grade(file).violated == "log agreement"
+
+
+def test_rivals_fails_a_client_that_reuses_a_token_after_an_old_nack(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stage = stage_of("lease", "rivals")
+    # The stage takes its usual walks, but begins with the first one that is known to fail, which
+    # saves five seconds. If another seed fails instead one day, this test only becomes slower.
+    monkeypatch.setattr(
+        "quorate.workbench.labs.stages.take_walk",
+        lambda world, seed, *rest: take_walk(world, (seed + 1_011) % stage.walks, *rest),
+    )
+    file = without_guard(tmp_path, "lease", "Client.on_nack", "m.token < self.token")
+    assert stage.grade(file).violated == "no two holders"
 
 
 def test_a_search_that_reaches_its_limit_is_not_reported_as_passed(tmp_path: Path) -> None:

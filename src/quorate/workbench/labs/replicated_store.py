@@ -13,6 +13,7 @@ from quorate.properties.log import log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, stopping
 from quorate.workbench.labs.lab import Lab, Roles
+from quorate.workbench.labs.reelection import Reelection
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
 from quorate.workbench.sim import Faults
@@ -312,6 +313,13 @@ LAB = Lab(
             cases=(Case("succession"),),
             faults=_losing,
             runs=600,
+        ),
+        Reelection(
+            name="re-election",
+            summary="A replica is elected, and crashes while it replicates a request. It is "
+            "elected again, and gets another request and the delayed responses to the first. Then "
+            "the other two replicas go on without it.",
+            walks=100,
         ),
         Walks(
             name="walks",

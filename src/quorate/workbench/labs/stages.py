@@ -7,7 +7,7 @@ import itertools
 import random
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any
+from typing import Any, ClassVar
 
 import msgspec
 
@@ -19,7 +19,7 @@ from quorate.workbench.lint.shared_state import shared_state_warnings, watch_sha
 from quorate.workbench.sim import Faults, Run, simulate
 from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
-from quorate.workbench.sim.walk_schedulers import take_walk
+from quorate.workbench.sim.walk_schedulers import SCHEDULERS, Schedulers, take_walk
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.diagram_model import build_diagram
 
@@ -170,6 +170,7 @@ class Walks(Stage, frozen=True, kw_only=True):
 
     walks: int
     crashes: int = 0
+    _schedulers: ClassVar[Schedulers] = SCHEDULERS
 
     def grade(self, file: str) -> Grade:
         progress = _without_faults(file)
@@ -193,8 +194,9 @@ class Walks(Stage, frozen=True, kw_only=True):
     def _walks(self, file: str) -> Iterator[tuple[Case, Walk]]:
         worlds = [(case, self._world(file, case)) for case in self.cases]
         for seed, (case, world) in itertools.product(range(self.walks), worlds):
+            allowance = Allowance(max(world.crashes, self.crashes))
             with _rejecting_shared_state(world):
-                walk = take_walk(world, seed, Allowance(max(world.crashes, self.crashes)))
+                walk = take_walk(world, seed, allowance, self._schedulers)
             yield case, walk
 
     def _world(self, file: str, case: Case) -> World:

@@ -9,7 +9,7 @@ A violation must be a real one, so a walk does only what the checker's model of 
 Links    A message may wait for any number of steps, which also stands for its loss. Only a SET
          network duplicates messages, and a FIFO link delivers only its oldest one.
 Itself   Like a real node, a node handles its choices and its messages to itself at once, unless
-         `Allowance` lets those messages be late.
+         `Allowance` lets those messages be late. A crash may come first, and they are then lost.
 Timers   A timer may expire at any moment, unless the world has clocks. Then it is never early.
 Clocks   Time passes in the ticks of `World.clocks`, at one of the rates that the drift allows.
 Crashes  Only correct nodes of `World.crashable` crash, within a budget. They restart at once.
@@ -208,14 +208,14 @@ class Walk:
 
     def deliver(self, link: Link) -> Progress:
         """Deliver the oldest message of a link."""
-        queue = self.links[link]
-        envelope = queue[0]
-        if not self._duplicates:
-            queue.popleft()
-        if not queue:
-            del self.links[link]
-        self.sent.pop(link, None)
-        return self._handle(self.node_of[link.receiver], self._execution.arrival(envelope)[1])
+        return self._handle(self.node_of[link.receiver], self._take(link))
+
+    def deliver_and_crash(self, link: Link) -> None:
+        """Deliver to one of `crashable`, which crashes before it handles what it sends itself."""
+        node = self.node_of[link.receiver]
+        self._step(node, self._take(link), local=deque())
+        if not self.violated:
+            self.crash(node)
 
     def expire(self, armed: Armed) -> Progress:
         """Let a timer expire. If the world has clocks, time first passes until the timer is due."""
@@ -248,6 +248,17 @@ class Walk:
         """Count a move in which the scheduler found nothing to do, so that the walk ends."""
         self._idle += 1
 
+    def _take(self, link: Link) -> Event:
+        """Take the oldest message from a link, and return the event of its arrival."""
+        queue = self.links[link]
+        envelope = queue[0]
+        if not self._duplicates:
+            queue.popleft()
+        if not queue:
+            del self.links[link]
+        self.sent.pop(link, None)
+        return self._execution.arrival(envelope)[1]
+
     def _handle(self, node: NodeId, event: Event) -> Progress:
         """Let a node handle an event, and then its choices and its messages to itself."""
         process = self._processes[node]
@@ -255,9 +266,7 @@ class Walk:
         local = deque([event])
         # A node may send to itself without end. The walk then stops, and timed runs report it.
         while local and not self.violated and len(self.steps) <= 2 * self._length:
-            step = self._execution.happen(node, self._clocks.dated(node, local.popleft()))
-            self.steps.append(step)
-            self._route(step, local)
+            self._step(node, local.popleft(), local)
             if process.choices:
                 (role, key), options = next(iter(process.choices.items()))
                 choice = Choice(key, self.draw.choice(options))
@@ -268,8 +277,10 @@ class Walk:
             self._idle = 0 if progress else self._idle + 1
         return progress
 
-    def _route(self, step: ExecutedStep, local: deque[Event]) -> None:
-        """Queue the messages of a step, and take note of its timers and outputs."""
+    def _step(self, node: NodeId, event: Event, local: deque[Event]) -> None:
+        """Take one step, queue its messages, and take note of its timers and outputs."""
+        step = self._execution.happen(node, self._clocks.dated(node, event))
+        self.steps.append(step)
         for role, effect in by_role(step.node, step.left):
             if type(effect) is Send:
                 envelope = (role, effect.to, effect.msg)

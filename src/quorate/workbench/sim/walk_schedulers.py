@@ -239,7 +239,8 @@ def lockstep(walk: Walk) -> None:
 
 
 ROUNDS_STEPS_MAX = 500
-SCHEDULERS: tuple[tuple[Callable[[Walk], None], tuple[int, ...]], ...] = (
+Schedulers = tuple[tuple[Callable[[Walk], None], tuple[int, ...]], ...]
+SCHEDULERS: Schedulers = (
     (bursts, (25, 50, 150)),
     (partial_order, (25, 50, 150)),
     (duel, (60, 120, 200)),
@@ -247,10 +248,12 @@ SCHEDULERS: tuple[tuple[Callable[[Walk], None], tuple[int, ...]], ...] = (
 """The schedulers, which take turns, and the numbers of steps from which each draws its limit."""
 
 
-def take_walk(world: World, seed: int, allowance: Allowance) -> Walk:
+def take_walk(
+    world: World, seed: int, allowance: Allowance, schedulers: Schedulers = SCHEDULERS
+) -> Walk:
     """Take the walk of a seed. The world must be `is_walkable`."""
     draw = random.Random(f"{seed}/walk")
-    scheduler, lengths = SCHEDULERS[seed % len(SCHEDULERS)]
+    scheduler, lengths = schedulers[seed % len(schedulers)]
     if world.network is Network.ROUNDS:
         scheduler, lengths = lockstep, (ROUNDS_STEPS_MAX,)
     collecting = gc.isenabled()
