@@ -7,7 +7,8 @@ twice, a process may lag for any time, and a failover may lose the end of the lo
     quorate check examples/specs/database_log.py --mutants
     quorate check examples/specs/database_log.py --set rollback=true
 
-database_failover.py adds what keeps locks safe across such a failover.
+database_flush.py shows how entries become durable, and database_failover.py adds what keeps locks
+safe across a failover.
 """
 
 from quorate.workbench.spec import Map, Spec, States, action, always, mutant, sometimes
@@ -44,11 +45,11 @@ class DatabaseLog(Spec):
     # The guards. Each has a mutant below that lacks it.
 
     def with_entry(self, entry: str) -> list[Log]:
-        """The head row is locked until the commit, so entries appear in the order of slots."""
+        """An append holds a lock until its commit, so entries appear in the order of slots."""
         return [(*self.log, entry)]
 
     def after_crash(self) -> Log:
-        """`synchronous_commit` is forced, so what a process can read is on the disk."""
+        """A process can read only the entries that have been flushed."""
         return self.log
 
     def accepts_writes(self) -> bool:

@@ -5,20 +5,24 @@ from __future__ import annotations
 import pytest
 
 from examples.specs.database_failover import DatabaseFailover
+from examples.specs.database_flush import DatabaseFlush
 from examples.specs.database_log import DatabaseLog
 from quorate.workbench import check_spec
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.spec import Spec, broken_property
 
-MUTANTS = [*DatabaseLog.__subclasses__(), *DatabaseFailover.__subclasses__()]
+SPECS = DatabaseFlush, DatabaseLog, DatabaseFailover
+MUTANTS = [mutant for spec in SPECS for mutant in spec.__subclasses__()]
 
 
 @pytest.mark.parametrize(
     ("spec", "settings"),
     [
+        (DatabaseFlush, {"entries": 2}),
         (DatabaseLog, {"entries": 2}),
         (DatabaseLog, {"entries": 2, "rollback": True}),
         (DatabaseFailover, {}),
+        pytest.param(DatabaseFlush, {"entries": 4}, marks=pytest.mark.nightly),
         pytest.param(DatabaseLog, {"entries": 4}, marks=pytest.mark.nightly),
         pytest.param(DatabaseLog, {"rollback": True}, marks=pytest.mark.nightly),
         pytest.param(DatabaseFailover, {"ttl": 2, "grace": 3}, marks=pytest.mark.nightly),
