@@ -17,6 +17,7 @@ import quorate
 from quorate.service.api import messages
 from quorate.service.client.core import ClientCore
 from quorate.service.client.postgres import admin, connection, schema, sharing, sql_table
+from quorate.service.client.postgres.entries import RELEASE, Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
 from quorate.service.postgres_url import PostgresUrl
@@ -24,7 +25,7 @@ from quorate.service.store.state_machine import StateMachine
 from support.servers.ports import HOST
 from support.servers.postgres import PASSWORD, ROLE, role_url
 from support.service.store.machines import run
-from support.waiting import HANG_S, wait_until
+from support.waiting import HANG_S, eventually, wait_until
 
 OF_ROLE = f"FROM pg_stat_activity WHERE usename = '{ROLE}' AND datname = current_database()"
 
@@ -255,19 +256,25 @@ def test_a_server_that_was_fast_gets_the_short_timeout_for_the_next_login(
 @pytest.mark.parametrize(
     ("setting", "used"), [("off", "on"), ("local", "on"), ("remote_apply", "remote_apply")]
 )
-def test_an_append_commits_synchronously(database: Any, setting: str, used: str) -> None:
+def test_only_a_flush_and_a_break_commit_synchronously(
+    database: Any, setting: str, used: str
+) -> None:
     database.sql(f"ALTER DATABASE {database.name} SET synchronous_commit = {setting}")
+    at_commit = "INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()"
     with client_of(database) as client:
-        client.get("x")
-        database.sql(
-            "CREATE TABLE seen (setting text); GRANT ALL ON seen TO PUBLIC;"
-            "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-            "INSERT INTO seen VALUES (current_setting('synchronous_commit')); RETURN NULL; END $$;"
-            "CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON quorate.quorate_log "
-            "INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()"
-        )
         client.put("x", "1")
-    assert set(database.sql("SELECT * FROM seen")) == {(used,)}
+        database.sql(
+            "UPDATE quorate.quorate_head SET slot = slot;"
+            "CREATE TABLE seen (action text, setting text); GRANT ALL ON seen TO PUBLIC;"
+            "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO seen "
+            "VALUES (TG_OP, current_setting('synchronous_commit')); RETURN NULL; END $$;"
+            f"CREATE CONSTRAINT TRIGGER a AFTER INSERT ON quorate.quorate_log {at_commit};"
+            f"CREATE CONSTRAINT TRIGGER b AFTER UPDATE ON quorate.quorate_head {at_commit}"
+        )
+        client.get("x")  # declares the break
+        client.put("x", "2")
+        seen = database.sql("SELECT * FROM seen")
+    assert seen == [("INSERT", used), ("UPDATE", used), ("INSERT", "off"), ("UPDATE", used)]
 
 
 @pytest.mark.parametrize("change", ["restart", "timeline", "denied"])
@@ -296,12 +303,12 @@ def short_lock_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("short_lock_timeout")
-def test_only_an_append_that_can_succeed_waits_for_the_head(database: Any) -> None:
+def test_only_an_append_that_can_succeed_waits_for_the_lock(database: Any) -> None:
     async def story(blocker: Any) -> None:
         url = PostgresUrl.parse(role_url(database))
         with contextlib.closing(await open_table(url, False)) as table:
             head = (await table.exchange(None)).head
-            blocker.execute("SELECT FROM quorate.quorate_head FOR UPDATE")
+            blocker.execute("SELECT quorate.quorate_lock('default', 'append')")
             late = Append(b"", head.epoch, only_after=head.slot - 1)
             assert not (await table.exchange(None, late)).appended
             channels = frozenset({"all"})
@@ -318,7 +325,8 @@ def test_only_an_append_that_can_succeed_waits_for_the_head(database: Any) -> No
 
 
 @pytest.mark.usefixtures("short_lock_timeout")
-def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
+@pytest.mark.parametrize("purpose", ["append", "flush"])
+def test_a_lock_timeout_costs_no_connection(database: Any, purpose: str) -> None:
     backends = (
         "SELECT pid FROM pg_stat_activity "
         "WHERE datname = current_database() AND application_name = 'quorate'"
@@ -330,12 +338,70 @@ def test_a_lock_timeout_costs_no_connection(database: Any) -> None:
     ):
         first = client.put("x", "1")
         before = database.sql(backends)
-        blocker.execute("SELECT FROM quorate.quorate_head FOR UPDATE")
+        blocker.execute(f"SELECT quorate.quorate_lock('default', '{purpose}')")
         writing = pool.submit(client.put, "x", "2")
         wait_until(lambda: sharing._latest[PostgresUrl.parse(role_url(database))].follower.problem)
         blocker.rollback()
         assert writing.result() == first + 1
         assert database.sql(backends) == before
+
+
+@pytest.mark.usefixtures("short_lock_timeout")
+def test_a_backup_flushes_unless_another_flush_is_stuck(database: Any) -> None:
+    url = PostgresUrl.parse(role_url(database))
+
+    async def story(blocker: Any) -> None:
+        await admin.install_store(url, StateMachine())
+        with contextlib.closing(await open_table(url, False)) as table:
+            head = (await table.exchange(None)).head
+            entry = encode_entry(DatabaseEntry(Action.WRITES, RELEASE))
+            await table.exchange(None, Append(entry, head.epoch), flush=False)
+            blocker.execute("SELECT quorate.quorate_lock('default', 'flush')")
+            assert (await admin.load_store(url)).slot == 0
+            blocker.rollback()
+            assert (await admin.load_store(url)).slot == 1
+
+    with database.connect() as blocker:
+        asyncio.run(story(blocker))
+
+
+@pytest.mark.parametrize("condition", [{}, {"only_after": 0}], ids=["any slot", "only after"])
+def test_appends_that_overlap_get_consecutive_slots_and_share_a_flush(
+    database: Any, condition: dict[str, int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    url = PostgresUrl.parse(role_url(database))
+    monkeypatch.setattr(sql_table, "LOCK_TIMEOUT_MS", int(1000 * HANG_S))
+    monkeypatch.setattr(connection, "SILENCE_S", HANG_S)
+
+    async def three_are_waiting() -> bool:
+        return len(database.sql(f"SELECT 1 {OF_ROLE} AND wait_event = 'advisory'")) == 3
+
+    async def story(blocker: Any) -> list[int]:
+        await admin.install_store(url, StateMachine())
+        tables = [await open_table(url, False) for _ in range(3)]
+        append = Append(b"", (await tables[0].exchange(None)).head.epoch, **condition)
+        database.sql(
+            "CREATE TABLE flushes (); GRANT ALL ON flushes TO PUBLIC;"
+            "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS "
+            "$$ BEGIN INSERT INTO flushes DEFAULT VALUES; RETURN NULL; END $$;"
+            "CREATE TRIGGER a AFTER UPDATE ON quorate.quorate_head "
+            "FOR EACH ROW EXECUTE FUNCTION note()"
+        )
+        blocker.execute("SELECT quorate.quorate_lock('default', 'flush')")
+        blocker.execute("SAVEPOINT held; SELECT quorate.quorate_lock('default', 'append')")
+        requests = asyncio.gather(*(table.exchange(None, append) for table in tables))
+        await eventually(three_are_waiting)
+        blocker.execute("ROLLBACK TO held")
+        await eventually(three_are_waiting)
+        blocker.rollback()
+        tails = await requests
+        for table in tables:
+            table.close()
+        return sorted(tail.appended for tail in tails)
+
+    with database.connect() as blocker:
+        assert asyncio.run(story(blocker)) == ([0, 0, 1] if condition else [1, 2, 3])
+    assert len(database.sql("SELECT 1 FROM flushes")) == 1
 
 
 def test_a_restore_in_progress_is_not_taken_for_an_empty_database(database: Any) -> None:

@@ -134,6 +134,32 @@ async def test_a_write_and_a_read_each_take_one_round_trip(world: World) -> None
 
 
 @simulate(seeds=1)
+async def test_writers_share_a_flush(world: World) -> None:
+    with database(world) as server:
+        writers = await started(world, *"abcdefgh")
+        server.flush_s, before = 0.1, server.flushes
+        await asyncio.gather(*(writer.put("x") for writer in writers))
+        assert server.flushes - before <= 2
+
+
+@simulate(seeds=1)
+async def test_a_write_that_a_crash_has_lost_before_its_flush_is_resent(world: World) -> None:
+    with database(world) as server:
+        a, b = await started(world, "a", "b")
+        first = await a.put("x", "1")
+        server.flush_s = 1
+        writing, reading = a.put("x", "2"), b.get("x")
+        await asyncio.sleep(0.5)
+        assert not writing.done()
+        server.tables.unflushed.clear()
+        fail_over(world, server, server.tables)
+        server.flush_s = model.FLUSH_S
+        assert await writing == first + 1
+        await reading
+        assert (await b.get("x")).value == b"2"  # and no WritesLost
+
+
+@simulate(seeds=1)
 async def test_behind_a_pooler_a_watch_polls_at_a_falling_rate(world: World) -> None:
     with database(world, can_listen=False) as server:
         a, b = await started(world, "a", "b")

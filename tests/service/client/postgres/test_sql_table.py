@@ -19,7 +19,7 @@ from support.servers.postgres import role_url
 DISK_FULL = "53100"
 LOCK_TIMEOUT = "55P03"
 POOLER_ERROR = "08P01"
-STATEMENTS = ("begin", "timeout", "append", "commit", "begin the read", "its timeout", "read")
+STATEMENTS = ("begin", "timeout", "append", "commit", "next timeout", "flush", "its commit")
 
 
 def append_failing_at(statement: str, sqlstate: str) -> None:
@@ -37,7 +37,9 @@ def test_an_error_of_the_append_proves_that_nothing_was_appended(sqlstate: str) 
         append_failing_at("append", sqlstate)
 
 
-@pytest.mark.parametrize(("statement", "sqlstate"), [("commit", DISK_FULL), ("read", LOCK_TIMEOUT)])
+@pytest.mark.parametrize(
+    ("statement", "sqlstate"), [("commit", DISK_FULL), ("flush", LOCK_TIMEOUT)]
+)
 def test_an_error_from_the_commit_onwards_leaves_the_outcome_unknown(
     statement: str, sqlstate: str
 ) -> None:

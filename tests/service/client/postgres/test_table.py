@@ -34,7 +34,13 @@ def run(request: pytest.FixtureRequest, database: Any) -> Callable[[Story], None
         tables = Tables()
 
         async def call(name: str, *args: Any) -> Any:
-            return getattr(tables, name)(*(args[:2] if name == "exchange" else args))
+            if name != "exchange":
+                return getattr(tables, name)(*args)
+            after, entry, _, flush = args
+            appended = tables.append(entry) if entry else 0
+            if flush:
+                tables.flush()
+            return tables.read(after, appended)
 
         table: Any = ModelTable(call, lambda: None)
         await create(table)
@@ -91,6 +97,33 @@ def test_an_append_obeys_its_conditions(run: Callable[[Story], None]) -> None:
         assert await append(table, only_after=0, deadline_ms=clock_ms + 600_000, now_max_ms=3) == 1
         assert await append(table, now_max_ms=1) == 2
         assert (await head_of(table)).now_ms == 3
+
+    run(story)
+
+
+def test_entries_can_be_read_only_once_they_are_flushed(run: Callable[[Story], None]) -> None:
+    async def story(table: LogTable, _: object) -> None:
+        await append(table)
+        for slot in 2, 3:
+            head, rows, appended = await table.exchange(0, Append(b"x", EPOCH), flush=False)
+            assert (head and head.slot, len(rows), appended) == (1, 1, slot)
+        assert not await append(table, only_after=1)
+        head, rows, _ = await table.exchange(0, flush=False)
+        assert head is not None
+        assert (head.slot, head.log_bytes, head.chain, len(rows)) == (3, 9, rows[2].chain, 3)
+        assert rows[2].chain == next_chain(rows[1].chain, rows[2].now_ms, b"x")
+
+    run(story)
+
+
+def test_only_a_break_flushes_a_moved_log(run: Callable[[Story], None]) -> None:
+    async def story(table: LogTable, move: Callable[[], None]) -> None:
+        await table.exchange(None, Append(b"x", EPOCH), flush=False)
+        move()
+        head = await head_of(table)
+        assert (head.slot, head.is_intact) == (0, False)
+        head, rows, _ = await table.exchange(0, Append(b"y", EPOCH, new_epoch=8), flush=False)
+        assert (head and head.break_slot, [row.entry for row in rows]) == (2, [b"x", b"y"])
 
     run(story)
 

@@ -71,7 +71,7 @@ class DatabaseSurvey(msgspec.Struct, frozen=True):
 
 @on_selector_loop
 async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
-    """Query the server, and load the store. This writes nothing. Raises RequestFailed."""
+    """Query the server, and load the store. This appends nothing. Raises RequestFailed."""
     server = await describe(url)
     with contextlib.closing(await open_table(url, False)) as table:
         sent_at = time.time()
@@ -80,7 +80,7 @@ async def survey_database(url: PostgresUrl) -> DatabaseSurvey:
         ((standbys, live_bytes),) = await table.query(
             f"SELECT ({_COUNT_STANDBYS}), ({_LIVE_BYTES.format(schema=table.schema)})"
         )
-        if (head := (await table.exchange(None)).head) is None:
+        if (head := (await table.exchange(None, flush=False)).head) is None:
             raise StoreMissing(f"there is no store at {url}")
         machine = await read_store(table, str(url))
     info = machine.read(messages.Info())

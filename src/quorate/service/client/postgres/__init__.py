@@ -11,8 +11,8 @@ machine of its own, so sessions, leases, watches and all recipes are the code th
 log, and `admin` what commands need. `connection` and `sql_table` import psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 
-The design is specified in `examples/specs/database_log.py` and `database_failover.py`, and
-explained in ADRs 63, 64 and 80.
+The design is specified in `examples/specs/database_log.py`, `database_flush.py` and
+`database_failover.py`, and explained in ADRs 63, 64, 80 and 82.
 """
 
 from importlib.util import find_spec

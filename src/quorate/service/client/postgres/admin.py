@@ -103,7 +103,7 @@ async def store_exists(url: PostgresUrl) -> bool:
     """Whether the database has the store. This creates nothing. Raises RequestFailed."""
     try:
         with contextlib.closing(await open_table(url, False)) as table:
-            return (await table.exchange(None)).head is not None
+            return (await table.exchange(None, flush=False)).head is not None
     except StoreMissing:
         return False
 

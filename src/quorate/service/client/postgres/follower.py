@@ -1,8 +1,8 @@
 """Serves the clients of one process from its copy of the store, over one connection.
 
 The follower works in rounds of one request to the database. A round appends the writes that have
-arrived as one entry, reads the log up to its end, and then responds to the reads that had arrived
-before it began. Those therefore see every write that any process had completed by then.
+arrived as one entry, flushes the log, reads it up to its end, and then responds to the reads that
+had arrived before it began. Those therefore see every write that any process had completed by then.
 """
 
 from __future__ import annotations
@@ -31,7 +31,13 @@ from quorate.service.api.results import WriteResult
 from quorate.service.client.postgres import notifications, snapshots
 from quorate.service.client.postgres.log_reader import LogReader, Outcomes
 from quorate.service.client.postgres.store_copy import StoreCopy
-from quorate.service.client.postgres.table import AppendFailed, HeadBusy, LogTable, TableOpener
+from quorate.service.client.postgres.table import (
+    AppendFailed,
+    HeadBusy,
+    LogTable,
+    TableOpener,
+    TablesLocked,
+)
 from quorate.service.client.rpc.session import FRAME_TTL_S
 from quorate.service.replication.read_responder import ReadResponder
 from quorate.service.replication.requester import Requester
@@ -275,33 +281,39 @@ class LogFollower:
             client.drop(error)
 
     async def _connect_and_serve(self) -> None:
-        # A store that disappears is probably being restored. A new, empty one in its place would
-        # grant every lock at once, so only a process that has never seen the store creates it.
-        may_create = not self.reader.has_seen_store
-        table = await self._open_table(may_create)
+        table = await self._open_table(self._may_create)
         try:
             self._is_lost = False
             table.on_lost = self._on_lost
             table.on_notification = self._on_notification
-            tail = await self.reader.exchange(table)
-            if tail.head is None and may_create:
-                if await snapshots.create_store(table, StateMachine(), self._grace_s):
-                    log.info("created a new store at %s", self._name)
-                tail = await self.reader.exchange(table)
             while True:
                 try:
-                    await self.reader.catch_up(table, tail)
+                    await self._catch_up(table)
                     return await self._serve(table)
-                except HeadBusy as busy:
+                except (HeadBusy, TablesLocked) as busy:
                     # Keep the connection. If 100 processes reconnected whenever the database was
-                    # too slow for them, their logins would make it slower still.
-                    self.problem = str(busy.error)
+                    # too slow for them, their logins would make it slower still. No client is
+                    # served until a flush has succeeded, so their retries do not fill the log.
+                    self.problem = str(busy)
                     self._interrupt()
                 await self._backoff.wait()
-                tail = await self.reader.exchange(table)
         finally:
             table.close()
             self._interrupt()
+
+    @property
+    def _may_create(self) -> bool:
+        # A store that disappears is probably being restored. A new, empty one in its place would
+        # grant every lock at once, so only a process that has never seen the store creates it.
+        return not self.reader.has_seen_store
+
+    async def _catch_up(self, table: LogTable) -> None:
+        tail = await self.reader.exchange(table)
+        if tail.head is None and self._may_create:
+            if await snapshots.create_store(table, StateMachine(), self._grace_s):
+                log.info("created a new store at %s", self._name)
+            tail = await self.reader.exchange(table)
+        await self.reader.catch_up(table, tail)
 
     async def _serve(self, table: LogTable) -> None:
         polled_at = clock.now()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import logging
 from collections.abc import Callable
 
@@ -19,7 +20,14 @@ from quorate.service.client.postgres.entries import (
 )
 from quorate.service.client.postgres.store_clock import StoreClock
 from quorate.service.client.postgres.store_copy import CopyDamaged, StoreCopy
-from quorate.service.client.postgres.table import Append, Head, LogTable, StoreMissing, Tail
+from quorate.service.client.postgres.table import (
+    Append,
+    Head,
+    LogTable,
+    StoreMissing,
+    TablesLocked,
+    Tail,
+)
 from quorate.service.store.state_machine import StateMachine
 
 log = logging.getLogger("quorate")
@@ -33,6 +41,8 @@ class LogReader:
     Args:
         name: The name of the store, for messages.
         copy: A copy to continue from, such as that of a parent process.
+        is_passive: Whether to write nothing: to read only what others have flushed, and to do so
+            even if a break is due.
 
     Attributes:
         copy: The store; None until it is loaded.
@@ -44,7 +54,9 @@ class LogReader:
             sessions cannot simply continue across either.
     """
 
-    def __init__(self, name: str, copy: StoreCopy | None = None) -> None:
+    def __init__(
+        self, name: str, copy: StoreCopy | None = None, *, is_passive: bool = False
+    ) -> None:
         self.copy = copy
         self.head: Head | None = None
         self.clock = StoreClock()
@@ -52,6 +64,7 @@ class LogReader:
         self.on_entry: Callable[[int, Outcomes, int], None] = lambda *_: None
         self.on_interruption: Callable[[], None] = lambda: None
         self._name = name
+        self._is_passive = is_passive
         self._lost_epoch = 0
 
     @property
@@ -65,20 +78,17 @@ class LogReader:
         """Append an entry, and read what follows the copy. Pass the result to `catch_up`."""
         sent_at = clock.now()
         after = None if self.copy is None else self.copy.machine.slot
-        tail = await table.exchange(after, append, listen)
+        tail = await table.exchange(after, append, listen, flush=not self._is_passive)
         if tail.head is not None:
             self.head = tail.head
             self.clock.observe(tail.head, sent_at)
         return tail
 
-    async def catch_up(self, table: LogTable, tail: Tail, *, may_declare: bool = True) -> None:
-        """Apply the log at least as far as it reached when `tail` was read. Raises RequestFailed.
-
-        Unless `may_declare`, nothing is written, and the log is read even if a break is due.
-        """
+    async def catch_up(self, table: LogTable, tail: Tail) -> None:
+        """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
         while True:
             head = self._check(tail)
-            if may_declare and breaks.is_break_due(head, self._lost_epoch):
+            if not self._is_passive and breaks.is_break_due(head, self._lost_epoch):
                 self.on_interruption()
                 tail = await self.exchange(table, breaks.declaration(head, self._lost_epoch))
                 continue
@@ -174,7 +184,7 @@ class LogReader:
     async def _load(self, table: LogTable, head: Head) -> None:
         self.copy = await snapshots.load(table, head)
         if self.copy is None:
-            latest = (await table.exchange(None)).head
+            latest = (await table.exchange(None, flush=False)).head
             if latest is None or latest.snapshot_writer == head.snapshot_writer:
                 raise self._incomplete()
 
@@ -186,13 +196,17 @@ class LogReader:
 
 
 async def read_store(table: LogTable, name: str, *, partial: bool = False) -> StateMachine:
-    """Load the store with every write acknowledged before the call. This writes nothing.
+    """Load the store with every write acknowledged before the call. This appends nothing.
 
     With `partial`, stop with a warning before an entry that this release cannot apply.
     """
-    reader = LogReader(name)
+    # While a standby is down, another session waits in its flush, and a backup must still succeed.
+    # All that it can lack then are releases, as after a crash.
+    with contextlib.suppress(TablesLocked):
+        await table.exchange(None)
+    reader = LogReader(name, is_passive=True)
     try:
-        await reader.catch_up(table, await reader.exchange(table), may_declare=False)
+        await reader.catch_up(table, await reader.exchange(table))
     except IncompatibleVersion as error:
         if not partial or reader.copy is None or reader.head is None:
             raise

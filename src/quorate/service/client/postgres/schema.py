@@ -27,12 +27,12 @@ END $$;
 -- To shorten a table, VACUUM takes an exclusive lock. A standby replays that lock, and cancels a
 -- dump that is reading the table. So vacuum_truncate is off, and new rows reuse the space instead.
 
--- One row for each store. Locking the row orders the store's entries.
+-- One row for each store. Processes read the log only up to the slot in this row.
 CREATE TABLE IF NOT EXISTS {schema}.quorate_head (
     store text PRIMARY KEY,
     format integer NOT NULL,
     grace_ms bigint NOT NULL,
-    -- The latest entry.
+    -- The latest entry that has been flushed.
     slot bigint NOT NULL DEFAULT 0,
     chain bigint NOT NULL,
     log_bytes bigint NOT NULL DEFAULT 0,
@@ -60,6 +60,7 @@ CREATE TABLE IF NOT EXISTS {schema}.quorate_log (
     chain bigint NOT NULL,
     log_bytes bigint NOT NULL,
     now_ms bigint NOT NULL,
+    clock_ms bigint NOT NULL,
     entry bytea NOT NULL,
     PRIMARY KEY (store, slot)
 ) WITH (vacuum_truncate = off, toast.vacuum_truncate = off);
@@ -109,8 +110,9 @@ BEGIN
     RETURN coalesce(_timeline = {schema}.quorate_timeline(), false);
 END $$;
 
--- Makes this transaction durable. A commit that the server acknowledged before it was durable could
--- be lost in a plain crash, which nobody would recognize as a break.
+-- Makes this transaction durable, and so all that was committed before it. A commit that the server
+-- acknowledged before it was durable could be lost in a plain crash, which nobody would recognize
+-- as a break.
 CREATE OR REPLACE FUNCTION {schema}.quorate_begin() RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     ignored text;
@@ -120,54 +122,107 @@ BEGIN
     END IF;
 END $$;
 
--- Returns the slot of the new entry, or 0 if a condition does not hold.
+-- Takes a store's lock for appends or for flushes, until the end of the transaction. Unlike a row
+-- lock, an advisory lock is granted in order and writes nothing.
+CREATE OR REPLACE FUNCTION {schema}.quorate_lock(_store text, _purpose text) RETURNS void
+LANGUAGE sql AS $$
+    SELECT pg_advisory_xact_lock(hashtext('{schema}.' || _purpose), hashtext(_store))
+$$;
+
+-- Returns the slot of the new entry, or 0 if a condition does not hold. Except for a break, the
+-- commit does not wait for the disk, so other writers can append until one flush covers them all.
 CREATE OR REPLACE FUNCTION {schema}.quorate_append(
     _store text, _format integer, _epoch bigint, _entry bytea, _new_epoch bigint,
     _only_after bigint, _deadline_ms bigint, _now_max_ms bigint, _channels text[]
 ) RETURNS bigint LANGUAGE plpgsql
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-    head record;
+    tail record;
     clock bigint;
-    here text := {schema}.quorate_instance();
     channel text;
-    ignored text := {schema}.quorate_begin(); -- unlike PERFORM, this does not start the executor
+    ignored text; -- unlike PERFORM, an assignment does not start the executor
 BEGIN
     -- When a lease expires, all processes try to append after the same slot. Those that come too
-    -- late must not lock the row: each would commit a write, and delay other renewals.
-    SELECT xmin, * INTO head FROM {schema}.quorate_head
-    WHERE store = _store AND slot = coalesce(_only_after, slot) FOR UPDATE;
-    clock := {schema}.quorate_clock();
-    IF NOT FOUND OR head.format > _format OR head.epoch <> _epoch OR clock > _deadline_ms THEN
-        RETURN 0;
+    -- late must not queue for the lock, where they would delay other renewals.
+    IF _only_after IS NOT NULL THEN
+        PERFORM FROM {schema}.quorate_log WHERE store = _store AND slot = _only_after + 1;
+        IF FOUND THEN
+            RETURN 0;
+        END IF;
     END IF;
-    IF _new_epoch IS NULL
-        AND NOT {schema}.quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)
+    ignored := {schema}.quorate_lock(_store, 'append');
+    SELECT head.xmin, format, epoch, txid, instance, timeline,
+        coalesce(last.slot, head.slot) slot, coalesce(last.chain, head.chain) chain,
+        coalesce(last.log_bytes, head.log_bytes) log_bytes,
+        coalesce(last.now_ms, head.now_ms) now_ms, coalesce(last.clock_ms, head.clock_ms) clock_ms
+    INTO tail FROM {schema}.quorate_head head LEFT JOIN LATERAL (
+        SELECT * FROM {schema}.quorate_log
+        WHERE store = _store AND slot > head.slot ORDER BY slot DESC LIMIT 1
+    ) last ON true WHERE head.store = _store;
+    clock := {schema}.quorate_clock();
+    IF NOT FOUND OR tail.format > _format OR tail.epoch <> _epoch OR tail.slot <> _only_after
+        OR clock > _deadline_ms
     THEN
         RETURN 0;
     END IF;
-    head.slot := head.slot + 1;
-    head.log_bytes := head.log_bytes + length(_entry);
-    head.now_ms := greatest(head.now_ms, least(head.now_ms + clock - head.clock_ms, _now_max_ms));
-    head.chain := ('x' || left(encode(
-        sha256(int8send(head.chain) || int8send(head.now_ms) || _entry), 'hex'
+    IF _new_epoch IS NULL
+        AND NOT {schema}.quorate_is_intact(tail.xmin, tail.txid, tail.instance, tail.timeline)
+    THEN
+        RETURN 0;
+    END IF;
+    tail.slot := tail.slot + 1;
+    tail.log_bytes := tail.log_bytes + length(_entry);
+    tail.now_ms := greatest(tail.now_ms, least(tail.now_ms + clock - tail.clock_ms, _now_max_ms));
+    tail.chain := ('x' || left(encode(
+        sha256(int8send(tail.chain) || int8send(tail.now_ms) || _entry), 'hex'
     ), 16))::bit(64)::bigint;
-    UPDATE {schema}.quorate_head
-    SET slot = head.slot, chain = head.chain, log_bytes = head.log_bytes, now_ms = head.now_ms,
-        clock_ms = clock, txid = txid_current(), instance = here
-    WHERE store = _store;
-    IF _new_epoch IS NOT NULL THEN
+    INSERT INTO {schema}.quorate_log
+    VALUES (_store, tail.slot, tail.chain, tail.log_bytes, tail.now_ms, clock, _entry);
+    IF _new_epoch IS NULL THEN
+        ignored := set_config('synchronous_commit', 'off', true);
+    ELSE
+        ignored := {schema}.quorate_begin();
         UPDATE {schema}.quorate_head
-        SET epoch = _new_epoch, previous_epoch = epoch, break_slot = slot,
-            grace_until_ms = now_ms + grace_ms, timeline = {schema}.quorate_timeline()
+        SET slot = tail.slot, chain = tail.chain, log_bytes = tail.log_bytes, now_ms = tail.now_ms,
+            clock_ms = clock, txid = txid_current(), instance = {schema}.quorate_instance(),
+            timeline = {schema}.quorate_timeline(), epoch = _new_epoch, previous_epoch = epoch,
+            break_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
         WHERE store = _store;
     END IF;
-    INSERT INTO {schema}.quorate_log
-    VALUES (_store, head.slot, head.chain, head.log_bytes, head.now_ms, _entry);
     FOREACH channel IN ARRAY _channels LOOP
-        ignored := pg_notify(channel, head.slot::text);
+        ignored := pg_notify(channel, tail.slot::text);
     END LOOP;
-    RETURN head.slot;
+    RETURN tail.slot;
+END $$;
+
+-- Moves the head past all entries that were appended before the call. The server writes its WAL in
+-- order, and shows the new head only once this commit is on the disk and on a synchronous standby.
+-- So the entries up to a visible head are there, too.
+-- One session flushes at a time, and the sessions that queue in the meantime share the next flush.
+-- If each committed for itself, each would wait without a timeout while a standby is down.
+CREATE OR REPLACE FUNCTION {schema}.quorate_flush(_store text) RETURNS void LANGUAGE plpgsql
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+    awaited bigint;
+    ignored text;
+BEGIN
+    SELECT slot INTO awaited FROM {schema}.quorate_log
+    WHERE store = _store AND slot > (SELECT slot FROM {schema}.quorate_head WHERE store = _store)
+    ORDER BY slot DESC LIMIT 1;
+    IF NOT FOUND OR pg_is_in_recovery() THEN
+        RETURN;
+    END IF;
+    ignored := {schema}.quorate_begin();
+    ignored := {schema}.quorate_lock(_store, 'flush');
+    -- A log that has been moved is left to the break. This update would make it look intact, and
+    -- nobody would wait for the holders whose locks the failover has lost.
+    UPDATE {schema}.quorate_head head
+    SET (slot, chain, log_bytes, now_ms, clock_ms) = (
+            SELECT slot, chain, log_bytes, now_ms, clock_ms FROM {schema}.quorate_log
+            WHERE store = _store ORDER BY slot DESC LIMIT 1
+        ), txid = txid_current(), instance = {schema}.quorate_instance()
+    WHERE store = _store AND slot < awaited
+        AND {schema}.quorate_is_intact(head.xmin, txid, instance, timeline);
 END $$;
 
 -- Changes the channels of this session. As statements of the client, LISTEN and UNLISTEN would have
@@ -186,6 +241,8 @@ BEGIN
 END $$;
 
 -- Returns the head as a JSON array, followed by the next entries; NULL if there is no such store.
+-- Entries after the head are left out. A crash could lose one that grants a lock to A, after A has
+-- read it, and the same slot would then grant that lock to B.
 -- The result is empty if the entries exceed _bytes_max. Without that limit, they take about 1 MiB.
 -- The function is STABLE, so all of its queries see the same snapshot.
 -- It rejects a standby, whose log may lack acknowledged writes. A client checks the server when it
@@ -209,7 +266,7 @@ BEGIN
             int8send(chain) || int8send(now_ms) || int4send(length(entry)) || entry,
             '' ORDER BY slot
         ) INTO entries FROM {schema}.quorate_log
-        WHERE store = _store AND slot BETWEEN _after + 1 AND _after + 500
+        WHERE store = _store AND slot BETWEEN _after + 1 AND least(_after + 500, head.slot)
             AND log_bytes < coalesce(_bytes_max, 1048576) + (
                 SELECT log_bytes FROM {schema}.quorate_log
                 WHERE store = _store AND slot = _after + 1
@@ -245,7 +302,8 @@ CREATE OR REPLACE FUNCTION {schema}.quorate_create(
     _writer bigint, _parts integer
 ) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
-    PERFORM {schema}.quorate_begin();
+    -- The lock keeps a late append to an earlier store of this name out of the new log.
+    PERFORM {schema}.quorate_begin(), {schema}.quorate_lock(_store, 'append');
     INSERT INTO {schema}.quorate_head (
         store, format, grace_ms, chain, now_ms, clock_ms, txid, instance, timeline, epoch,
         snapshot_writer, snapshot_parts
@@ -300,16 +358,18 @@ BEGIN
     RETURN true;
 END $$;
 
--- Takes the locks that an append takes, needs disk space, and commits durably, but changes nothing.
+-- Takes the locks that a write takes, needs disk space, and commits durably, but changes nothing.
 CREATE OR REPLACE FUNCTION {schema}.quorate_try_write(_store text) RETURNS void
 LANGUAGE plpgsql AS $$
 BEGIN
     PERFORM {schema}.quorate_begin();
-    PERFORM FROM {schema}.quorate_head WHERE store = _store FOR UPDATE;
     LOCK TABLE {schema}.quorate_head, {schema}.quorate_log, {schema}.quorate_snapshot
     IN ROW EXCLUSIVE MODE;
+    PERFORM {schema}.quorate_lock(_store, 'append'), {schema}.quorate_lock(_store, 'flush');
+    PERFORM FROM {schema}.quorate_head WHERE store = _store FOR UPDATE;
     INSERT INTO {schema}.quorate_log
-    SELECT _store, -1, 0, 0, 0, string_agg(sha256(int4send(n)), '') FROM generate_series(1, 1024) n;
+    SELECT _store, -1, 0, 0, 0, 0, string_agg(sha256(int4send(n)), '')
+    FROM generate_series(1, 1024) n;
     DELETE FROM {schema}.quorate_log WHERE store = _store AND slot = -1;
 END $$;
 """

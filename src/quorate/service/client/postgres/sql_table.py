@@ -96,33 +96,19 @@ class SqlTable(LogTable):
         connection.on_notification = self._on_notification
 
     async def exchange(
-        self, after: int | None, append: Append | None = None, listen: frozenset[str] | None = None
+        self,
+        after: int | None,
+        append: Append | None = None,
+        listen: frozenset[str] | None = None,
+        *,
+        flush: bool = True,
     ) -> Tail:
-        former_channels = self._channels
-        statements = self._subscribe(listen)
-        if append is not None:
-            statements.append(self._append_sql(append))
-        # The read follows the commit. In the same transaction, its result would have to be sent
-        # while the head is locked, and would include an entry that is not durable yet.
-        if statements:
-            statements = [*self._begin, *statements, "COMMIT"]
+        # The read has a transaction of its own. In that of the flush, its result would have to be
+        # sent while other sessions wait for the lock, and before the entries are durable.
+        later = [f"SELECT {self._function('flush', self._store)}"] if flush else []
         read = self._function("read", self._store, after, SHORT_READ_BYTES)
-        try:
-            request = (*statements, *self._begin, f"SELECT encode({read}, 'hex')", "COMMIT")
-            results = await self.connection.execute(";".join(request))
-        except StatementFailed as error:
-            # AppendFailed lets the caller report that the write did not happen, or send it again.
-            # If the commit or the read after it fails, the entry may be in the log nevertheless,
-            # and the same is true of any error that a pooler has made up.
-            is_before_commit = error.completed < len(statements) - 1
-            if append is not None and is_before_commit and error.sqlstate in _FROM_EXECUTION:
-                if error.sqlstate != _LOCK_TIMEOUT:
-                    raise AppendFailed(self._explain(error)) from None
-                await self.connection.execute("ROLLBACK")  # this also undoes LISTEN and UNLISTEN
-                self._channels = former_channels
-                raise HeadBusy(self._explain(error)) from None
-            raise self._explain(error) from None
-        appended = 0 if append is None else int(results[len(statements) - 2].get_value(0, 0) or 0)
+        later.append(f"SELECT encode({read}, 'hex')")
+        appended, results = await self._request(append, listen, later)
         text = results[-2].get_value(0, 0)
         found = None if text is None else binascii.unhexlify(text)
         if found == b"":
@@ -187,6 +173,38 @@ class SqlTable(LogTable):
             user = self.connection.user
             raise self._denied(f"role {user} lacks privileges in the schema {self._url.schema}")
 
+    async def _request(
+        self, append: Append | None, listen: frozenset[str] | None, later: list[str]
+    ) -> tuple[int, list[PGresult]]:
+        """Listen and append in one transaction, and then run each later statement in its own.
+
+        Returns the slot of the new entry or 0, and the results of all statements.
+        """
+        former_channels = self._channels
+        first = self._subscribe(listen)
+        if append is not None:
+            first.append(self._append_sql(append))
+        transactions = [";".join(first), *later] if first else later
+        begin, timeout = self._begin
+        body = f";COMMIT AND CHAIN;{timeout};".join(transactions)
+        first_commit = len(self._begin) + len(first)  # the index of that statement
+        try:
+            results = await self.connection.execute(f"{begin};{timeout};{body};COMMIT")
+        except StatementFailed as error:
+            # AppendFailed lets the caller report that the write did not happen, or send it again.
+            # If the commit or anything after it fails, the entry may be in the log nevertheless,
+            # and the same is true of any error that a pooler has made up.
+            is_undone = error.completed < first_commit and error.sqlstate in _FROM_EXECUTION
+            if is_undone:  # and so are LISTEN and UNLISTEN
+                self._channels = former_channels
+            if is_busy := error.sqlstate == _LOCK_TIMEOUT:
+                await self.connection.execute("ROLLBACK")
+            if append is not None and is_undone:
+                raise (HeadBusy if is_busy else AppendFailed)(self._explain(error)) from None
+            raise self._explain(error) from None
+        slot = None if append is None else results[first_commit - 1].get_value(0, 0)
+        return int(slot or 0), results
+
     async def _read_long(self, expression: str, **values: int | None) -> bytes | None:
         """Evaluate an expression of type bytea, which reads the store and `values` as settings."""
         # A server that sends a long result to a paused client waits in the middle of the query. It
@@ -242,6 +260,8 @@ class SqlTable(LogTable):
         try:
             return await self.connection.execute(sql, parameter)
         except StatementFailed as error:
+            if error.sqlstate == _LOCK_TIMEOUT and parameter is None:  # in an explicit transaction
+                await self.connection.execute("ROLLBACK")
             raise self._explain(error) from None
 
     async def _count_objects(self) -> tuple[int, int, bool]:

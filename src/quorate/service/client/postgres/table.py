@@ -43,7 +43,7 @@ class HeadBusy(AppendFailed):
 
 
 class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
-    """The state of a store's log at one moment.
+    """The state of a store's log at one moment, as far as it has been flushed.
 
     Attributes:
         format: The version of the entries' format, which a process must know to use the store.
@@ -154,7 +154,10 @@ class LogTable(Protocol):
     database while it waits for the client.
 
     After a call has raised RequestFailed, it may or may not have had its effect, and the connection
-    must be closed.
+    must be closed, unless the error is TablesLocked.
+
+    An entry is first appended, which fixes its slot, and then flushed, which makes it as durable as
+    the database's commits are. Only flushed entries can be read. A crash may lose the others.
 
     Attributes:
         can_listen: Whether notifications arrive over this connection.
@@ -167,11 +170,17 @@ class LogTable(Protocol):
     on_lost: Callable[[], None]
 
     async def exchange(
-        self, after: int | None, append: Append | None = None, listen: frozenset[str] | None = None
+        self,
+        after: int | None,
+        append: Append | None = None,
+        listen: frozenset[str] | None = None,
+        *,
+        flush: bool = True,
     ) -> Tail:
-        """Listen to exactly these channels, append an entry, and then read the log after a slot.
+        """Listen to exactly these channels, append an entry, flush, and read the log after a slot.
 
-        None stands for: read only the head, append nothing, and keep the channels.
+        None stands for: read only the head, append nothing, and keep the channels. The flush covers
+        the entries of all processes.
 
         Raises:
             AppendFailed: If an error has prevented the append.

@@ -169,7 +169,7 @@ def test_dumps_of_the_primary_and_of_a_standby_succeed_during_writes(
 def test_vacuum_takes_no_exclusive_lock_to_shorten_the_tables(database: Database) -> None:
     size = "SELECT pg_table_size('quorate.quorate_log')"
     database.sql(
-        "INSERT INTO quorate.quorate_log SELECT 'gone', n, 0, 0, 0, "
+        "INSERT INTO quorate.quorate_log SELECT 'gone', n, 0, 0, 0, 0, "
         "(SELECT string_agg(sha256(int4send(k)), '') FROM generate_series(1, 200) k) "
         "FROM generate_series(1, 200) n"
     )

@@ -9,6 +9,7 @@ import asyncio
 import contextlib
 import copy
 import pickle
+import random
 import time
 from collections.abc import Awaitable, Callable, Collection, Iterator
 from typing import Any
@@ -33,15 +34,24 @@ from quorate.service.client.postgres.table import (
 from quorate.service.postgres_url import PostgresUrl
 
 PORT = 5432
+FLUSH_S = 0.002
 ROWS_MAX = 7  # small, so that catching up often takes several reads
 
 
 class Tables:
-    """What the database has on its disk. Each method is one transaction."""
+    """What the database has committed. Each method is one transaction.
+
+    Attributes:
+        head: The head row.
+        log: The entries up to the head, each with its `log_bytes`.
+        unflushed: The entries after the head, each with the head that it would lead to.
+        parts: The parts of snapshots.
+    """
 
     def __init__(self) -> None:
         self.head: Head | None = None
-        self.log: dict[int, tuple[LogRow, int]] = {}  # with `log_bytes`
+        self.log: dict[int, tuple[LogRow, int]] = {}
+        self.unflushed: list[tuple[LogRow, Head]] = []
         self.parts: dict[tuple[SnapshotId, int], bytes] = {}
 
     def backup(self) -> Tables:
@@ -49,14 +59,19 @@ class Tables:
         other = Tables()
         other.head = self.head and replace(self.head, is_intact=False)
         other.log = copy.copy(self.log)
+        other.unflushed = copy.copy(self.unflushed)
         other.parts = copy.copy(self.parts)
         return other
+
+    def recover(self) -> None:
+        """After a crash, lose any number of the latest entries that were not flushed."""
+        del self.unflushed[random.randint(0, len(self.unflushed)) :]
 
     def clock_ms(self) -> int:
         return int(1000 * time.time())
 
     def append(self, append: Append) -> int:
-        head, clock_ms = self.head, self.clock_ms()
+        head, clock_ms = self._at_latest_entry(), self.clock_ms()
         if head is None or head.epoch != append.epoch or append.only_after not in (None, head.slot):
             return 0
         if clock_ms > (append.deadline_ms or clock_ms) or not (head.is_intact or append.new_epoch):
@@ -70,17 +85,28 @@ class Tables:
             log_bytes=head.log_bytes + len(append.entry),
             now_ms=now_ms,
             appended_ms=clock_ms,
-            is_intact=True,
         )
+        self.unflushed.append((LogRow(head.chain, now_ms, append.entry), head))
         if append.new_epoch:
             head = replace(head, epoch=append.new_epoch, previous_epoch=head.epoch)
             head = replace(head, break_slot=head.slot, grace_until_ms=now_ms + head.grace_ms)
-        self.head = head
-        self.log[head.slot] = LogRow(head.chain, now_ms, append.entry), head.log_bytes
+            self.head = replace(head, is_intact=True)
+            self.flush()
         return head.slot
 
-    def exchange(self, after: int | None, append: Append | None) -> Tail:
-        appended = 0 if append is None else self.append(append)
+    def flush(self) -> None:
+        if self.head is not None and self.head.is_intact:
+            self.head = self._at_latest_entry()
+            self.log |= {head.slot: (row, head.log_bytes) for row, head in self.unflushed}
+            self.unflushed = []
+
+    def _at_latest_entry(self) -> Head | None:
+        if self.head is None or not self.unflushed:
+            return self.head
+        names = "slot", "chain", "log_bytes", "now_ms", "appended_ms"
+        return replace(self.head, **{it: getattr(self.unflushed[-1][1], it) for it in names})
+
+    def read(self, after: int | None, appended: int = 0) -> Tail:
         if self.head is None:
             return Tail(None, [])
         rows = []
@@ -137,7 +163,9 @@ class ModelServer:
     Attributes:
         tables: The data. A failover replaces it.
         can_listen: False to act like a pooler.
+        flush_s: How long a flush takes.
         requests: How many requests it has executed.
+        flushes: How many of them have flushed the log.
         logins: How many sessions have begun.
         sessions: How many of them are open.
     """
@@ -145,7 +173,9 @@ class ModelServer:
     def __init__(self, *, can_listen: bool = True) -> None:
         self.tables = Tables()
         self.can_listen = can_listen
+        self.flush_s = FLUSH_S
         self.requests = 0
+        self.flushes = 0
         self.logins = 0
         self.sessions = 0
         self._listening: dict[asyncio.StreamWriter, frozenset[str]] = {}
@@ -153,6 +183,8 @@ class ModelServer:
     async def serve(self) -> None:
         """The program of the database's host."""
         self._listening = {}
+        self._flush_lock = asyncio.Lock()
+        self.tables.recover()
         async with await asyncio.start_server(self._session, "0.0.0.0", PORT) as server:
             await server.serve_forever()
 
@@ -162,23 +194,31 @@ class ModelServer:
         with contextlib.closing(writer), contextlib.suppress(OSError, EOFError):
             while True:
                 name, args = await _receive(reader)
-                _send(writer, ("result", self._execute(writer, name, args)))
+                _send(writer, ("result", await self._execute(writer, name, args)))
         self._listening.pop(writer, None)
         self.sessions -= 1
 
-    def _execute(self, writer: asyncio.StreamWriter, name: str, args: tuple[Any, ...]) -> Any:
+    async def _execute(self, writer: asyncio.StreamWriter, name: str, args: tuple[Any, ...]) -> Any:
         self.requests += 1
         if name == "notify":
             return self._notify(*args)
         if name != "exchange":
             return getattr(self.tables, name)(*args)
-        after, append, listen = args
+        after, append, listen, flush = args
         if listen is not None and self.can_listen:
             self._listening[writer] = listen
-        tail = self.tables.exchange(after, append)
-        if tail.appended:
-            self._notify(append.channels, tail.appended)
-        return tail
+        if appended := 0 if append is None else self.tables.append(append):
+            self._notify(append.channels, appended)
+        if flush and self.tables.unflushed:
+            await self._flush(self.tables.unflushed[-1])
+        return self.tables.read(after, appended)
+
+    async def _flush(self, awaited: tuple[LogRow, Head]) -> None:
+        async with self._flush_lock:
+            if awaited in self.tables.unflushed:
+                await asyncio.sleep(self.flush_s)
+                self.tables.flush()
+                self.flushes += 1
 
     def _notify(self, channels: Collection[str], slot: int) -> None:
         for writer, listening in self._listening.items():
@@ -196,8 +236,10 @@ class ModelTable:
         self.close = close
         self._call = call
 
-    async def exchange(self, after: Any, append: Any = None, listen: Any = None) -> Any:
-        return await self._call("exchange", after, append, listen)
+    async def exchange(
+        self, after: Any, append: Any = None, listen: Any = None, *, flush: bool = True
+    ) -> Any:
+        return await self._call("exchange", after, append, listen, flush)
 
     def __getattr__(self, name: str) -> Callable[..., Awaitable[Any]]:
         return lambda *args: self._call(name, *args)
