@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.service.api import messages as m
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.users import User
 from quorate.service.store.audited_changes import LeaseRevoked, LockKeyRemoved, Retirement
 from quorate.service.store.log_entry import Entry
@@ -46,6 +47,7 @@ RETIRE = m.Put(m.RETIRED_KEY, b"")
     [
         (m.Put(LOCK, b"", LEASE), []),
         (m.Put(LOCK, b"", ttl_ms=100), [LockKeyRemoved(LOCK, "alice")]),
+        (m.Put(LOCK, b""), [LockKeyRemoved(LOCK, "alice")]),
         (m.Delete(b"plain"), []),
         (m.Revoke(LEASE), [LeaseRevoked(LEASE, "alice", [LOCK])]),
         (m.Put(b"plain", b""), []),
@@ -75,3 +77,26 @@ def test_a_release_does_not_hide_a_later_removal_of_the_same_key() -> None:
     commands = m.Put(LOCK, b"", LEASE), m.Delete(LOCK)
     run(store, *commands, user="root", on_change=lambda _, change: reported.append(change))
     assert reported == [LockKeyRemoved(LOCK, "root")]
+
+
+PLAIN_KEY = b"deploy/%x" % LEASE
+
+
+@pytest.mark.parametrize("user", ["alice", "bob"])
+@pytest.mark.parametrize("is_lock", [True, False])
+@pytest.mark.parametrize(
+    "command",
+    [m.Delete(b"deploy/", b"deploy0"), m.Put(PLAIN_KEY, b""), m.Put(PLAIN_KEY, b"", ttl_ms=100)],
+)
+def test_taking_the_plain_key_of_another_users_etcd_lock_is_reported(
+    command: m.Command, is_lock: bool, user: str
+) -> None:
+    store = with_users()
+    txn = m.Txn([], [m.Put(PLAIN_KEY, b"", LEASE)])
+    joining = m.Enqueue(queue_of(b"deploy"), LEASE, b"", txn) if is_lock else txn
+    run(store, m.Grant(60_000, id=LEASE), joining, user="alice")
+    queue_key = QueueKey(queue_of(b"deploy"), store.revision, LEASE).key
+    reported: list[Any] = []
+    run(store, command, user=user, on_change=lambda *report: reported.append(report))
+    is_broken = is_lock and user == "bob"
+    assert reported == [("bob", LockKeyRemoved(queue_key, "alice"))] * is_broken

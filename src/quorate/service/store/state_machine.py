@@ -47,7 +47,7 @@ from quorate.service.store.sessions import (
     Session,
     Sessions,
 )
-from quorate.service.store.transaction import TxnExecution
+from quorate.service.store.transaction import TxnExecution, queue_key_of
 from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
@@ -478,12 +478,20 @@ class StateMachine:
         if self._on_change is not None:
             self._on_change(self.user, change)
 
-    def note_detached(self, key: bytes, lease: int) -> None:
+    def note_detached(self, key: bytes, old: StoredItem) -> None:
         """Report that a command takes a key from its lease, if that breaks a lock."""
         # A holder releases a lock by revoking its lease or, as an etcd client, with Dequeue.
-        owner = self.leases[lease].owner
-        if key.startswith(LOCKS_PREFIX) and (key, owner) != (self._released_key, self.user):
-            self._report(LockKeyRemoved(key, owner))
+        owner = self.leases[old[LEASE]].owner
+        if key.startswith(LOCKS_PREFIX):
+            if (key, owner) != (self._released_key, self.user):
+                self._report(LockKeyRemoved(key, owner))
+        elif owner != self.user:
+            # Go's Mutex releases a lock by deleting its plain key. As in etcd, that needs only the
+            # permission to write the key, so Bob can pass Alice's lock on. He can also overwrite
+            # the key first, after which nothing shows that it belonged to a lock.
+            queue_key = queue_key_of(Item(key, *old))
+            if queue_key is not None and self.keyspace.get(queue_key) is not None:
+                self._report(LockKeyRemoved(queue_key, owner))
 
     def note_retired(self) -> None:
         """Report that a command retires the store."""
@@ -510,6 +518,7 @@ class StateMachine:
         if put.key == messages.RETIRED_KEY:
             self.note_retired()
         if old is not None and old[LEASE]:
+            self.note_detached(put.key, old)
             self.leases.detach(put.key, old[LEASE])
             self.leases.end_emptied()
         keyspace.commit()

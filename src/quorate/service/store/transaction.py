@@ -62,7 +62,7 @@ class Machine(Protocol):
     def check_lease(self, lease: int, *, etcd_client: bool) -> Code | None:
         """Why the user may not use a live lease, or None if that is allowed."""
 
-    def note_detached(self, key: bytes, lease: int) -> None:
+    def note_detached(self, key: bytes, old: StoredItem) -> None:
         """Note that a key is taken from its lease."""
 
     def note_retired(self) -> None:
@@ -76,6 +76,13 @@ class Machine(Protocol):
 
     def read_range(self, query: Range, page_bytes: int) -> RangeResult:
         """A page of a range."""
+
+
+def queue_key_of(item: Item) -> bytes | None:
+    """The queue key that belongs to an item, if that may be the plain key of an etcd client."""
+    if (name := name_in_plain_key(item.key, item.lease)) is None:
+        return None
+    return QueueKey(queue_of(name), item.create_revision, item.lease).key
 
 
 class TxnExecution:
@@ -231,7 +238,7 @@ class TxnExecution:
             self._machine.note_retired()
         if old is not None and old[LEASE]:
             if old[LEASE] != lease:
-                self._machine.note_detached(key, old[LEASE])
+                self._machine.note_detached(key, old)
             self._leases.detach(key, old[LEASE])
         if lease:
             self._leases.attach(key, lease)
@@ -244,7 +251,7 @@ class TxnExecution:
         removed = [(key, self._keyspace.delete(key)) for key in keys]
         for key, old in removed:
             if old[LEASE]:
-                self._machine.note_detached(key, old[LEASE])
+                self._machine.note_detached(key, old)
                 self._leases.detach(key, old[LEASE])
                 self._leave_queue(Item(key, *old))
         previous = self._fitting(removed) if delete.previous else ()
@@ -252,9 +259,8 @@ class TxnExecution:
 
     def _leave_queue(self, deleted: Item) -> None:
         """If a deleted key was the plain key of an etcd client, delete its queue key, too."""
-        if (name := name_in_plain_key(deleted.key, deleted.lease)) is None:
+        if (key := queue_key_of(deleted)) is None:
             return
-        key = QueueKey(queue_of(name), deleted.create_revision, deleted.lease).key
         if self._keyspace.get(key) is not None and (lease := self._keyspace.delete(key)[LEASE]):
             self._leases.detach(key, lease)
             self.work += 1
