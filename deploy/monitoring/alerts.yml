@@ -106,6 +106,33 @@ groups:
           summary: "The store of {{ $labels.job }} is full, and rejects new values"
           description: "Delete keys, or raise the quota with `quorate limits --quota`."
 
+      - alert: QuorateLowMemory
+        expr: quorate_condition{condition="low_memory"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has too little memory for the store"
+          description: "Give it more memory and restart it, before the system kills it."
+
+      - alert: QuorateQuotaLowered
+        expr: max by (job) (quorate_condition{condition="quota_lowered"}) == 1
+        for: 5m
+        labels:
+          severity: info
+        annotations:
+          summary: "The quota of {{ $labels.job }} does not fit into memory, and has been lowered"
+          description: "`quorate doctor` names the replica, and the quota that fits."
+
+      - alert: QuorateUserAtQuota
+        expr: max by (job) (quorate_condition{condition="user_at_quota"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A user of {{ $labels.job }} has reached its quota, and its puts are rejected"
+          description: "`quorate user usage` names the user."
+
       - alert: QuorateStoresDiverged
         expr: quorate_store_diverged == 1
         for: 1m

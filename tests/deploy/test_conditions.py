@@ -19,7 +19,8 @@ from msgspec.structs import replace
 from quorate import AsyncClient, StoreFull
 from quorate.service.admin.doctor.cluster import diagnose_each_replica
 from quorate.service.admin.doctor.jobs import diagnose_statuses
-from quorate.service.api.messages import ScrubStatus
+from quorate.service.api.messages import Put, ReplicaRole, Report, ScrubStatus, SetUser
+from quorate.service.api.users import User
 from quorate.service.conditions import REPLICA_CONDITIONS, STATUS_CONDITIONS
 from quorate.service.config import Tls
 from quorate.service.server.metrics import ReplicaCollector
@@ -27,14 +28,19 @@ from quorate.service.sql.status import InDoubtStatus, OutboxStatus
 from quorate.service.trust import Trust, to_pem
 from support.meta.source import ROOT
 from support.service.monitored import monitored_replica
+from support.service.store.machines import run
 
 HEALTHY = {"role": "leader", "disk_free": 1 << 40, "clients_max": 60_000}
+SMALL = {"memory_bytes": 512 << 20}
 CAUSES: dict[str, tuple[dict[str, Any], list[Any]]] = {
     "": ({}, [InDoubtStatus("bank"), OutboxStatus("mail")]),
     "damaged_file": ({"scrub": ScrubStatus(damaged=["1.wal"])}, []),
     "repaired_file": ({"scrub": ScrubStatus(repaired=["1.wal"])}, []),
     "store_full": ({"used_bytes": 101, "quota_bytes": 100}, []),
     "store_nearly_full": ({"used_bytes": 100, "quota_bytes": 100}, []),
+    "low_memory": ({"capacity_bytes": 99 << 20, "quota_bytes": 100 << 20, **SMALL}, []),
+    "quota_lowered": ({"capacity_bytes": 99 << 20, "quota_bytes": 99 << 20, **SMALL}, []),
+    "user_at_quota": ({"users_at_quota": ["web"]}, []),
     "low_disk_space": ({"used_bytes": 1 << 30, "disk_free": 2 << 30}, []),
     "connection_limit": ({"clients": 50_000}, []),
     "certificate_expiry": ({"clock": 1e9, "certificate_expires": 1e9 + 29 * 86_400}, []),
@@ -101,6 +107,33 @@ def test_a_store_that_rejects_writes_is_reported(tmp_path: Path) -> None:
             assert (await replica.metrics())['quorate_condition{condition="store_full"}'] == 1
 
     asyncio.run(body())
+
+
+def test_only_an_administrator_is_told_which_user_is_at_its_quota(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with monitored_replica(tmp_path) as replica:
+            machine = replica.server.replicator.machine
+            machine.users.apply(SetUser(User("web")))
+            run(machine, Put(b"k", bytes(2 << 20)), user="web")
+            machine.quota_bytes = 4 << 20
+            reports = [replica.server.report(for_admin) for for_admin in (True, False)]
+            assert [report.users_at_quota for report in reports] == [["web"], [""]]
+
+    asyncio.run(body())
+
+
+@pytest.mark.parametrize(
+    ("quota_gib", "memory_gib", "codes"),
+    [(4, 8, []), (4, 3, ["quota_lowered"]), (5, 8, ["quota_lowered"])],
+)
+def test_the_default_quota_is_lowered_quietly_on_a_large_machine(
+    quota_gib: int, memory_gib: int, codes: list[str]
+) -> None:
+    report = Report("n1", "c", ReplicaRole.LEADER, "n1", "", 0, 0, 0, 0, 0, {})
+    sizes = {"configured_quota_bytes": quota_gib << 30, "memory_bytes": memory_gib << 30}
+    report = replace(report, quota_bytes=1 << 30, capacity_bytes=1 << 30, **sizes, **HEALTHY)
+    findings = [(it.code, it.is_warning) for it in diagnose_each_replica([report])]
+    assert findings == [(code, True) for code in codes]
 
 
 @pytest.mark.parametrize("soonest", ["leaf", "intermediate", "root", "unrelated", "former root"])

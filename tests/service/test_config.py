@@ -19,6 +19,7 @@ from quorate.service.location import locate, resolve, split_endpoints
 from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.paxos import PaxosCluster
 from quorate.service.targets.pbft import PbftCluster
+from support.service.fakes import config_of
 
 REPLICAS = {
     "n1": Replica("127.0.0.1:7101", "127.0.0.1:7001"),
@@ -242,3 +243,18 @@ def test_root_follows_no_link_of_another_user(
         save_config(GOOD, tmp_path / "folder/n1.toml")
     save_config(GOOD, tmp_path / "n1.toml")
     assert precious.read_text() == "precious"
+
+
+@pytest.mark.parametrize(
+    "number", [str(2**64), "9" * 400, "9" * 5_000, "0x" + "f" * 5_000], ids=len
+)
+@pytest.mark.parametrize(
+    "setting", ["epoch", "generation", "limits.connections", "timing.election_timeout", "node"]
+)
+def test_a_huge_integer_is_a_usage_error(tmp_path: Path, setting: str, number: str) -> None:
+    path = tmp_path / "n1.toml"
+    save_config(config_of(), path)
+    others = (it for it in path.read_text().splitlines() if not it.startswith(f"{setting} ="))
+    path.write_text("\n".join((f"{setting} = {number}", *others)))
+    with pytest.raises(UsageError, match=r"n1\.toml"):
+        load_config(path, {})

@@ -261,7 +261,13 @@ def pbft_operation(data: bytes, _: Path) -> None:
 def pbft_read(data: bytes, _: Path) -> None:
     store = StateMachine()
     store.store_id = 1
-    executor = Executor(store, AccessControl("cluster", "", store), mock.Mock(), Statistics())
+    executor = Executor(
+        store,
+        AccessControl("cluster", "", store),
+        mock.Mock(),
+        Statistics(),
+        Members(cluster="cluster", replicas={}),
+    )
     FastReads(executor, bool).reply("client", Read(1, data))
 
 

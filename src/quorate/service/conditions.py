@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Generic, NamedTuple, TypeVar
 
 from quorate._util.sizes import format_size
-from quorate.service.api.messages import Report
+from quorate.service.api.messages import STORE_BYTES_MAX, Report
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status
 
 CERTIFICATE_DAYS_MIN = 30
@@ -21,6 +21,8 @@ CLIENTS_SHARE_MAX = 0.8
 DISK_RESERVE_BYTES = 256 << 20
 """The free space that a disk should have besides the room for two snapshots."""
 QUOTA_SHARE_MAX = 0.8
+OVERSHOOT_BYTES = 20 << 20
+"""How far a full store can exceed its quota: by the reserve for locks, and by one command."""
 IN_DOUBT_MAX_S = 60
 OUTBOX_DELAY_MAX_S = 300
 
@@ -37,11 +39,13 @@ class HealthCondition(NamedTuple, Generic[Subject]):
         name: The `code` of the doctor's finding, and the label `condition` of the metric.
         problems: Yields a description of each problem of this kind.
         advice: What to do about it.
+        is_warning: Whether the store nevertheless works as it should.
     """
 
     name: str
     problems: Callable[[Subject], Iterator[str]]
     advice: str
+    is_warning: bool = False
 
 
 def _damaged_files(report: Report) -> Iterator[str]:
@@ -70,7 +74,42 @@ def _store_nearly_full(report: Report) -> Iterator[str]:
 
 
 def _store_usage(report: Report) -> str:
-    return f"it uses {format_size(report.used_bytes)} of {format_size(report.quota_bytes)}"
+    usage = f"it uses {format_size(report.used_bytes)} of {format_size(report.quota_bytes)}"
+    is_lowered = report.quota_bytes < report.configured_quota_bytes
+    return f"{usage}, and the replicas have no memory for more" if is_lowered else usage
+
+
+def _low_memory(report: Report) -> Iterator[str]:
+    # PBFT ignores the f smallest limits, and a limit may have been lowered below the data.
+    needed_bytes = max(report.quota_bytes, report.used_bytes - OVERSHOOT_BYTES)
+    if 0 < report.capacity_bytes < needed_bytes and not _is_default_on_large_machine(report):
+        yield f"{_memory(report)}, but the store may use {format_size(needed_bytes)}"
+
+
+def _quota_lowered(report: Report) -> Iterator[str]:
+    quota_bytes = report.configured_quota_bytes
+    is_lowered = report.quota_bytes <= report.capacity_bytes < quota_bytes
+    if is_lowered and not _is_default_on_large_machine(report):
+        yield f"the quota of {format_size(quota_bytes)} does not fit: {_memory(report)}"
+
+
+def _is_default_on_large_machine(report: Report) -> bool:
+    """Nobody has asked for the default quota, so a laptop need not have room for all of it."""
+    is_default = report.configured_quota_bytes == STORE_BYTES_MAX <= report.memory_bytes
+    return is_default and report.used_bytes < QUOTA_SHARE_MAX * report.capacity_bytes
+
+
+def _memory(report: Report) -> str:
+    return (
+        f"{report.node} has {format_size(report.memory_bytes)} of memory, which is enough for a "
+        f"store of {format_size(report.capacity_bytes)}"
+    )
+
+
+def _users_at_quota(report: Report) -> Iterator[str]:
+    for name in report.users_at_quota:
+        user = f"the user {name!r}" if name else "a user"
+        yield f"{user} has reached its quota, and its puts are rejected"
 
 
 def _connection_limit(report: Report) -> Iterator[str]:
@@ -118,6 +157,24 @@ REPLICA_CONDITIONS: tuple[HealthCondition[Report], ...] = (
     ),
     HealthCondition("store_full", _store_full, f"{QUOTA_ADVICE}; see also `quorate user usage`"),
     HealthCondition("store_nearly_full", _store_nearly_full, QUOTA_ADVICE),
+    HealthCondition(
+        "low_memory",
+        _low_memory,
+        "give it more memory and restart it, before the system kills it; or delete keys, and run "
+        "`quorate limits --quota`",
+    ),
+    HealthCondition(
+        "quota_lowered",
+        _quota_lowered,
+        "puts are rejected beyond that size. Give it more memory and restart it, or confirm a "
+        "smaller quota with `quorate limits --quota`",
+        is_warning=True,
+    ),
+    HealthCondition(
+        "user_at_quota",
+        _users_at_quota,
+        "see `quorate user usage`; delete its keys, or run `quorate role quota`",
+    ),
     HealthCondition(
         "low_disk_space",
         _low_disk_space,

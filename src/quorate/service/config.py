@@ -79,6 +79,8 @@ RESTORE_SUFFIX = ".restore"
 GENERATION_SEPARATOR = "#"
 ALL_INTERFACES = "*"
 SECRET_MIN = 16
+INTEGER_MAX = 2**63 - 1
+"""The largest integer of TOML. Python reads larger ones, which no message could carry."""
 KEY_BYTES = 32
 KEY_ID_DIGITS = 32
 KEY_ID_PATTERN = rf"^[0-9a-f]{{{KEY_ID_DIGITS}}}\Z"
@@ -198,11 +200,22 @@ class Limits(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         connections: The maximum number of connections. The open-file limit may allow fewer.
         buffered_bytes: The memory for incomplete requests and unread responses.
         queued_write_bytes: The memory for writes that wait to be proposed.
+        memory_bytes: The memory that the replica may use in all. With 0, that is the memory of the
+            machine, or the limit of the container.
     """
 
-    connections: Annotated[int, msgspec.Meta(ge=8)] = 65_536
-    buffered_bytes: Annotated[int, msgspec.Meta(ge=16 << 20)] = 256 << 20
-    queued_write_bytes: Annotated[int, msgspec.Meta(ge=1 << 20)] = 64 << 20
+    connections: Annotated[int, msgspec.Meta(ge=8, le=INTEGER_MAX)] = 65_536
+    buffered_bytes: Annotated[int, msgspec.Meta(ge=16 << 20, le=INTEGER_MAX)] = 256 << 20
+    queued_write_bytes: Annotated[int, msgspec.Meta(ge=1 << 20, le=INTEGER_MAX)] = 64 << 20
+    memory_bytes: Annotated[int, msgspec.Meta(ge=0, le=INTEGER_MAX)] = 0
+
+    def within(self, memory_bytes: int) -> Limits:
+        """Return these limits, with buffers that leave most of that memory to the store."""
+        return msgspec.structs.replace(
+            self,
+            buffered_bytes=min(self.buffered_bytes, max(memory_bytes // 16, 16 << 20)),
+            queued_write_bytes=min(self.queued_write_bytes, max(memory_bytes // 64, 1 << 20)),
+        )
 
 
 class Log(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -222,9 +235,9 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     insecure: bool = False
     clocks: Clocks = Clocks()
     operator: str = ""
-    epoch: int = 0
+    epoch: Annotated[int, msgspec.Meta(ge=0, le=INTEGER_MAX)] = 0
     signature: str = ""
-    generation: Annotated[int, msgspec.Meta(ge=0)] = 0
+    generation: Annotated[int, msgspec.Meta(ge=0, le=INTEGER_MAX)] = 0
     replicas: dict[str, Replica]
 
     @property
@@ -407,7 +420,8 @@ def _read(
             fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
         config = msgspec.convert(fields, kind)
         config.validate()
-    except (tomllib.TOMLDecodeError, *DECODE_ERRORS, UsageError) as error:
+    # tomllib raises a plain ValueError for an integer with thousands of digits.
+    except (ValueError, *DECODE_ERRORS, UsageError) as error:
         raise UsageError(f"{path or 'the environment'}: {error}") from error
     return config
 

@@ -9,11 +9,13 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate.errors import ProtocolBug, QuorateError
-from quorate.service.config import Etcd, Members, Replica
+from quorate.service.config import Etcd, Limits, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing.host import Host
 from quorate.testing.world import World
 
+MEMORY_BYTES = 64 << 30
+"""The memory of a simulated replica. A run must not depend on that of the real machine."""
 RESTART_S = 1.0
 
 
@@ -63,7 +65,8 @@ def start_service(
 async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
     """Run a replica, which exits when it cannot continue, as `quorate serve` does."""
     config = members.of(host.name, "a secret of all replicas")
-    config = msgspec.structs.replace(config, directory=str(host.directory / "data"))
+    limits = Limits(memory_bytes=MEMORY_BYTES)
+    config = msgspec.structs.replace(config, directory=str(host.directory / "data"), limits=limits)
     if etcd:
         config = msgspec.structs.replace(config, etcd=Etcd())
     try:

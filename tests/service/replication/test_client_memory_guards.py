@@ -23,7 +23,7 @@ def test_a_user_has_room_up_to_its_reserve_or_its_quota(
     user_quota: int | None, store_quota: int, limit: int
 ) -> None:
     store = mock.Mock(
-        quota_of=lambda _: user_quota, used_bytes_of=lambda _: 100, quota_bytes=store_quota
+        quota_of=lambda _: user_quota, used_bytes_of=lambda _: 100, active_quota_bytes=store_quota
     )
     memory = ClientMemory(store)
     memory.charge("", limit)

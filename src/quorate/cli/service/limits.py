@@ -46,6 +46,8 @@ def limits_command(
     print(f"keys: {info.keys:,}")
     print(f"leases: {info.leases:,}")
     print(f"memory: {format_size(info.used_bytes)} of {format_size(info.quota_bytes)}")
+    if quota is not None and info.quota_bytes < quota:
+        print("the replicas have no memory for a larger quota; see `quorate doctor`")
     print(f"history: revisions {info.compacted} to {info.revision}")
     print(f"history limit: {info.history_changes:,} changes, {format_size(info.history_bytes)}")
 

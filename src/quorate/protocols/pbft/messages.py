@@ -207,7 +207,13 @@ class Restored(Message, frozen=True):
 
 
 class Tick(Message, frozen=True):
-    """Host → replica: the agreed time has to advance, even if no client has a request."""
+    """Host → replica: the agreed time has to advance, even if no client has a request.
+
+    Attributes:
+        op: Empty, unless the host has an operation of its own for the service.
+    """
+
+    op: bytes = b""
 
 
 class Rekeyed(Message, frozen=True):

@@ -31,7 +31,7 @@ from quorate.protocols.pbft.checkpoint_votes import (
     checkpoint_id,
     checkpoint_ids,
 )
-from quorate.protocols.pbft.clock import PHASES, TICK, Clock
+from quorate.protocols.pbft.clock import PHASES, Clock
 from quorate.protocols.pbft.delays import Delays
 from quorate.protocols.pbft.forwarding import FORWARDED_MAX, Decisions
 from quorate.protocols.pbft.host import Host
@@ -465,7 +465,7 @@ class Replica(Actor):
         if src != self.me or self.me in self.pending.requests:
             return ctx.ignore("not a new tick of its host")
         timestamp = self.state.last_result(self.me).timestamp + 1
-        request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
+        request = Request(self.group.seal(ctx, Operation(self.me, timestamp, m.op)))
         self.on_request(ctx, self.me, request)
 
     # Prepares and commits.

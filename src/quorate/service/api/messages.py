@@ -46,6 +46,8 @@ LISTED_PAGE_MAX = 2_000
 LISTED_KEY_BYTES = 200
 """The length at which a key is cut off in a list of leases."""
 EXPIRES_MAX = 1 << 36
+STORE_BYTES_MAX = 4 << 30
+"""The default quota of a store."""
 QUOTA_BYTES_MAX = 1 << 50
 HISTORY_CHANGES_MAX = 250_000
 """The maximum configurable length of the history. A historical read scans all later changes."""
@@ -1167,7 +1169,12 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         epoch: With PBFT, the epoch of the replica's signed config.
         credentials: The secrets and certificates that it has loaded. Only administrators see them.
         used_bytes: The memory that counts towards the store's quota.
-        quota_bytes: That quota; 0 from a replica that does not report it.
+        quota_bytes: That quota, as it is enforced; 0 from a replica that does not report it.
+        configured_quota_bytes: The quota as it was set. It is larger if it does not fit.
+        memory_bytes: The memory that the replica may use.
+        capacity_bytes: The largest quota that fits into that memory.
+        users_at_quota: The users whose puts are rejected. Only administrators see their names,
+            and others see "" for each.
     """
 
     node: str
@@ -1206,6 +1213,10 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     credentials: CredentialStatus | None = None
     used_bytes: int = 0
     quota_bytes: int = 0
+    configured_quota_bytes: int = 0
+    memory_bytes: int = 0
+    capacity_bytes: int = 0
+    users_at_quota: list[str] = []
 
     @property
     def leads(self) -> bool:

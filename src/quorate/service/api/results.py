@@ -84,7 +84,8 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
         leases: The number of leases.
         used_bytes: The memory that keys, values, leases and sessions use on each replica. The
             first 2 MiB of sessions are not counted.
-        quota_bytes: Puts are rejected while `used_bytes` exceeds this.
+        quota_bytes: Puts are rejected while `used_bytes` exceeds this. It is less than the quota
+            that was set if that does not fit into the memory of the replicas.
         history_changes: The maximum number of changes that the history keeps.
         history_bytes: The maximum memory for the history, in addition to `used_bytes`.
     """

@@ -7,6 +7,7 @@ modules do not depend on the protocol:
 - `read_responder` and `backup_streams` send large responses at the pace of each client.
 - `snapshots`, `log_compaction` and `disk_space` save the store, truncate the log, and keep enough
   disk space free to do both.
+- `memory_limit` announces how much memory the replica has, so that the store stays within it.
 - `client_memory` charges watches and queued requests to the quotas of their users.
 - `operator_events` and `statistics` record what operators see in status reports and metrics, and
   `audit_log` records who has changed what.

@@ -49,7 +49,7 @@ class ClientMemory:
             return True
         quota_bytes = self._machine.quota_of(user)
         if quota_bytes is None:
-            return held_bytes <= self._machine.quota_bytes
+            return held_bytes <= self._machine.active_quota_bytes
         # One quota covers both kinds of memory. Otherwise a user could fill its quota with keys,
         # and then make each replica keep as much again in watches and queued requests.
         return held_bytes + self._machine.used_bytes_of(user) <= quota_bytes

@@ -25,6 +25,7 @@ from quorate.service.config import Config
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker
+from quorate.service.replication.memory_limit import MemoryLimit
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.requester import Requester
 from quorate.service.replication.statistics import Statistics
@@ -124,6 +125,7 @@ class Replicator(abc.ABC):
             the node delivers its outputs.
 
     Attributes:
+        limits: The limits of the configuration, lowered to suit the replica's memory.
         events: The recent events that are shown to operators.
         audit: The audit log.
         origins: The token and address of each client. A client that has disconnected stays for as
@@ -141,6 +143,8 @@ class Replicator(abc.ABC):
         self.config = config
         self.machine = StateMachine()
         self.memory = ClientMemory(self.machine)
+        self.memory_limit = MemoryLimit(config, self.machine)
+        self.limits = config.limits.within(self.memory_limit.size_bytes)
         self.events = OperatorEvents()
         self.audit = AuditLog(config.cluster, config.node)
         self.origins: WeakKeyDictionary[Requester, Origin] = WeakKeyDictionary()

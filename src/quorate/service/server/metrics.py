@@ -145,7 +145,7 @@ class ReplicaCollector(Collector):
         yield _gauge(
             "store_size_bytes", "Memory for keys, leases and sessions.", machine.used_bytes
         )
-        yield _gauge("store_quota_bytes", "The quota for the store's size.", machine.quota_bytes)
+        yield _gauge("store_quota_bytes", "The quota for the store's size.", report.quota_bytes)
         yield _gauge("store_keys", "Keys, including those of locks and jobs.", report.keys)
         yield _gauge("store_leases", "Live leases.", len(machine.leases))
         yield _gauge("store_watchers", "Open watches.", self._replicator.watches)

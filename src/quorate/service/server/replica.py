@@ -38,6 +38,7 @@ from quorate.service.server.config_reload import ConfigReloader
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import NativeConnection
+from quorate.service.store.usage import users_at_quota
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
@@ -140,7 +141,7 @@ class Server:
         self.handler = Handler(self.replicator, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - clients),
-            config.limits.buffered_bytes,
+            self.replicator.limits.buffered_bytes,
             self.replicator.events,
             self.node.transport.scheduler,
         )
@@ -284,7 +285,11 @@ class Server:
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
             credentials=self._credentials() if for_admin else None,
             used_bytes=machine.used_bytes,
-            quota_bytes=machine.quota_bytes,
+            quota_bytes=machine.active_quota_bytes,
+            configured_quota_bytes=machine.quota_bytes,
+            memory_bytes=self.replicator.memory_limit.size_bytes,
+            capacity_bytes=self.replicator.memory_limit.capacity().quota_bytes,
+            users_at_quota=[user if for_admin else "" for user in users_at_quota(machine)],
             writes=statistics.writes,
             reads=statistics.reads,
             write_latency=_latency(statistics.write_latency),

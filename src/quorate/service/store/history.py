@@ -10,6 +10,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable
 from operator import itemgetter
 
+from quorate.service.store.capacity import UNLIMITED
 from quorate.service.store.cursor import (
     VALUE,
     StoredItem,
@@ -38,6 +39,7 @@ class History:
         known_since: All changes after this revision are known: `compacted`, or the one before.
         changes_max: The maximum number of changes that are kept.
         bytes_max: The maximum memory that the changes may use.
+        capacity_bytes: The memory that the replicas have for the changes, which may be less.
         size_bytes: The size of the keys and old values. New values belong to the keyspace, or to
             the later change that has replaced them.
     """
@@ -46,6 +48,7 @@ class History:
         self.compacted = compacted
         self.changes_max = HISTORY_MAX
         self.bytes_max = HISTORY_BYTES_MAX
+        self.capacity_bytes = UNLIMITED
         self._changes = list(changes)
         self.known_since = min(compacted, self._changes[0][2] - 1) if self._changes else compacted
         self._recorded: list[Change] | None = None
@@ -91,10 +94,11 @@ class History:
         """Discard the oldest revisions if a limit is exceeded. Call this between revisions."""
         count = len(self._changes)
         memory = self.size_bytes + CHANGE_BYTES * count
-        if count <= self.changes_max and memory <= self.bytes_max:
+        if count <= self.changes_max and memory <= self.bytes_max and memory <= self.capacity_bytes:
             return
+        bytes_max = min(self.bytes_max, self.capacity_bytes)
         count_wanted = self.changes_max - self.changes_max // TRIMMED_SHARE
-        memory_wanted = self.bytes_max - self.bytes_max // TRIMMED_SHARE
+        memory_wanted = bytes_max - bytes_max // TRIMMED_SHARE
         for change in self._changes:
             count -= 1
             memory -= change_size(change) + CHANGE_BYTES

@@ -33,6 +33,8 @@ class EntryKind(enum.IntEnum):
     """Discards the history, whose old values would keep a full disk full."""
     RESTORED = 4
     """Gives the store a new id in the same lineage, because it was restored from a copy."""
+    MEMORY_LIMITS = 5
+    """Records the memory limits of replicas, which may lower the quota."""
 
 
 class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -62,6 +64,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
         kind: What the entry does.
         stamp: How `now_ms` was measured.
         callers: The user who sent each batch. Empty if authentication is disabled.
+        memory_limits: The new limit of some replicas, in bytes; 0 for one that has been removed.
     """
 
     origin: int
@@ -71,6 +74,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
     kind: EntryKind = EntryKind.WRITES
     stamp: Stamp = Stamp()
     callers: list[Caller] = []
+    memory_limits: dict[str, int] = {}
 
 
 def new_origin() -> int:
@@ -91,10 +95,12 @@ def encode_entry(
     number: int = 0,
     batches: Sequence[bytes] = (),
     callers: Sequence[Caller] = (),
+    memory_limits: dict[str, int] | None = None,
 ) -> bytes:
     """Encode an Entry whose batches are already encoded."""
     encoded = list(map(msgspec.Raw, batches))
-    return _encoder.encode((origin, number, now_ms, encoded, kind, stamp, callers))
+    fields = origin, number, now_ms, encoded, kind, stamp, callers
+    return _encoder.encode((*fields, memory_limits) if memory_limits else fields)
 
 
 def decode_entry(value: bytes) -> Entry:

@@ -18,7 +18,7 @@ from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
-from quorate.service.api.messages import Result
+from quorate.service.api.messages import STORE_BYTES_MAX, Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
@@ -30,6 +30,7 @@ from quorate.service.store.audited_changes import (
     OnChange,
     Retirement,
 )
+from quorate.service.store.capacity import UNLIMITED, capacity_of
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -51,8 +52,6 @@ from quorate.service.store.transaction import TxnExecution, queue_key_of
 from quorate.service.store.users import Caller, UserTable
 from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
-STORE_BYTES_MAX = 4 << 30
-"""The default quota of a store."""
 RESERVE_BYTES = 8 << 20
 """How far reserved keys and leases may exceed the quota, so that locks work in a full store."""
 _UNDO_CHUNK_CHANGES = 2_000
@@ -81,6 +80,8 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     history_changes: int
     history_bytes: int
     has_evicted: bool
+    memory_limits: dict[str, int] = {}
+    memory_bytes: int = 0
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -126,7 +127,10 @@ class StateMachine:
         now_ms: The store's time.
         stamp: How `now_ms` was measured. Empty if leases may have been renewed since then.
         store_id: Distinguishes this store from all others, including its restored copies.
-        quota_bytes: The maximum memory for keys, values, leases and sessions.
+        quota_bytes: The maximum memory for keys, values, leases and sessions, as it was set. See
+            also `active_quota_bytes`.
+        memory_limits: The memory limit that each replica has announced, sorted by name. The dict is
+            replaced, and never changed.
         user: The user whose batch is being applied; "" if authentication is disabled.
     """
 
@@ -137,6 +141,9 @@ class StateMachine:
         self.stamp = Stamp()
         self.store_id = 0
         self.quota_bytes = STORE_BYTES_MAX
+        self.memory_limits: dict[str, int] = {}
+        self._memory_bytes = 0  # the one of these limits that the store must fit into
+        self._capacity_bytes = UNLIMITED  # the largest quota that does
         self.keyspace = Keyspace()
         self.leases = Leases()
         self.sessions = Sessions()
@@ -165,6 +172,29 @@ class StateMachine:
         session_bytes = max(self.sessions.memory_bytes - SESSION_RESERVE_BYTES, 0)
         return self.keyspace.memory_bytes + self.leases.memory_bytes + session_bytes
 
+    @property
+    def active_quota_bytes(self) -> int:
+        """The quota that is enforced: `quota_bytes`, or less if the replicas lack the memory."""
+        return min(self.quota_bytes, self._capacity_bytes)
+
+    def set_memory_limits(self, changes: dict[str, int], faults_max: int = 0) -> None:
+        """Record the memory limits of some replicas (0: none), and fit the store into the smallest.
+
+        The `faults_max` smallest limits are ignored. Otherwise one faulty replica could announce a
+        tiny limit, and have all writes rejected.
+        """
+        limits = sorted((self.memory_limits | changes).items())
+        self.memory_limits = {replica: size for replica, size in limits if size}
+        self._memory_bytes = min(sorted(self.memory_limits.values())[faults_max:], default=0)
+        self._fit_into_memory()
+
+    def _fit_into_memory(self) -> None:
+        history = self.keyspace.history
+        capacity = capacity_of(self._memory_bytes, history.bytes_max)
+        self._capacity_bytes, history.capacity_bytes = capacity
+        history.trim()
+        self._user_quota = self.quota_of(self.user)
+
     def used_bytes_of(self, user: str) -> int:
         """The memory that counts towards the quota of a user."""
         return (
@@ -175,7 +205,7 @@ class StateMachine:
 
     def quota_of(self, user: str) -> int | None:
         """The quota of a user; None if only the store's quota applies."""
-        return quotas.quota_of(user, self.users, self.quota_bytes)
+        return quotas.quota_of(user, self.users, self.active_quota_bytes)
 
     @property
     def is_retired(self) -> bool:
@@ -184,7 +214,7 @@ class StateMachine:
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow. Keys under the reserved prefix get some extra room."""
-        return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
+        return self.used_bytes <= self.active_quota_bytes + (RESERVE_BYTES if reserved else 0)
 
     def check_room(self, *, reserved: bool) -> Code | None:
         """Why the user may not make the store grow, or None if that is allowed."""
@@ -231,6 +261,8 @@ class StateMachine:
             self.sessions.purge_closed(self.now_ms)
         elif entry.kind is EntryKind.DROP_HISTORY:
             self.keyspace.history.compact(self.revision)
+        elif entry.kind is EntryKind.MEMORY_LIMITS:
+            self.set_memory_limits(entry.memory_limits)
         self.expire_leases()
         budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
@@ -284,6 +316,7 @@ class StateMachine:
             self.keyspace.commit()
         self._change_store_id(origin)
         self.sessions = Sessions()
+        self.set_memory_limits(dict.fromkeys(self.memory_limits, 0))  # it runs on other replicas
         self.stamp = Stamp()  # the other leases keep the time that they had left
         for prefix in messages.LEASED_PREFIXES:
             held = {item[LEASE] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
@@ -457,9 +490,9 @@ class StateMachine:
             keys=len(self.keyspace),
             leases=len(self.leases),
             used_bytes=self.used_bytes,
-            quota_bytes=self.quota_bytes,
+            quota_bytes=self.active_quota_bytes,
             history_changes=history.changes_max,
-            history_bytes=history.bytes_max,
+            history_bytes=min(history.bytes_max, history.capacity_bytes),
         )
 
     # Commands. Those whose cost depends on the contents of the store return OVERLOADED once the
@@ -510,6 +543,7 @@ class StateMachine:
         if (
             has_options
             or most_bytes > self.quota_bytes
+            or most_bytes > self._capacity_bytes
             or (quota is not None and self.used_bytes_of(self.user) > quota)
         ):
             return TxnExecution(self).run(put)
@@ -656,7 +690,7 @@ class StateMachine:
             history.changes_max = command.history_changes
         if command.history_bytes is not None:
             history.bytes_max = command.history_bytes
-        history.trim()
+        self._fit_into_memory()
         self._report(command)
         return self._result()
 
@@ -697,6 +731,8 @@ class StateMachine:
             history_changes=history.changes_max,
             history_bytes=history.bytes_max,
             has_evicted=self.sessions.has_evicted,
+            memory_limits=self.memory_limits,
+            memory_bytes=self._memory_bytes,
         )
 
     @contextlib.contextmanager
@@ -861,6 +897,9 @@ class Restorer:
         machine.sessions = Sessions(self._sessions, self._details)
         machine.sessions.has_evicted = header.has_evicted
         machine.users = self._users
+        machine.memory_limits = header.memory_limits
+        machine._memory_bytes = header.memory_bytes
+        machine._fit_into_memory()
         return machine
 
     def _history(self) -> History:

@@ -61,6 +61,15 @@ def all_usage(machine: MeteredStore) -> list[Usage]:
     return [rest, *named]
 
 
+def users_at_quota(machine: MeteredStore) -> list[str]:
+    """The users whose puts are rejected because of their own quotas, sorted by name."""
+    return [
+        name
+        for name in sorted(machine.users.users)
+        if (quota := machine.quota_of(name)) is not None and machine.used_bytes_of(name) > quota
+    ]
+
+
 def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
     """The result of ListUsage."""
     later = [it for it in all_usage(machine) if query.after is None or it.user > query.after]

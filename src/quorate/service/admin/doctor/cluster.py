@@ -84,7 +84,9 @@ def _diagnose_replica(report: Report) -> Iterator[Finding]:
     """Yield the problems that one replica's report shows on its own."""
     for condition in REPLICA_CONDITIONS:
         for problem in condition.problems(report):
-            yield Finding(FindingCode(condition.name), problem, condition.advice)
+            yield Finding(
+                FindingCode(condition.name), problem, condition.advice, condition.is_warning
+            )
 
 
 def diagnose_each_replica(reports: Sequence[Report]) -> Iterator[Finding]:

@@ -214,6 +214,10 @@ class Proposals:
             self._dropped_history_s = now
             self._propose(EntryKind.DROP_HISTORY)
 
+    def propose_memory_limits(self, limits: dict[str, int]) -> None:
+        """Propose an entry that records the memory limits of some replicas."""
+        self._propose(EntryKind.MEMORY_LIMITS, memory_limits=limits)
+
     def propose_store_id(self) -> None:
         """Propose a new id for the store if it was restored from a copy.
 
@@ -229,11 +233,14 @@ class Proposals:
         number: int = 0,
         batches: Sequence[bytes] = (),
         callers: Sequence[Caller] = (),
+        memory_limits: dict[str, int] | None = None,
     ) -> None:
         # Read the clock now, after all writes of the entry have arrived. A renewal then counts from
         # a moment after its holder sent it; see `lease_clock.py`.
         now_ms, stamp = self._read_clock()
-        value = encode_entry(kind, self._origin, now_ms, stamp, number, batches, callers)
+        value = encode_entry(
+            kind, self._origin, now_ms, stamp, number, batches, callers, memory_limits
+        )
         self._submit(multi_paxos.Propose(value))
 
     def is_own(self, entry: Entry) -> bool:

@@ -26,6 +26,7 @@ from quorate.service.replication.backup_streams import BackupStreams
 from quorate.service.replication.client_memory import Charges, memory_of
 from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.replication.log_compaction import Compactor
+from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
 from quorate.service.replication.paxos.lease_clock import LeaseClock
@@ -41,7 +42,7 @@ from quorate.service.replication.requester import Requester, not_leader
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.watchers import Watchers, knows_revision
 from quorate.service.store.audited_changes import AuditedChange
-from quorate.service.store.log_entry import Entry, decode_entry
+from quorate.service.store.log_entry import Entry, EntryKind, decode_entry
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -63,7 +64,7 @@ class PaxosReplicator(Replicator, RequestServer):
     """Connects the parts of a Paxos replica. It routes client requests and protocol outputs to
     those parts, and decides when the next round of writes or reads starts."""
 
-    host_messages = (FetchRecord, Record, Digest, HealthPing, HealthPong)
+    host_messages = (FetchRecord, Record, Digest, HealthPing, HealthPong, MemoryAnnouncement)
 
     def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
         super().__init__(config, make_node)
@@ -91,7 +92,7 @@ class PaxosReplicator(Replicator, RequestServer):
             self._is_restored_copy,
             self.statistics,
             self.memory,
-            config.limits.queued_write_bytes,
+            self.limits.queued_write_bytes,
         )
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
         self._responder = ReadResponder(machine, self.memory)
@@ -448,6 +449,8 @@ class PaxosReplicator(Replicator, RequestServer):
                 self.note_leader(self.config.node)
                 self._lease_clock.start()
                 self._proposals.propose_store_id()
+                self._announce_memory()
+                self._forget_former_members()
             case multi_paxos.SteppedDown():
                 self._proposals.drop_ordered()
                 self._abort_requests()
@@ -456,10 +459,12 @@ class PaxosReplicator(Replicator, RequestServer):
                 self._reads.batcher = Batcher(self.statistics.read_latency)
             case reconfigurable_paxos.Following():
                 self.note_leader(output.leader)
+                self._announce_memory()
             case reconfigurable_paxos.MembersChanged():
                 if output.slot > self.machine.slot or not self.machine.members:
                     self.machine.members = output.members
                 self._membership.adopt(output.members)
+                self._forget_former_members()
             case reconfigurable_paxos.SnapshotNeeded():
                 self._transfer.fetch(output.source, output.slot)
 
@@ -484,11 +489,30 @@ class PaxosReplicator(Replicator, RequestServer):
                 self.on_users_changed()
             if self._proposals.ready:
                 self._flush_soon()
+            if entry.kind is EntryKind.MEMORY_LIMITS:  # it may have been decided after a removal
+                self._forget_former_members()
+            self._announce_memory()
         self._watchers.notify()
         self._lease_clock.schedule()
         self._compactor.applied(len(value))
         self._corruption.applied(slot, machine.digest)
         self._release_reads()
+
+    def _announce_memory(self) -> None:
+        if (leader := self.replica.leader) and self.memory_limit.should_announce():
+            if self.leads:
+                self._record_memory(self.config.node, self.memory_limit.size_bytes)
+            elif leader != self.config.node:
+                self.node.tell(leader, MemoryAnnouncement(self.memory_limit.size_bytes))
+
+    def _record_memory(self, replica: NodeId, memory_bytes: int) -> None:
+        is_new = self.machine.memory_limits.get(replica) != memory_bytes
+        if self.leads and is_new and replica in self.members():
+            self._proposals.propose_memory_limits({replica: memory_bytes})
+
+    def _forget_former_members(self) -> None:
+        if self.leads and (former := self.machine.memory_limits.keys() - self.members().keys()):
+            self._proposals.propose_memory_limits(dict.fromkeys(sorted(former), 0))
 
     def _audit_change(self, entry: Entry, batch: int, user: str, change: AuditedChange) -> None:
         # The replica that proposed an entry writes its changes, because only that one knows the
@@ -540,5 +564,7 @@ class PaxosReplicator(Replicator, RequestServer):
             self._corruption.compare(peer, message)
         elif isinstance(message, HealthPing | HealthPong):
             self._health_check.on_message(peer, message)
+        elif isinstance(message, MemoryAnnouncement):
+            self._record_memory(peer, message.memory_bytes)
         else:
             self._transfer.on_message(peer, message)

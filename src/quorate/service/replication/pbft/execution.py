@@ -31,6 +31,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import ErrorResponse, encode_body
 from quorate.service.api.pbft.credentials import Requests
 from quorate.service.api.pbft.size_limits import check_sizes
+from quorate.service.config import Members
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.replication.watchers import knows_revision
@@ -47,6 +48,8 @@ PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
 """The maximum size of a command's result in a response, unless the result has items."""
+MEMORY_LIMIT_BYTES = 8
+"""The length of the operation in which a replica announces its memory limit."""
 
 _NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
@@ -55,7 +58,8 @@ _requests_decoder = msgspec.msgpack.Decoder(Requests)
 class Executor:
     """Applies operations to a store, with the same responses on every correct replica.
 
-    `offer_backup` lets a client fetch the current store, and returns the store's digest.
+    `offer_backup` lets a client fetch the current store, and returns the store's digest. `members`
+    names the replicas, whose operations announce their memory limits.
 
     Attributes:
         on_audited: Called with a client, its user, and each change or backup that it has made.
@@ -67,7 +71,9 @@ class Executor:
         access: AccessControl,
         offer_backup: Callable[[NodeId], messages.SnapshotPart],
         statistics: Statistics,
+        members: Members,
     ) -> None:
+        self._members = members
         self.machine = machine
         self.access = access
         self._agreed_access = access  # that of the latest batch
@@ -98,6 +104,10 @@ class Executor:
 
     def execute(self, operation: Operation) -> bytes:
         """Execute the requests in an operation, and return their encoded responses."""
+        if len(operation.op) == MEMORY_LIMIT_BYTES and operation.client in self._members.replicas:
+            limit = {operation.client: int.from_bytes(operation.op)}
+            self.machine.set_memory_limits(limit, self._members.faults_max)
+            return b""
         requests = _decode_requests(operation.op)
         if requests is None:
             error = InvalidArgument("operation must be a canonically encoded list of requests")

@@ -28,7 +28,7 @@ from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.execution import Executor
+from quorate.service.replication.pbft.execution import MEMORY_LIMIT_BYTES, Executor
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
@@ -55,7 +55,7 @@ class PbftReplicator(Replicator):
             config, self.node, self.machine, self.events, self._on_installed
         )
         self.executor = Executor(
-            self.machine, self.access, self.checkpoints.offer_backup, self.statistics
+            self.machine, self.access, self.checkpoints.offer_backup, self.statistics, config
         )
         self.executor.on_audited = self._audit
         self._executing: Ordered | None = None
@@ -157,6 +157,10 @@ class PbftReplicator(Replicator):
             self.machine.slot = output.seq
             self.feeds.notify(operation.client for operation in output.operations)
             self.checkpoints.finish_batch(output, results)
+            # A recent batch shows that the cluster works. A replica that made a request while the
+            # others had not started yet would wait for it in vain, and leave the view alone.
+            if self._is_recent(output) and self.memory_limit.should_announce():
+                self.submit(Tick(self.memory_limit.size_bytes.to_bytes(MEMORY_LIMIT_BYTES)))
         elif type(output) is Queried:
             self.feeds.report_progress(output.client)
             self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))

@@ -73,7 +73,7 @@ class ClusterService:
             storageVersion=VERSION,
             dbSize=size_bytes,
             dbSizeInUse=size_bytes,
-            dbSizeQuota=machine.quota_bytes,
+            dbSizeQuota=machine.active_quota_bytes,
             leader=number_of(status.leader),
             raftIndex=status.decided,
             raftAppliedIndex=machine.slot,

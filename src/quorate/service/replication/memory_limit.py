@@ -1,0 +1,64 @@
+"""Decides when a replica announces its memory limit, which then lowers the store's quota.
+
+All replicas hold the same data, so the kernel would kill a majority of them at the same write. No
+replica can prevent that by itself: if it rejected a write that the others apply, their stores would
+diverge. So the limits go through the log, and every replica rejects the same writes.
+"""
+
+from __future__ import annotations
+
+import time
+
+from quorate._platform.process_info import memory_limit
+from quorate.kernel import Message
+from quorate.service.config import Config
+from quorate.service.store.capacity import Capacity, capacity_of
+from quorate.service.store.state_machine import StateMachine
+
+RESEND_S = 0.1
+"""The minimum time between two announcements."""
+
+
+class MemoryAnnouncement(Message, frozen=True):
+    """Paxos replica → leader: the memory that the sender may use."""
+
+    memory_bytes: int
+
+
+class MemoryLimit:
+    """The memory limit of this replica.
+
+    Attributes:
+        size_bytes: The limit, as it was when the replica started.
+    """
+
+    def __init__(self, config: Config, machine: StateMachine) -> None:
+        self.size_bytes = config.limits.memory_bytes or memory_limit()
+        self._me = config.node
+        self._machine = machine
+        self._announced_s = -RESEND_S
+
+    def capacity(self) -> Capacity:
+        """What this replica has room for."""
+        return capacity_of(self.size_bytes, self._machine.keyspace.history.bytes_max)
+
+    def should_announce(self) -> bool:
+        """Whether to announce the limit now. A limit with room for a full store is not announced.
+
+        Call this after each entry. That repeats a lost announcement before the store has grown by
+        much, and costs an idle cluster nothing.
+        """
+        machine = self._machine
+        recorded = machine.memory_limits.get(self._me, 0)
+        if recorded == self.size_bytes:
+            return False
+        if not recorded:
+            quota_bytes, history_bytes = self.capacity()
+            history = machine.keyspace.history
+            if machine.quota_bytes <= quota_bytes and history.bytes_max <= history_bytes:
+                return False
+        now = time.monotonic()
+        if now < self._announced_s + RESEND_S:
+            return False
+        self._announced_s = now
+        return True

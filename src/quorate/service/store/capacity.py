@@ -1,0 +1,34 @@
+"""How much a store can hold on a replica with a given amount of memory.
+
+All replicas compute their limits from these numbers, so the numbers are part of the store's format.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+PROCESS_BYTES = 128 << 20
+"""The memory for the interpreter, the buffers of connections, and the reserve for locks."""
+CAPACITY_PERCENT = 40
+"""The share of the remaining memory that the store and its history may use. A replica that catches
+up holds its former state beside the fetched one, and every replica holds the end of its log."""
+CAPACITY_BYTES_MIN = 4 << 20
+HISTORY_SHARE = 4
+"""The history may use a quarter of the capacity."""
+UNLIMITED = 1 << 62
+
+
+class Capacity(NamedTuple):
+    """The largest quota, and the largest history, that fit into some amount of memory."""
+
+    quota_bytes: int = UNLIMITED
+    history_bytes: int = UNLIMITED
+
+
+def capacity_of(memory_bytes: int, history_bytes: int) -> Capacity:
+    """What fits into `memory_bytes` (0: no limit), if the history may use `history_bytes`."""
+    if not memory_bytes:
+        return Capacity()
+    total = max((memory_bytes - PROCESS_BYTES) * CAPACITY_PERCENT // 100, CAPACITY_BYTES_MIN)
+    history_max = total // HISTORY_SHARE
+    return Capacity(total - min(history_bytes, history_max), history_max)
