@@ -21,8 +21,8 @@ PINNED = {
     ("write", 64): 111,
     ("read", 1): 633,
     ("read", 64): 37,
-    ("lock", 1): 2_673,
-    ("lock", 64): 528,
+    ("lock", 1): 2_737,
+    ("lock", 64): 572,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05

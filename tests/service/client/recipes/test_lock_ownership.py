@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import threading
+import tracemalloc
 from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 from typing import Any
@@ -15,6 +16,7 @@ import pytest
 from quorate import UsageError
 from quorate.service.client.recipes.lock_ownership import Hold, Holds, Watchdog, claim, own_leases
 from support.service.client.helpers import on_a_loop
+from support.service.profiling import CallCounter
 
 HOLDER, OTHER = threading.Thread(), threading.Thread()
 
@@ -119,3 +121,37 @@ def test_a_claim_does_not_keep_its_lease_alive() -> None:
         assert own_leases("a", blocks_thread=True) == [live]
 
     contextvars.Context().run(scenario)
+
+
+def claim_lease(name: str) -> Any:
+    """Like `claimed`, without the cost of a Mock."""
+    lease = threading.Event()  # any object to which a weak reference is possible
+    vars(lease).update(remaining_s=1, is_inherited=False)
+    claim(SimpleNamespace(lease=lease, spec=SimpleNamespace(name=name)))
+    return lease
+
+
+@on_a_loop
+async def test_taking_a_lock_costs_the_same_however_many_are_held() -> None:
+    leases, calls = {}, []
+    for first in range(0, 3000, 500):
+        with CallCounter() as counter:
+            for name in map(str, range(first, first + 500)):
+                assert own_leases(name, blocks_thread=True) == []
+                leases[name] = claim_lease(name)
+        calls.append(counter.count)
+    assert calls[-1] < 1.1 * calls[1]
+    assert all(own_leases(name, blocks_thread=False) == [it] for name, it in leases.items())
+
+
+def test_the_claims_of_released_locks_do_not_accumulate() -> None:
+    def scenario() -> int:
+        tracemalloc.start()
+        try:
+            for number in range(5000):
+                claim_lease(str(number))
+            return tracemalloc.get_traced_memory()[0]
+        finally:
+            tracemalloc.stop()
+
+    assert contextvars.Context().run(scenario) < 200_000

@@ -12,8 +12,9 @@ import contextlib
 import threading
 from contextvars import ContextVar
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any, NamedTuple, TypeAlias
-from weakref import WeakKeyDictionary, WeakSet, ref
+from weakref import WeakSet, ref
 
 from quorate.errors import UsageError
 from quorate.service.client.recipes.lease import LeasedKey
@@ -143,15 +144,45 @@ class _Claim(NamedTuple):
     lease: ref[LeasedKey]
 
 
-class _ClaimsOfTasks(threading.local):
-    """The name of the lock for each lease that any task of this thread holds."""
+class _Claims:
+    """An immutable index of claims by name, which contexts can therefore share.
 
-    def __init__(self) -> None:
-        self.names = WeakKeyDictionary[LeasedKey, str]()
+    A change copies only one bucket and examines only a few claims, so that a caller who holds
+    10,000 locks takes the next as fast as the first.
+    """
+
+    BUCKETS = 64
+
+    def __init__(self, buckets: tuple[dict[str, list[_Claim]], ...] = ({},) * BUCKETS) -> None:
+        self._buckets = buckets
+
+    def named(self, name: str) -> list[_Claim]:
+        """The claims of a lock whose leases have not ended."""
+        claims = self._buckets[hash(name) % self.BUCKETS].get(name, ())
+        return [each for each in claims if _is_live(each.lease())]
+
+    def with_claim(self, claim: _Claim) -> _Claims:
+        """A copy with one more claim."""
+        at = hash(claim.name) % self.BUCKETS
+        bucket = self._buckets[at].copy()
+        # An addition to a bucket with several names examines the two that were examined longest
+        # ago. Ended claims thus disappear faster than they can accumulate.
+        for name in list(islice(bucket, 2)) if len(bucket) > 2 else ():
+            del bucket[name]
+            if live := self.named(name):
+                bucket[name] = live
+        bucket[claim.name] = [*self.named(claim.name), claim]
+        return _Claims((*self._buckets[:at], bucket, *self._buckets[at + 1 :]))
+
+
+class _ClaimsOfTasks(threading.local):
+    """The acquisitions of all tasks of this thread."""
+
+    claims = _Claims()
 
 
 _of_tasks = _ClaimsOfTasks()
-_in_context: ContextVar[tuple[_Claim, ...]] = ContextVar("quorate locks", default=())
+_in_context = ContextVar("quorate locks", default=_Claims())  # noqa: B039  (it is immutable)
 """The acquisitions of the current context. They are not tracked by thread, because a pool thread
 may serve a second request while a block that it entered for the first is still open. The second
 request can wait for the lock without a deadlock."""
@@ -160,27 +191,25 @@ request can wait for the lock without a deadlock."""
 def claim(contender: Contender) -> None:
     """Record that the calling thread or task holds a lock, until the lease ends."""
     assert contender.lease is not None
-    name = contender.spec.name
-    task = current_task()
-    live = [each for each in _in_context.get() if _is_live(each.lease())]
-    _in_context.set((*live, _Claim(name, threading.current_thread(), task, ref(contender.lease))))
-    if task is not None:
-        _of_tasks.names[contender.lease] = name
+    new = _Claim(
+        contender.spec.name, threading.current_thread(), current_task(), ref(contender.lease)
+    )
+    _in_context.set(_in_context.get().with_claim(new))
+    if new.task is not None:  # the thread must not keep the task alive
+        _of_tasks.claims = _of_tasks.claims.with_claim(new._replace(task=None))
 
 
 def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
     """The leases of locks with this name that cannot be released while the caller is waiting."""
     task = current_task()
-    leases = {
-        each.lease(): None
-        for each in _in_context.get()
-        if each.name == name
-        and each.thread is threading.current_thread()
-        and each.task in (None, task)
-    }
+    claims = [
+        each
+        for each in _in_context.get().named(name)
+        if each.thread is threading.current_thread() and each.task in (None, task)
+    ]
     if blocks_thread and task is not None:
-        leases |= {lease: None for lease, each in _of_tasks.names.items() if each == name}
-    return [lease for lease in leases if lease is not None and _is_live(lease)]
+        claims += _of_tasks.claims.named(name)
+    return [lease for lease in dict.fromkeys(each.lease() for each in claims) if lease is not None]
 
 
 def _is_live(lease: LeasedKey | None) -> bool:
