@@ -5,7 +5,6 @@ See `guard_search` for how to run this module.
 
 from __future__ import annotations
 
-import asyncio
 from functools import partial
 from typing import Any
 
@@ -106,10 +105,7 @@ def leads_nowhere(_: Any) -> Any:
 
 
 def never_renews(_: Any) -> Any:
-    async def mutant(self: lease.Renewal) -> None:
-        await asyncio.sleep(self.remaining_s)
-
-    return mutant
+    return lambda self: self._has_ended() or self._set_timer(self.remaining_s, self.send)
 
 
 def with_two_permits(begin: Any) -> Any:
@@ -238,7 +234,7 @@ GUARDS = {
         {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
     "a holder renews its lease": by_seed(
-        (lease.Renewal, "_renew", never_renews), {"kinds": ()}
+        (lease.Renewal, "send", never_renews), {"kinds": ()}
     ),
     "the oldest place in the queue has the lock": by_seed(
         (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}

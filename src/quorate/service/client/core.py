@@ -339,9 +339,13 @@ class ClientCore:
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has expired or was revoked."""
         result = await self.write(messages.KeepAlive(lease_id))
+        self.note_renewal()
+        return result.succeeded
+
+    def note_renewal(self) -> None:
+        """Record that the store has responded to a renewal."""
         self.renewed_at = clock.now()
         self.health.note_response()
-        return result.succeeded
 
     async def revoke(self, lease_id: int, timeout: float, *, forced: bool = False) -> None:
         """Revoke a lease and delete its keys. This works even after the client was closed.

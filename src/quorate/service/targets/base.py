@@ -31,8 +31,6 @@ class StoreTarget(ABC):
             queue: see `messages.QueueWatch`. If not, the waiter reads the queue after each wake-up.
         renewal_validity_s: The holder of a lock treats a longer TTL as this one, because the store
             may lose its lease and grant the lock again after this time. Known once connected.
-        aligns_renewals: Whether a process renews its leases at common times, so that they share
-            one request. That pays where each request is a transaction in a database.
         job_records_max: How many records of its runs each job keeps.
         remedies: Advice for health problems, where that for Quorate's own replicas would be wrong.
         has_replicas: Whether `replicas` works. If not, the dashboard shows the status table.
@@ -43,7 +41,6 @@ class StoreTarget(ABC):
     has_sessions = True
     has_queue_watches = True
     renewal_validity_s = math.inf
-    aligns_renewals = False
     job_records_max = 100
     remedies: Mapping[HealthReason, str] = MappingProxyType({})
     has_replicas = False

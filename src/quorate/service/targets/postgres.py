@@ -38,7 +38,6 @@ class PostgresDatabase(StoreTarget):
         url: The parsed URL.
     """
 
-    aligns_renewals = True
     job_records_max = 20  # 12 kB, so that 1,000 jobs leave most of the default quota free
     remedies = {  # noqa: RUF012 (the base class declares it read-only)
         HealthReason.UNAUTHENTICATED: "then restart this program",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections import defaultdict
 from typing import Any
 from unittest import mock
 
@@ -12,7 +13,8 @@ import pytest
 from quorate import OutcomeUnknown, PermissionDenied, Unavailable
 from quorate._util import clock
 from quorate.service.api.items import Change, KeyEvent
-from quorate.service.client.recipes.lease import LeasedKey, Renewal
+from quorate.service.client.health.registry import STALL_S
+from quorate.service.client.recipes.lease import BATCH_MAX, LeasedKey, Renewal
 from quorate.testing import World, simulate
 from support.service.client.recipes.scripted_core import (
     KEY,
@@ -54,8 +56,11 @@ async def test_a_renewal_counts_from_when_the_request_was_sent(world: World) -> 
         responded.set()
         return True
 
-    renewal = Renewal(mock.Mock(keep_alive=keep_alive), 1, TTL_S, clock.now(), mock.Mock())
+    core = scripted_core()
+    core.keep_alive.side_effect = keep_alive
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), mock.Mock())
     await responded.wait()
+    await asyncio.sleep(0.001)
     assert clock.now() + renewal.remaining_s == pytest.approx(sent_at[0] + 0.9 * TTL_S, abs=0.01)
     renewal.stop()
 
@@ -282,37 +287,92 @@ async def test_ending_waits_for_a_grant_that_arrived_after_its_caller_left(world
     assert await seconds_to_end(lease) == core.timeout
 
 
-@simulate(seeds=3)
-async def test_aligned_renewals_are_sent_together_and_never_late(world: World) -> None:
-    core = scripted_core()
-    core.target.aligns_renewals = True
-    granted_at: list[float] = []
-    sent_at: list[list[float]] = [[], [], []]
-    core.keep_alive.side_effect = lambda id: sent_at[id].append(round(clock.now(), 2)) or True
-    for id in range(3):
-        granted_at.append(clock.now())
-        Renewal(core, id, TTL_S, clock.now(), mock.Mock())
-        await asyncio.sleep(TTL_S / 10)
-    await asyncio.sleep(2 * TTL_S)
-    for start, times in zip(granted_at, sent_at, strict=True):
-        assert times[0] - start <= 1.04 * TTL_S / 3
-        assert times[-4:] == pytest.approx(
-            [sent_at[0][-4] + n * TTL_S / 3 for n in range(4)], abs=0.02
-        )
+def record_renewals(core: Any, takes_s: float = 0) -> dict[int, list[float]]:
+    """For each lease, the seconds from now at which its renewals will have been sent."""
+    began = clock.now()
+    sent_at = defaultdict[int, list[float]](list)
+
+    async def keep_alive(lease_id: int) -> bool:
+        sent_at[lease_id].append(round(clock.now() - began, 1))
+        await asyncio.sleep(takes_s)
+        return True
+
+    core.keep_alive.side_effect = keep_alive
+    return sent_at
 
 
 @simulate(seeds=1)
-async def test_renewals_that_are_not_aligned_follow_their_own_grants(world: World) -> None:
+async def test_leases_with_one_ttl_are_renewed_together_and_never_late(world: World) -> None:
     core = scripted_core()
-    delays: list[float] = []
-    granted_at: list[float] = []
-    core.keep_alive.side_effect = lambda id: delays.append(clock.now() - granted_at[id]) or True
-    for id in range(2):
-        granted_at.append(clock.now())
+    sent_at = record_renewals(core)
+    first = Renewal(core, 0, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(4)
+    Renewal(core, 1, TTL_S, clock.now(), mock.Mock())
+    Renewal(core, 2, 2 * TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(7)
+    first.stop()
+    Renewal(core, 3, TTL_S, clock.now() - 5, mock.Mock())  # its grant was slow
+    await asyncio.sleep(20)
+    assert sent_at == {0: [10], 1: [10, 20, 30], 2: [24], 3: [16, 26]}
+
+
+@simulate(seeds=1)
+async def test_a_lease_joins_no_batch_that_is_full_or_has_ended(world: World) -> None:
+    core = scripted_core()
+    sent_at = record_renewals(core)
+    ended = Renewal(core, -1, TTL_S, clock.now(), mock.Mock())
+    ended.stop()
+    await asyncio.sleep(1)
+    for id in range(BATCH_MAX):
         Renewal(core, id, TTL_S, clock.now(), mock.Mock())
-        await asyncio.sleep(TTL_S / 4)
-    await asyncio.sleep(TTL_S / 8)
-    assert delays == pytest.approx([TTL_S / 3] * 2, abs=0.1)
+    await asyncio.sleep(1)
+    Renewal(core, BATCH_MAX, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(11)
+    assert sent_at == {id: [11] for id in range(BATCH_MAX)} | {BATCH_MAX: [12]}
+
+
+@simulate(seeds=1)
+async def test_a_slow_renewal_is_not_repeated_but_the_next_follows_it_at_once(world: World) -> None:
+    core = scripted_core()
+    sent_at = record_renewals(core, takes_s=12)
+    Renewal(core, LEASE, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(25)
+    assert sent_at == {LEASE: [10, 22.3]}
+
+
+@simulate(seeds=1)
+async def test_a_failed_renewal_is_retried_soon_and_concerns_no_other_lease(world: World) -> None:
+    for is_rejected_at_once in False, True:
+        core, other = scripted_core(), scripted_core()
+        sent_at = record_renewals(other)
+        error = Unavailable("no leader")
+        core.write = mock.Mock(wraps=core.write)
+        (core.write if is_rejected_at_once else core.keep_alive).side_effect = [error, mock.DEFAULT]
+        renewals = [Renewal(each, LEASE, TTL_S, clock.now(), mock.Mock()) for each in (core, other)]
+        await asyncio.sleep(10.1)
+        assert not core.health.snapshot().ok
+        await asyncio.sleep(1)
+        assert core.health.snapshot().ok
+        assert (core.write.call_count, sent_at) == (2, {LEASE: [10]})
+        assert [round(each.remaining_s) for each in renewals] == [26, 26]
+        for each in renewals:
+            each.stop()
+
+
+@simulate(seeds=1)
+async def test_a_renewal_without_a_response_is_reported_and_ends_with_its_lease(
+    world: World,
+) -> None:
+    core = scripted_core()
+    core.keep_alive.side_effect = never
+    tasks = len(asyncio.all_tasks())
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(TTL_S / 3 + STALL_S + 1)
+    assert not core.health.snapshot().ok
+    renewal.stop()
+    await asyncio.sleep(1)
+    assert core.health.snapshot().ok
+    assert (len(asyncio.all_tasks()), renewal.remaining_s < 0) == (tasks, True)
 
 
 @simulate(seeds=1)

@@ -17,9 +17,11 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-import os
 from collections.abc import Callable
+from contextvars import Context
+from typing import ClassVar
 from urllib.parse import quote, unquote
+from weakref import WeakValueDictionary
 
 from quorate._util import clock
 from quorate._util.fork import this_process
@@ -31,10 +33,11 @@ from quorate.service.api.errors import (
     Unavailable,
     outcome_of,
 )
-from quorate.service.api.messages import KEY_BYTES_MAX
+from quorate.service.api.messages import KEY_BYTES_MAX, KeepAlive
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.core import ClientCore
+from quorate.service.client.health.registry import STALL_S, HealthIndicator
 
 log = logging.getLogger("quorate")
 
@@ -49,6 +52,8 @@ RENEW_FRACTION = SAFE_FRACTION - 1 / 3
 MIN_DELAY_FRACTION = 0.01
 """The minimum delay between renewal attempts, as a fraction of the TTL. It prevents a busy loop
 when attempts fail immediately, as they do after the client has been closed."""
+BATCH_MAX = 500
+"""The maximum number of leases that are renewed together. Sending them blocks the event loop."""
 WATCH_AFTER_S = 0.5
 """How long a lock is held before its holder watches its own key. Most holds are shorter."""
 NAME_BYTES_MAX = KEY_BYTES_MAX - 100
@@ -78,14 +83,6 @@ def name_in(key: bytes) -> str:
     A record may hold a name too, but that lacks the namespace of the client that wrote it.
     """
     return unquote(key.decode(errors="replace").split("/")[2])
-
-
-def _since_common_renewal_s(time_s: float, ttl_s: float) -> float:
-    """How long before `time_s` this process last renews all of its leases that have this TTL."""
-    period_s = (SAFE_FRACTION - RENEW_FRACTION) * ttl_s
-    phase_s = 0.618 * os.getpid() * period_s  # so that the processes of a host are spread out
-    slack_s = MIN_DELAY_FRACTION * ttl_s  # a timer that fired early must not cost a whole period
-    return (time_s + slack_s - phase_s) % period_s - slack_s
 
 
 class Renewal:
@@ -122,11 +119,14 @@ class Renewal:
         self._ttl_s = ttl_s
         self._on_expiry = on_expiry
         self._outlasts_outages = outlasts_outages
-        self._subject = subject
         self._deadline = sent_at + SAFE_FRACTION * ttl_s
-        # Most locks are released before their first renewal, and need no task.
-        self._pending: asyncio.TimerHandle | asyncio.Task[None]
-        self._pending = asyncio.get_running_loop().call_later(self._delay_s(), self._start)
+        self._subject = subject
+        self._health: HealthIndicator | None = None  # only while there is a problem
+        self._is_stopped = False
+        self._request: asyncio.Future[WriteResult] | None = None
+        self._sent_at = sent_at
+        self._timer: asyncio.TimerHandle | None = None  # only after a slow or failed renewal
+        self._batch = _Batch.join(self, ttl_s, self._deadline - RENEW_FRACTION * ttl_s)
 
     @property
     def remaining_s(self) -> float:
@@ -139,74 +139,161 @@ class Renewal:
     def stop(self) -> None:
         """Stop renewing the lease, and stop relying on it."""
         self._deadline = 0.0
-        self._pending.cancel()
-
-    def _delay_s(self) -> float:
-        """Seconds until the next renewal attempt."""
-        remaining_s = self.remaining_s
-        delay_s = remaining_s - RENEW_FRACTION * self._ttl_s
-        if self._store.target.aligns_renewals:
-            delay_s -= _since_common_renewal_s(clock.now() + delay_s, self._ttl_s)
-        delay_s = max(delay_s, MIN_DELAY_FRACTION * self._ttl_s)
-        return delay_s if self._outlasts_outages else min(delay_s, remaining_s)
-
-    def _start(self) -> None:
-        self._pending = asyncio.create_task(self._run())
-
-    async def _run(self) -> None:
-        self._health = self._store.health.indicator(self._subject)
-        try:
-            await self._renew()
-        finally:
+        self._is_stopped = True
+        self._batch.leave(self)
+        if self._request is not None:
+            self._request.cancel()
+        if self._timer is not None:
+            self._timer.cancel()
+        if self._health is not None:
             self._health.close()
+
+    def send(self) -> None:
+        """Send a renewal, unless one is awaiting its response or the lease has ended."""
+        if self._request is not None or self._has_ended():
+            return
+        # Measure the lease from when the request is SENT, not from when the response arrives. The
+        # leader restarts the TTL at some moment in between, and the client cannot know which. If
+        # the response were delayed by 4 s and the client counted from its arrival, the client would
+        # rely on the lock for up to 4 s after the leader had granted it to the next waiter.
+        self._sent_at = clock.now()
+        try:
+            self._request = self._store.write(KeepAlive(self._lease_id))
+        except ServiceError as error:
+            return self._on_error(error)
+        self._request.add_done_callback(self._on_response)
+
+    def supervise(self) -> None:
+        """If a renewal has no response yet, report a stall and end the lease when those are due."""
+        # These checks end the lease at the deadline even if the leader never responds. Without
+        # them, a partitioned holder would wait for the response, and `on_expiry` would not cancel
+        # the code that the lock guards until long after the next holder had started. On an event
+        # loop whose clock stops during a system suspend, the timer fires late; `remaining_s`, and
+        # so `held`, is correct even then.
+        if self._request is None or self._has_ended():
+            return
+        stalls_in_s = self._sent_at + STALL_S - clock.now()
+        if stalls_in_s <= 0:  # the client's timeout may be minutes
+            self._report(Unavailable(self._store.timeout_message))
+        self._set_timer(stalls_in_s if stalls_in_s > 0 else STALL_S, self.supervise)
+
+    def _on_response(self, request: asyncio.Future[WriteResult]) -> None:
+        self._request = None
+        error = Unavailable("it was cancelled") if request.cancelled() else request.exception()
+        # A success that arrives after the deadline does not show that the lease was valid all
+        # along. While this process was paused, an old primary may have given the lock to another,
+        # and a standby that missed that has renewed the lease.
+        if self._has_ended():
+            return
+        if error is not None:
+            return self._on_error(error)
+        if self._store.renewed_at < self._sent_at:  # once is enough for a whole batch
+            self._store.note_renewal()
+        if not request.result().succeeded:
+            return self._expire()
+        self._deadline = self._sent_at + SAFE_FRACTION * self._ttl_s
+        if self._health is not None:
+            self._health.recover()
+            self._health = None
+        self._retry_if_due()
+
+    def _on_error(self, error: BaseException) -> None:
+        if not self._store.closed:
+            self._report(error)
+        if isinstance(error, ACCESS_ERRORS):
+            self._expire()
+        else:
+            self._retry_if_due()
+
+    def _report(self, error: BaseException) -> None:
+        self._health = self._health or self._store.health.indicator(self._subject)
+        self._health.report_error(error, "cannot renew the lease")
+
+    def _retry_if_due(self) -> None:
+        """After a slow or failed renewal, send the next without waiting for the batch."""
+        due_at = self._deadline - RENEW_FRACTION * self._ttl_s
+        if not self._batch.renews_by(due_at):
+            delay_s = max(due_at - clock.now(), MIN_DELAY_FRACTION * self._ttl_s)
+            self._set_timer(delay_s, self._retry)
+        elif self._timer is not None:
+            self._timer.cancel()
+
+    def _retry(self) -> None:
+        self.send()
+        self.supervise()
+
+    def _set_timer(self, delay_s: float, callback: Callable[[], None]) -> None:
+        """Replace the timer with one that fires after a delay, but by the deadline."""
+        if self._timer is not None:
+            self._timer.cancel()
+        delay_s = delay_s if self._outlasts_outages else min(delay_s, self.remaining_s)
+        self._timer = self._batch.loop.call_later(delay_s, callback)
+
+    def _has_ended(self) -> bool:
+        """End the lease if its deadline has passed. Returns whether it is no longer renewed."""
+        if not (self._is_stopped or self._outlasts_outages) and self.remaining_s <= 0:
+            # A responsive event loop gets here at the deadline. If the safety margin has passed as
+            # well, the loop was blocked, and the error message for the user says so.
+            self.noticed_late = self.remaining_s < (SAFE_FRACTION - 1) * self._ttl_s
+            self._expire()
+        return self._is_stopped
+
+    def _expire(self) -> None:
+        self.stop()
         self._on_expiry()
 
-    async def _renew(self) -> None:
-        """Renew the lease repeatedly, and return when it has expired."""
-        while self._outlasts_outages or self.remaining_s > 0:
-            # Measure the lease from when the request is SENT, not from when the response arrives.
-            # The leader restarts the TTL at some moment in between, and the client cannot know
-            # which. If the response were delayed by 4 s and the client counted from its arrival,
-            # the client would rely on the lock for up to 4 s after the leader had granted it to
-            # the next waiter.
-            sent_at = clock.now()
-            # The timeout ends the loop at the deadline even if the leader never responds. Without
-            # it, a partitioned holder would wait for the response, and `on_expiry` would not
-            # cancel the code that the lock guards until long after the next holder had started.
-            # On an event loop whose clock stops during a system suspend, the timeout fires late;
-            # `remaining_s`, and so `held`, is correct even then.
-            with contextlib.suppress(ServiceError, TimeoutError):
-                async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
-                    if not await self._keep_alive():
-                        self._deadline = sent_at
-                        return
-                    # A success that arrives after the deadline does not show that the lease was
-                    # valid all along. While this process was paused, an old primary may have given
-                    # the lock to another, and a standby that missed that has renewed the lease.
-                    if self._outlasts_outages or self.remaining_s > 0:
-                        self._deadline = sent_at + SAFE_FRACTION * self._ttl_s
-            await asyncio.sleep(self._delay_s())
-        # A responsive event loop gets here at the deadline. If the safety margin has passed as
-        # well, the loop was blocked, and the error message for the user says so.
-        self.noticed_late = self.remaining_s < (SAFE_FRACTION - 1) * self._ttl_s
 
-    async def _keep_alive(self) -> bool:
-        """Renew the lease once. Returns False if it has expired or the user lacks permission."""
-        effect = "cannot renew the lease"
-        alarm = self._health.start_alarm(effect, lambda: self._store.timeout_message)
-        try:
-            is_live = await self._store.keep_alive(self._lease_id)
-        except ServiceError as error:
-            if not self._store.closed:
-                self._health.report_error(error, effect)
-            if isinstance(error, ACCESS_ERRORS):
-                return False
-            raise
-        finally:
-            alarm.cancel()
-        if is_live:
-            self._health.recover()
-        return is_live
+class _Batch:
+    """Leases of one event loop that have the same TTL, and are renewed by one timer.
+
+    Their renewals then share a frame and an entry of the log. Sent one by one, each would wake the
+    client and the store, and cost an fsync.
+    """
+
+    _newest: ClassVar[WeakValueDictionary[tuple[int, float], _Batch]] = WeakValueDictionary()
+
+    def __init__(self, ttl_s: float, due_at: float) -> None:
+        self.loop = asyncio.get_running_loop()
+        self._ttl_s = ttl_s
+        self._members: dict[Renewal, None] = {}
+        self._due_at = due_at  # of the next renewal
+        self._set_timer(due_at - clock.now(), self._renew)
+
+    @classmethod
+    def join(cls, renewal: Renewal, ttl_s: float, due_at: float) -> _Batch:
+        """Add a lease to a batch that will renew it by `due_at`, perhaps much earlier."""
+        key = id(asyncio.get_running_loop()), ttl_s  # a batch keeps its loop, so the id is unique
+        batch = cls._newest.get(key)
+        if batch is None or not 0 < len(batch._members) < BATCH_MAX or not batch.renews_by(due_at):
+            batch = cls._newest[key] = cls(ttl_s, due_at)
+        batch._members[renewal] = None
+        return batch
+
+    def leave(self, renewal: Renewal) -> None:
+        self._members.pop(renewal, None)
+        if not self._members:
+            self._timer.cancel()
+
+    def renews_by(self, due_at: float) -> bool:
+        """Whether the next renewal is at most a moment after `due_at`."""
+        return self._due_at <= due_at + MIN_DELAY_FRACTION * self._ttl_s
+
+    def _set_timer(self, delay_s: float, callback: Callable[[], None]) -> None:
+        # The context is empty, because the batch may outlive the caller who created it.
+        self._timer = self.loop.call_later(delay_s, callback, context=Context())
+
+    def _renew(self) -> None:
+        self._due_at = clock.now() + (SAFE_FRACTION - RENEW_FRACTION) * self._ttl_s
+        # Most responses arrive before this timer fires, and their leases need none of their own.
+        first_deadline_s = min(renewal.remaining_s for renewal in self._members)
+        self._set_timer(min(self._ttl_s / 10, first_deadline_s, STALL_S), self._supervise)
+        for renewal in list(self._members):
+            renewal.send()
+
+    def _supervise(self) -> None:
+        self._set_timer(self._due_at - clock.now(), self._renew)
+        for renewal in list(self._members):
+            renewal.supervise()
 
 
 class LeasedKey:
@@ -259,7 +346,7 @@ class LeasedKey:
 
         The caller must call `end` afterwards, even if this method raises.
         """
-        # As with a renewal, count from before the request is sent: see `Renewal._renew`.
+        # As with a renewal, count from before the request is sent: see `Renewal.send`.
         sent_at = clock.now()
         self._creation = self._store.enqueue(prefix, value, self._ttl_s)
         try:

@@ -12,6 +12,7 @@ from unittest import mock
 
 from quorate import WriteResult
 from quorate.service.api.items import Change, Item, KeyEvent
+from quorate.service.api.messages import KeepAlive
 from quorate.service.client.health.registry import HealthRegistry
 
 LEASE = 7
@@ -46,11 +47,10 @@ class ScriptedCore:
     timeout_message = "timed out"
     is_connected = True
     closed = False
+    renewed_at = -math.inf
 
     def __init__(self) -> None:
-        self.target = SimpleNamespace(
-            renewal_validity_s=math.inf, aligns_renewals=False, has_queue_watches=False
-        )
+        self.target = SimpleNamespace(renewal_validity_s=math.inf, has_queue_watches=False)
         self.health = HealthRegistry()
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
@@ -58,6 +58,7 @@ class ScriptedCore:
         self.grace_ms = 0
         self.watches = 0
         self.keep_alive = mock.AsyncMock(return_value=True)
+        self.note_renewal = mock.Mock()
         self.revoke = mock.AsyncMock()
         self.read_queue = mock.AsyncMock()
         self._changes: asyncio.Queue[Change | Exception] = asyncio.Queue()
@@ -65,6 +66,12 @@ class ScriptedCore:
     def deliver(self, change: Change | Exception) -> None:
         """Let the open watch return a change, or raise an error."""
         self._changes.put_nowait(change)
+
+    def write(self, renewal: KeepAlive) -> asyncio.Future[WriteResult]:
+        async def renew() -> WriteResult:
+            return WriteResult(await self.keep_alive(renewal.lease))
+
+        return asyncio.create_task(renew())
 
     def enqueue(self, *_: object) -> asyncio.Future[WriteResult]:
         async def grant() -> WriteResult:
