@@ -394,6 +394,10 @@ async def test_a_waiter_gets_the_lock_as_soon_as_the_release_is_durable(
     assert (waiter.received, len(replica.kinds())) == ([], 3)
     replica.complete()
     assert [type(each) for each in waiter.received] == [messages.Changes]
+    for session in 3, 4:  # the next writes of the former holder and the new one share an entry
+        replica.send(first_write(PUT, session=session))
+        await asyncio.sleep(MOMENT_S)
+    assert [len(entry.batches) for entry in replica.node.entries()[3:]] == [2]
 
 
 @in_virtual_time

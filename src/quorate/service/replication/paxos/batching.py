@@ -53,6 +53,10 @@ class Batcher:
         self._expected = completed + waiting
         self._wait_until = now + min(max(took_s, DELAY_S_MIN), DELAY_S_MAX)
 
+    def expect(self, requests: int) -> None:
+        """Let the next round wait for at least this many requests, within the usual delay."""
+        self._expected = max(self._expected, requests)
+
     def delay_s(self, now: float, waiting: int) -> float:
         """How long to wait for more requests than `waiting`; 0 to begin the round."""
         return 0.0 if waiting >= self._expected else max(self._wait_until - now, 0.0)

@@ -97,6 +97,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
         self._responder = ReadResponder(machine, self.memory)
         self._watchers = Watchers(machine, self.memory)
+        self._watchers.on_queue_checked = self._on_queue_checked
         self._read_charges = Charges(self.memory)  # until the read index is confirmed
 
         self._disk_is_copy = False
@@ -402,6 +403,12 @@ class PaxosReplicator(Replicator, RequestServer):
         if delays_s and self._delayed_flush is None:
             loop = asyncio.get_running_loop()
             self._delayed_flush = loop.call_later(min(delays_s), self._flush_after_delay)
+
+    def _on_queue_checked(self, _: Requester, __: messages.Watch, awaited: bytes | None) -> None:
+        # A lock that passes on wakes two clients, the former holder and the next. If the first
+        # write got a round of its own, the second would wait for that, and then need another.
+        if awaited is None:
+            self._proposals.batcher.expect(2)
 
     def _flush_after_delay(self) -> None:
         self._delayed_flush = None
