@@ -355,7 +355,7 @@ def test_a_backup_flushes_unless_another_flush_is_stuck(database: Any) -> None:
         with contextlib.closing(await open_table(url, False)) as table:
             head = (await table.exchange(None)).head
             entry = encode_entry(DatabaseEntry(Action.WRITES, RELEASE))
-            await table.exchange(None, Append(entry, head.epoch), flush=False)
+            await table.append(Append(entry, head.epoch))
             blocker.execute("SELECT quorate.quorate_lock('default', 'flush')")
             assert (await admin.load_store(url)).slot == 0
             blocker.rollback()

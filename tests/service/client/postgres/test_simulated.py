@@ -240,14 +240,16 @@ async def test_a_waiter_is_notified_even_after_the_one_ahead_has_left(
 
 
 @simulate(seeds=1)
-async def test_a_free_lock_takes_two_round_trips(world: World) -> None:
+async def test_a_free_lock_takes_two_round_trips_and_one_flush(world: World) -> None:
     with database(world) as server:
         (a,) = await started(world, "a")
         before = server.requests
-        lock, _ = await a.acquire(60)
-        await a(lock.release)
-        await asyncio.sleep(0.1)
-        assert server.requests - before == 2
+        for _ in range(5):
+            lock, _ = await a.acquire(60)
+            await a(lock.release)
+        assert (server.requests - before, server.flushes) == (10, 5)
+        await asyncio.sleep(1)
+        assert (server.requests - before, server.flushes) == (11, 6)  # for the last release
 
 
 @pytest.mark.parametrize("history", [1_000, 2])

@@ -105,8 +105,9 @@ def test_entries_can_be_read_only_once_they_are_flushed(run: Callable[[Story], N
     async def story(table: LogTable, _: object) -> None:
         await append(table)
         for slot in 2, 3:
-            head, rows, appended = await table.exchange(0, Append(b"x", EPOCH), flush=False)
-            assert (head and head.slot, len(rows), appended) == (1, 1, slot)
+            assert await table.append(Append(b"x", EPOCH)) == slot
+            head, rows, _ = await table.exchange(0, flush=False)
+            assert (head and head.slot, len(rows)) == (1, 1)
         assert not await append(table, only_after=1)
         head, rows, _ = await table.exchange(0, flush=False)
         assert head is not None
@@ -118,7 +119,7 @@ def test_entries_can_be_read_only_once_they_are_flushed(run: Callable[[Story], N
 
 def test_only_a_break_flushes_a_moved_log(run: Callable[[Story], None]) -> None:
     async def story(table: LogTable, move: Callable[[], None]) -> None:
-        await table.exchange(None, Append(b"x", EPOCH), flush=False)
+        await table.append(Append(b"x", EPOCH))
         move()
         head = await head_of(table)
         assert (head.slot, head.is_intact) == (0, False)

@@ -3,15 +3,19 @@
 The follower works in rounds of one request to the database. A round appends the writes that have
 arrived as one entry, flushes the log, reads it up to its end, and then responds to the reads that
 had arrived before it began. Those therefore see every write that any process had completed by then.
+
+Releases need no round. They are appended without a flush, which puts them ahead of any later
+request, and are reported as ordered. The next round makes them durable, and has their results.
 """
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import math
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple, Protocol
 
 import msgspec
@@ -32,6 +36,7 @@ from quorate.service.client.postgres import notifications, snapshots
 from quorate.service.client.postgres.log_reader import LogReader, Outcomes
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import (
+    Append,
     AppendFailed,
     HeadBusy,
     LogTable,
@@ -50,6 +55,8 @@ ENTRY_BYTES = 1 << 18
 """The size at which an entry takes no more writes."""
 RETRY_S = 0.05
 RETRY_MAX_S = 0.5
+RELEASE_DELAY_S = 0.1
+"""How long after a release a round makes it durable, unless another request needs one sooner."""
 IDLE_S = 30.0
 """A process without watches closes its connection after this long without a request."""
 DENIALS_MAX = 8
@@ -190,8 +197,10 @@ class LogFollower:
         self._joining: list[FollowerClient] = []
         self._service: _Service | None = None
         self._writes: deque[_QueuedWrite] = deque()
-        self._own: tuple[int, list[_QueuedWrite]] = 0, []  # the slot and writes of the last append
-        self._changed_keys: list[bytes] = []  # by that append
+        self._own: dict[bytes, list[_QueuedWrite]] = {}  # the entries appended, but not yet read
+        self._flush_at = math.inf  # when the releases among them are due for a round
+        self._changed_keys: list[bytes] = []  # by the latest own entry
+        self._is_snapshot_due = False
         self._upload: snapshots.SnapshotUpload | None = None
         self._epoch = 0  # in which clients were last admitted
         self._notified_slot = 0
@@ -319,8 +328,10 @@ class LogFollower:
         polled_at = clock.now()
         while not self._is_lost:
             service = self._admit(table)
-            due = self._next_round_at(service, polled_at)
-            if due <= clock.now():
+            due = min(self._next_round_at(service, polled_at), self._flush_at)
+            if self._has_only_releases():
+                await self._order_releases(table, service)
+            elif due <= clock.now():
                 await self._round(table, service)
                 polled_at = clock.now()
             elif self._upload is None:
@@ -364,7 +375,8 @@ class LogFollower:
         """Drop all admitted clients. They attach again, and resend what is pending."""
         self._reject(list(self._writes), _NOT_APPENDED)
         self._writes.clear()
-        self._own = 0, []
+        self._own.clear()
+        self._flush_at = math.inf
         self._end_upload()
         service, self._service = self._service, None
         if service is not None:
@@ -428,12 +440,18 @@ class LogFollower:
         # the response is on its way could miss a write that another process has completed since.
         reads, service.reads = service.reads, []
         self._notified_slot = 0
+        self._flush_at = math.inf
         reader = self.reader
         service.listened = service.channels
         if writes := self._take_writes():
             await self._append(table, writes, service.listened)
         else:
             await reader.catch_up(table, await reader.exchange(table, None, service.listened))
+        # A crash has lost the releases that the flushed log lacks. Behind a pooler, the connection
+        # may outlast that crash, so nothing else would make the clients resend them.
+        while self._own:
+            self._reject(self._own.popitem()[1], _NOT_APPENDED)
+        self._begin_upload_if_due()
         if reads or service.channels:
             await reader.expire_leases(table)
         for client, request in reads:
@@ -453,50 +471,84 @@ class LogFollower:
     async def _append(
         self, table: LogTable, queued: list[_QueuedWrite], listen: frozenset[str]
     ) -> None:
+        append = self._append_of(queued)
+        with self._rejecting_on_failure(queued):
+            tail = await self.reader.exchange(table, append, listen)
+        self._await_entry(append, queued, tail.appended)
+        self._changed_keys = []
+        await self.reader.catch_up(table, tail)
+        writes = [each.write for each in queued]
+        if missed := notifications.missed_channels(self._changed_keys, writes, append.channels):
+            await table.notify(missed, tail.appended)
+
+    def _has_only_releases(self) -> bool:
+        # After one such entry comes a round, or a stream of releases would hold back all reads.
+        if not self._writes or self._own:
+            return False
+        assert self.reader.copy is not None
+        machine = self.reader.copy.machine
+        return all(machine.is_certain_release(each.write) for each in self._writes)
+
+    async def _order_releases(self, table: LogTable, service: _Service) -> None:
+        queued = self._take_writes()
+        append = self._append_of(queued)
+        with self._rejecting_on_failure(queued):
+            slot = await table.append(append)
+        self._await_entry(append, queued, slot)
+        # A round must follow at once if a break is due, or if this process waits for the lock.
+        is_urgent = not slot or not service.channels.isdisjoint(append.channels)
+        self._flush_at = clock.now() + (0 if is_urgent else RELEASE_DELAY_S)
+        for client, write, _ in queued if slot else ():
+            client.send(messages.ReleaseOrdered(write.session, write.first, len(write.commands)))
+
+    def _append_of(self, queued: list[_QueuedWrite]) -> Append:
         reader = self.reader
         assert reader.copy is not None
         writes = [each.write for each in queued]
         keys = notifications.expected_keys(writes, reader.copy.machine.leases)
-        channels = notifications.channels_of_keys(keys)
+        channels = frozenset(notifications.channels_of_keys(keys))
         # The database rejects a request that was delayed past the deadline of one of its writes.
         # The caller has stopped waiting by then, and the store may have forgotten the session.
         latest_ms = int(1000 * (clock.now() + FRAME_TTL_S))
         deadline_ms = reader.clock.database_ms(min(it.expires_ms or latest_ms for it in writes))
-        append = reader.append_of(writes, deadline_ms=deadline_ms, channels=frozenset(channels))
+        return reader.append_of(writes, deadline_ms=deadline_ms, channels=channels)
+
+    @contextlib.contextmanager
+    def _rejecting_on_failure(self, queued: list[_QueuedWrite]) -> Iterator[None]:
         try:
-            tail = await reader.exchange(table, append, listen)
+            yield
         except AppendFailed as failure:
             is_final = failure.error.code is Code.STORE_FULL
             self._reject(queued, failure.error if is_final else _NOT_APPENDED)
             raise
-        if not tail.appended:
+
+    def _await_entry(self, append: Append, queued: list[_QueuedWrite], slot: int) -> None:
+        # An entry is recognized by its bytes, not by its slot. If a crash loses a release, another
+        # process's entry gets that slot, and its results must not be taken for the release's.
+        if slot:
+            self._own[append.entry] = queued
+        else:
             self._reject(queued, _NOT_APPENDED)
-        self._own = tail.appended, queued
-        self._changed_keys = []
-        await reader.catch_up(table, tail)
-        if missed := notifications.missed_channels(self._changed_keys, writes, channels):
-            await table.notify(missed, tail.appended)
-        if tail.appended and tail.head is not None and self._upload is None:
-            copy = reader.copy
-            used_bytes = copy.machine.used_bytes
-            if snapshots.is_chosen(tail.head, tail.appended, len(append.entry), used_bytes):
-                self._upload = snapshots.SnapshotUpload(copy.machine, copy.chain, copy.epoch)
 
     def _reject(self, queued: list[_QueuedWrite], error: Any) -> None:
         for client, write, _ in queued:
             client.send(messages.ErrorResponse.of(write, error))
 
-    def _on_entry(self, slot: int, outcomes: Outcomes, revision_before: int) -> None:
+    def _on_entry(self, entry: bytes, outcomes: Outcomes, revision_before: int) -> None:
         if self._service is not None:
             self._service.watchers.notify()
-        if slot != self._own[0]:
+        if (queued := self._own.pop(entry, None)) is None:
             return
         copy, head = self.reader.copy, self.reader.head
         assert copy is not None
         assert head is not None
-        history = copy.machine.keyspace.history
+        machine = copy.machine
+        history = machine.keyspace.history
         self._changed_keys = [change[0] for change in history.after(revision_before)]
-        for (client, write, _), outcome in zip(self._own[1], outcomes, strict=True):
+        self._is_snapshot_due |= snapshots.is_chosen(
+            head, machine.slot, len(entry), machine.used_bytes
+        )
+        for (client, write, _), outcome in zip(queued, outcomes, strict=True):
             if isinstance(outcome, RequestFailed):
                 client.send(messages.ErrorResponse.of(write, outcome))
             else:
@@ -504,6 +556,13 @@ class LogFollower:
                 client.send(messages.Written(write.session, write.first, results))
 
     # Snapshots.
+
+    def _begin_upload_if_due(self) -> None:
+        is_due, self._is_snapshot_due = self._is_snapshot_due, False
+        if is_due and self._upload is None:
+            copy = self.reader.copy
+            assert copy is not None
+            self._upload = snapshots.SnapshotUpload(copy.machine, copy.chain, copy.epoch)
 
     async def _continue_upload(self, table: LogTable, upload: snapshots.SnapshotUpload) -> None:
         if not await upload.write_next(table):

@@ -49,7 +49,7 @@ class LogReader:
         head: The latest head that was read.
         clock: The time in the database.
         losses: How often entries that this process had applied have disappeared from the log.
-        on_entry: Called after each entry, with its slot, its outcomes and the revision before it.
+        on_entry: Called after each entry, with its bytes, its outcomes and the revision before it.
         on_interruption: Called before the copy is replaced or enters another epoch. Watches and
             sessions cannot simply continue across either.
     """
@@ -61,7 +61,7 @@ class LogReader:
         self.head: Head | None = None
         self.clock = StoreClock()
         self.losses = 0
-        self.on_entry: Callable[[int, Outcomes, int], None] = lambda *_: None
+        self.on_entry: Callable[[bytes, Outcomes, int], None] = lambda *_: None
         self.on_interruption: Callable[[], None] = lambda: None
         self._name = name
         self._is_passive = is_passive
@@ -175,7 +175,7 @@ class LogReader:
             for row in tail.rows:
                 revision = machine.revision
                 outcomes = copy.apply(row)
-                self.on_entry(machine.slot, outcomes, revision)
+                self.on_entry(row.entry, outcomes, revision)
         except CopyDamaged:
             self.discard_copy()
             return False

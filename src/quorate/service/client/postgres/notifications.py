@@ -10,7 +10,7 @@ Notifications only make a process read the log sooner. Nothing is missed if one 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from zlib import crc32
 
 from quorate.service.api import messages
@@ -110,7 +110,7 @@ def expected_keys(writes: Iterable[messages.Write], leases: Leases) -> Iterator[
 
 
 def missed_channels(
-    changed: Iterable[bytes], writes: Iterable[messages.Write], sent: set[str]
+    changed: Iterable[bytes], writes: Iterable[messages.Write], sent: Collection[str]
 ) -> set[str]:
     """The channels that an entry has concerned, other than those that were notified with it."""
     if EVERYONE in sent:
@@ -123,7 +123,7 @@ def missed_channels(
         if type(command) is messages.Put and command.sequential
     }
     others = (key for key in changed if key[: -messages.SEQUENCE_DIGITS] not in queues)
-    return channels_of_keys(others) - sent
+    return channels_of_keys(others).difference(sent)
 
 
 def _directories(key: bytes) -> Iterator[bytes]:

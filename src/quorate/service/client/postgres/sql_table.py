@@ -120,6 +120,9 @@ class SqlTable(LogTable):
         end = found.index(b"]") + 1
         return Tail(_decode_head(found[:end]), _unpack_rows(found, end), appended)
 
+    async def append(self, append: Append) -> int:
+        return (await self._request(append, None, []))[0]
+
     async def notify(self, channels: Collection[str], slot: int) -> None:
         names = self._array(channels)
         await self.query(f"SELECT pg_notify(name, '{slot}') FROM unnest('{names}'::text[]) name")

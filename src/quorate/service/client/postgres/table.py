@@ -186,6 +186,9 @@ class LogTable(Protocol):
             AppendFailed: If an error has prevented the append.
         """
 
+    async def append(self, append: Append) -> int:
+        """Append an entry without a flush. Returns its slot, or 0. Raises like `exchange`."""
+
     async def notify(self, channels: Collection[str], slot: int) -> None:
         """Notify channels of a slot."""
 

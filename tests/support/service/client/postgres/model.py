@@ -202,16 +202,22 @@ class ModelServer:
         self.requests += 1
         if name == "notify":
             return self._notify(*args)
+        if name == "append":
+            return self._append(*args)
         if name != "exchange":
             return getattr(self.tables, name)(*args)
         after, append, listen, flush = args
         if listen is not None and self.can_listen:
             self._listening[writer] = listen
-        if appended := 0 if append is None else self.tables.append(append):
-            self._notify(append.channels, appended)
+        appended = 0 if append is None else self._append(append)
         if flush and self.tables.unflushed:
             await self._flush(self.tables.unflushed[-1])
         return self.tables.read(after, appended)
+
+    def _append(self, append: Append) -> int:
+        if slot := self.tables.append(append):
+            self._notify(append.channels, slot)
+        return slot
 
     async def _flush(self, awaited: tuple[LogRow, Head]) -> None:
         async with self._flush_lock:
