@@ -175,9 +175,10 @@ def test_a_new_process_receives_less_than_the_size_of_the_store(database: Any) -
         ((PASSWORD, "wrong-secret"), quorate.Unauthenticated),
         (("?", "?sslmode=require&"), quorate.TlsError),
         (("?", "?ssl_mode=require&"), quorate.InvalidArgument),
+        (("?", "?ssl=requier&"), quorate.InvalidArgument),
         (("?", "?connect_timeout=soon&"), quorate.InvalidArgument),
     ],
-    ids=["password", "tls", "typo", "timeout"],
+    ids=["password", "tls", "typo", "value", "timeout"],
 )
 def test_a_lasting_problem_fails_a_call_without_the_password(
     database: Any, change: tuple[str, str], error: type[Exception]

@@ -56,6 +56,7 @@ _DEFAULTS = {
 }
 # libpq reports no SQLSTATE for a failed connection. An unrecognized message counts as an outage.
 _LOGIN_FAILED = re.compile(r'authentication failed|no password supplied|role ".*" does not exist')
+_BAD_PARAMETER = re.compile(r"invalid \w+ value")
 _TLS_FAILED = re.compile(r"certificate|server does not support SSL")
 
 _latest_login_s: dict[PostgresUrl, float] = {}
@@ -389,6 +390,8 @@ async def _poll(pgconn: PGconn, address: str, status: int) -> int:
 def _connect_error(address: str, message: str) -> RequestFailed:
     cause = _first_line(message).rpartition("failed: ")[2].removeprefix("FATAL:").strip()
     why = f"cannot connect to PostgreSQL at {address}: {cause}"
+    if _BAD_PARAMETER.match(cause):
+        return InvalidArgument(f"invalid PostgreSQL URL: {cause}")
     if _LOGIN_FAILED.search(message):
         return Unauthenticated(f"{why}; check the user and the password in the URL or $PGPASSWORD")
     if _TLS_FAILED.search(message):
