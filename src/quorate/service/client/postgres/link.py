@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 from collections.abc import Callable
 from typing import Any, Protocol
 
@@ -163,7 +164,8 @@ class DatabaseLink(Link, FollowerClient):
         self._check = check
         self._on_unreported_loss = on_unreported_loss
         self._process = this_process()
-        self._sent = 0  # only the follower's thread writes this
+        self._calls: list[Callable[[], None]] = []
+        self._sent = 0  # only the follower's thread writes these two
         self._delivered = 0  # and only the client's thread this
         host.retain(self)
         host.call_soon(host.follower.attach, self)
@@ -236,8 +238,21 @@ class DatabaseLink(Link, FollowerClient):
         self._call_client(self._on_dropped, error)
 
     def _call_client(self, callback: Callable[[Any], None], argument: Any) -> None:
+        # A round may have several responses. If the first one woke the client's thread, the two
+        # threads would take turns with the GIL until the round is over.
+        if not self._calls:
+            asyncio.get_running_loop().call_soon(self._wake_client)
+        self._calls.append(functools.partial(callback, argument))
+
+    def _wake_client(self) -> None:
+        calls, self._calls = self._calls, []
         with contextlib.suppress(RuntimeError):  # the client's event loop is closed
-            self._loop.call_soon_threadsafe(callback, argument)
+            self._loop.call_soon_threadsafe(_call_all, calls)
+
+
+def _call_all(calls: list[Callable[[], None]]) -> None:
+    for call in calls:
+        call()
 
 
 def _validate(write: messages.Write) -> int:
