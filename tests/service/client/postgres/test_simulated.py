@@ -165,6 +165,8 @@ async def test_behind_a_pooler_a_watch_polls_at_a_falling_rate(world: World) -> 
         a, b = await started(world, "a", "b")
         changes = b.client.watch("x")
         await b(changes.__anext__)
+        await a.put("x")
+        await asyncio.wait_for(b(changes.__anext__), 0.02)
         await asyncio.sleep(10)
         before = server.requests
         await asyncio.sleep(10)
@@ -191,7 +193,7 @@ async def test_behind_a_pooler_a_long_queue_keeps_moving(world: World) -> None:
         await asyncio.gather(*map(contend, programs))
         each_s = (asyncio.get_running_loop().time() - began) / holds
         assert each_s < 0.02
-        assert (server.requests - before) / holds < 40
+        assert (server.requests - before) / holds < 10
 
 
 @simulate(seeds=1)

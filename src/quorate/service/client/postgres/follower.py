@@ -124,6 +124,11 @@ class _Service:
             self._channels = frozenset(wanted and {notifications.EVERYONE, *wanted})
         return self._channels
 
+    @property
+    def has_plain_watches(self) -> bool:
+        """Whether any watch is not among the `waits`."""
+        return not self._watched.keys() <= self.waits.keys()
+
     def watch(self, client: FollowerClient, request: messages.Watch) -> None:
         if isinstance(request, messages.QueueWatch):
             if not self.can_listen:
@@ -401,8 +406,9 @@ class LogFollower:
                 return -math.inf
             due = polled_at + notifications.POLL_S
         else:
+            active_at = self._active_at if service.has_plain_watches else None
             waits = service.waits.values()
-            due = polled_at + notifications.poll_interval_s(polled_at, self._active_at, waits)
+            due = polled_at + notifications.poll_interval_s(polled_at, active_at, waits)
         # No server expires leases, and a dead holder notifies nobody. Its waiter has to look.
         if machine.leases:
             due = min(due, self.reader.clock.local_time(machine.leases.next_expiry_ms))

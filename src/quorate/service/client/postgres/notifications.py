@@ -9,7 +9,6 @@ Notifications only make a process read the log sooner. Nothing is missed if one 
 
 from __future__ import annotations
 
-import math
 from collections.abc import Collection, Iterable, Iterator
 from zlib import crc32
 
@@ -42,8 +41,8 @@ class QueueWait:
 
     Each hand-over waits for the next waiter's poll. If that waiter polled at a quarter of its whole
     wait, a queue of 16 would take longer with each round, until all polled once a second. So a
-    waiter polls at a quarter of the time that it still expects to wait, judging by how fast the
-    queue has moved. Only the few at the front poll more often than they otherwise would.
+    waiter judges by how fast the queue has moved. It polls four times in each hand-over once it is
+    next, and until then when half of those ahead should have left.
     """
 
     def __init__(self, keyspace: Keyspace, watch: messages.QueueWatch, now: float) -> None:
@@ -53,17 +52,23 @@ class QueueWait:
         self._began_at = now
         self._first_ahead = keyspace.count(self._range)
 
-    def remaining_s(self, now: float) -> float:
-        """Estimate the time until the waiter gets the lock."""
+    def interval_s(self, now: float) -> float:
+        """How long the waiter may do without a look at the log."""
         ahead = self._keyspace.count(self._range)
         departed = max(self._first_ahead - ahead, 0)
-        return (now - self._began_at) * (ahead - self._permits + 1) / (departed + 1)
+        hand_over_s = (now - self._began_at) / (departed + 1)
+        return hand_over_s * (POLL_FRACTION + (ahead - self._permits) / 2)
 
 
-def poll_interval_s(now: float, active_at: float, waits: Iterable[QueueWait]) -> float:
-    """How long after its latest request a process that cannot be notified reads the log."""
-    remaining_s = min((wait.remaining_s(now) for wait in waits), default=math.inf)
-    return min(max(POLL_FRACTION * min(now - active_at, remaining_s), POLL_MIN_S), POLL_MAX_S)
+def poll_interval_s(now: float, active_at: float | None, waits: Iterable[QueueWait]) -> float:
+    """How long after its latest request a process that cannot be notified reads the log.
+
+    `active_at` is None if the waits are the process's only watches.
+    """
+    intervals_s = [POLL_MAX_S, *(wait.interval_s(now) for wait in waits)]
+    if active_at is not None:
+        intervals_s.append(POLL_FRACTION * (now - active_at))
+    return max(min(intervals_s), POLL_MIN_S)
 
 
 def channel_of_range(start: bytes, end: bytes) -> str:
