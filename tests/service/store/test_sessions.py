@@ -10,10 +10,13 @@ from quorate import Code
 from quorate.service.api.messages import (
     CloseSession,
     Get,
+    Grant,
     NoOp,
     OpenSession,
     Put,
+    Release,
     Result,
+    Write,
 )
 from quorate.service.store import sessions
 from quorate.service.store.log_entry import EntryKind
@@ -122,3 +125,19 @@ def test_short_lived_clients_do_not_keep_others_out(monkeypatch: pytest.MonkeyPa
     advance(store, 60_001, kind=EntryKind.PURGE_SESSIONS)
     assert write(store, 1, OpenSession(), session=1) == applied(0)
     assert write(store, 2, Put(b"a", b"")) == applied(1)  # the oldest session is still open
+
+
+def test_only_a_release_that_the_store_cannot_reject_or_defer_is_certain() -> None:
+    store = opened()
+    write(store, 2, Grant(100), Grant(100), Put(b"a", b"", 1), Put(b"b", b"", 2), Put(b"c", b"", 2))
+    store.write(Write(ME + 1, 1, 1, 0, [OpenSession()]), owner="another")
+    last = 7 + sessions.GUARANTEED_COMMANDS - 1
+    assert store.is_certain_release(Write(ME, last, 7, 0, [Release(1)]))
+    for uncertain in (
+        Write(ME, last + 1, 7, 0, [Release(1)]),
+        Write(ME, 7, 7, 0, [Release(1), Put(b"a", b"")]),
+        Write(ME, 7, 7, 0, [Release(2)]),
+        Write(ME + 1, 2, 2, 0, [Release(1)]),
+        Write(ME + 2, 2, 2, 0, [Release(1)]),
+    ):
+        assert not store.is_certain_release(uncertain)

@@ -355,6 +355,7 @@ async def test_a_failed_renewal_is_retried_soon_and_concerns_no_other_lease(worl
         assert core.health.snapshot().ok
         assert (core.write.call_count, sent_at) == (2, {LEASE: [10]})
         assert [round(each.remaining_s) for each in renewals] == [26, 26]
+        core.note_renewal.assert_called_once()
         for each in renewals:
             each.stop()
 
@@ -367,12 +368,44 @@ async def test_a_renewal_without_a_response_is_reported_and_ends_with_its_lease(
     core.keep_alive.side_effect = never
     tasks = len(asyncio.all_tasks())
     renewal = Renewal(core, LEASE, TTL_S, clock.now(), mock.Mock())
-    await asyncio.sleep(TTL_S / 3 + STALL_S + 1)
+    await asyncio.sleep(TTL_S / 3 + STALL_S - 1)
+    assert core.health.snapshot().ok
+    await asyncio.sleep(2)
     assert not core.health.snapshot().ok
     renewal.stop()
     await asyncio.sleep(1)
     assert core.health.snapshot().ok
     assert (len(asyncio.all_tasks()), renewal.remaining_s < 0) == (tasks, True)
+
+
+@simulate(seeds=1)
+async def test_renewals_are_retried_until_the_deadline_and_not_after_it(world: World) -> None:
+    """The last retry gets no response, and is sent between two renewals of the batch."""
+
+    async def keep_alive(_: int) -> bool:
+        if renewal.remaining_s < 1:
+            await never()
+        raise asyncio.CancelledError  # as on etcd, if the program cancels all tasks
+
+    core, on_expiry = scripted_core(), mock.Mock()
+    core.keep_alive.side_effect = keep_alive
+    core.closed = True
+    renewal = Renewal(core, LEASE, TTL_S, clock.now(), on_expiry)
+    await asyncio.sleep(0.9 * TTL_S - 0.01)
+    assert core.health.snapshot().ok, "the failures of a closed client are no problem"
+    assert core.keep_alive.call_count == pytest.approx((0.9 * TTL_S - 11) / 0.3, abs=2)
+    await asyncio.sleep(0.02)
+    on_expiry.assert_called_once()
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_expired_during_a_pause_is_not_renewed(world: World) -> None:
+    core, on_expiry = scripted_core(), mock.Mock()
+    core.write = mock.Mock(wraps=core.write)
+    Renewal(core, LEASE, TTL_S, clock.now(), on_expiry)
+    time.sleep(TTL_S)
+    await asyncio.sleep(1)
+    assert (on_expiry.call_count, core.write.call_count) == (1, 0)
 
 
 @simulate(seeds=1)

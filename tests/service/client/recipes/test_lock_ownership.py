@@ -98,6 +98,15 @@ async def test_blocking_the_event_loop_would_deadlock_on_the_leases_of_all_its_t
     assert own_leases("held by a task", blocks_thread=True) == leases[:1]
 
 
+@on_a_loop
+async def test_a_task_may_wait_for_a_lock_of_the_task_that_created_it() -> None:
+    async def look() -> list[Any]:
+        return own_leases("of the parent", blocks_thread=False)
+
+    lease = claimed("of the parent")
+    assert (await look(), await asyncio.create_task(look())) == ([lease], [])
+
+
 def test_a_lease_of_another_request_or_a_stopped_loop_does_not_block_a_thread() -> None:
     async def acquire() -> Any:
         return claimed("of a task")

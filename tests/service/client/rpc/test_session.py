@@ -390,9 +390,11 @@ async def test_an_ordered_release_returns_but_is_resent_until_it_is_written() ->
     assert not session
 
 
-@pytest.mark.parametrize("is_ordered", [False, True])
+@pytest.mark.parametrize(("is_ordered", "has_put"), [(False, False), (True, False), (True, True)])
 @on_a_loop
-async def test_an_ordered_release_does_not_keep_the_session_open(is_ordered: bool) -> None:
+async def test_an_ordered_release_does_not_keep_the_session_open(
+    is_ordered: bool, has_put: bool
+) -> None:
     session = ClientSession(0.0)
     link = mock.Mock()
     link.lost.is_set.return_value = False
@@ -400,9 +402,10 @@ async def test_an_ordered_release_does_not_keep_the_session_open(is_ordered: boo
     session.on_written(Written(session.id, 1, [DONE]), 0.0)
     if is_ordered:
         session.on_ordered(messages.ReleaseOrdered(session.id, 2, 1))
+    ask(session, *[A] * has_put)
     session.leave(link)
     written = [call.args[0].commands for call in link.write.call_args_list]
-    assert written == [[messages.CloseSession()]] * is_ordered
+    assert written == [[messages.CloseSession()]] * (is_ordered and not has_put)
 
 
 @on_a_loop

@@ -370,12 +370,15 @@ async def test_a_release_is_ordered_at_once_and_shares_the_next_entry(tmp_path: 
 
 
 @in_virtual_time
-async def test_an_ordered_release_is_proposed_soon_even_after_its_deadline(tmp_path: Path) -> None:
+async def test_each_ordered_release_is_proposed_soon_even_after_its_deadline(
+    tmp_path: Path,
+) -> None:
     replica, release = await holding(tmp_path)
-    replica.send(msgspec.structs.replace(release, expires_ms=clock_ms() + 1))
-    await asyncio.sleep(RELEASE_DELAY_S + MOMENT_S)
-    replica.complete()
-    assert not replica.machine.leases
+    for number in 3, 4:
+        replica.send(msgspec.structs.replace(release, first=number, expires_ms=clock_ms() + 1))
+        await asyncio.sleep(RELEASE_DELAY_S + MOMENT_S)
+        replica.complete()
+    assert [entry.batches[0].first for entry in replica.node.entries()] == [1, 3, 4]
 
 
 @pytest.mark.parametrize("watches_first", [False, True])
@@ -403,11 +406,16 @@ async def test_a_waiter_gets_the_lock_as_soon_as_the_release_is_durable(
 @in_virtual_time
 async def test_a_read_waits_for_an_ordered_release(tmp_path: Path) -> None:
     replica, release = await holding(tmp_path)
+    replica.replicator._proposals.batcher.expect(2)  # which must not delay the release
+    replica.replicator._proposals.propose_drop_history()
     replica.send(release)
-    reader = await replica.begin(messages.Query(1, [messages.Get(LOCK)]))
+    reader = replica.send(messages.Query(1, [messages.Get(LOCK)]))
+    await asyncio.sleep(MOMENT_S)
+    earlier, released = replica.node.proposed()[1:]
     replica.output(ReadIndexReady(1, replica.machine.slot))
+    replica.output(Decided(2, earlier))
     assert reader.received == []
-    replica.complete()
+    replica.output(Decided(3, released))
     assert reader.received[0].results == [None]
 
 
