@@ -60,7 +60,8 @@ MUTATION := $(addprefix nightly-mutation-,store replication paxos pbft recipes j
 NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
-	nightly-ablation nightly-walks nightly-labs nightly-package nightly-windows first-hour
+	nightly-ablation nightly-walks nightly-labs nightly-upgrades nightly-package nightly-windows \
+	first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -70,6 +71,7 @@ SERVICE := tests/service
 APPLICATIONS := tests/service/server/etcd/applications
 CONFORMANCE := tests/service/conformance
 GUARDS := tests/service/test_guards.py
+UPGRADES := tests/compatibility/test_upgrades.py
 PACKAGE := tests/meta/test_packages.py
 FIRST_HOUR := tests/meta/test_first_hour.py
 .PHONY: $(NIGHTLY) mysql fuzz-floods
@@ -93,7 +95,10 @@ nightly-conformance: $(READY)
 nightly-guards: $(READY)
 	$(LARGE) $(GUARDS)
 nightly-rest: $(READY) mysql
-	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR))
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR) \
+		$(UPGRADES))
+nightly-upgrades: $(READY) # QUORATE_TEST_OLD=PYTHON begins with the release that is installed there
+	$(LARGE) $(UPGRADES)
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-windows: $(READY) # ARGS=tests/platforms/test_commands.py runs only those tests

@@ -19,7 +19,7 @@ from support.cli.runner import Quorate
         ("quorate me", ["member"]),
         ("quorate --v", ["--version"]),
         ("quorate --debug sta", ["status"]),
-        ("quorate member ", ["list", "add", "remove", "lead", "replace"]),
+        ("quorate member ", ["add", "remove", "lead", "replace"]),
         ("quorate member re", ["remove", "replace"]),
         ("quorate member add n4 --l", ["--like"]),
         ("quorate up --protocol ", ["multi_paxos", "pbft"]),

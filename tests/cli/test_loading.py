@@ -43,7 +43,7 @@ HEAVY = {
         "__complete -- quorate",
         "lock --help",
         "doctor --help",
-        "member list --help",
+        "member lead --help",
         "status --endpoints 127.0.0.1:1",
         "get k --timeout 0.1 --endpoints 127.0.0.1:1",
         "put k v --timeout 0.1 --endpoints 127.0.0.1:1",

@@ -37,7 +37,7 @@ from quorate.service.admin import backup_file
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
-from quorate.service.api import messages, values
+from quorate.service.api import messages, store_format, values
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
@@ -166,7 +166,7 @@ def request_before_the_login(data: bytes, _: Path) -> None:
     frame_heads.placeholder(data[: frame_heads.HEAD_BYTES])
 
 
-DATABASE_ENTRY = entries.DatabaseEntry(entries.Action.WRITES, entries.RELEASE, batches=[WRITE])
+DATABASE_ENTRY = entries.DatabaseEntry(entries.Action.WRITES, store_format.RELEASE, batches=[WRITE])
 
 
 @fuzzed("service/client/postgres/entries.py", lambda _: [pack(DATABASE_ENTRY)], IncompatibleVersion)
@@ -252,9 +252,12 @@ def answer(data: bytes, _: Path) -> None:
     asyncio.run(main())
 
 
-@fuzzed("service/replication/pbft/execution.py", lambda _: [pack(REQUESTS[:2])])
+@fuzzed(
+    "service/replication/pbft/execution.py service/api/store_format.py",
+    lambda _: [pack(REQUESTS[:2]), pack([("w", 1, 1, 1, 0, [(99, b"")]), ("later", 1)])],
+)
 def pbft_operation(data: bytes, _: Path) -> None:
-    _decode_requests(data)
+    _decode_requests(data, store_format.FORMAT)
 
 
 @fuzzed("service/replication/pbft/reads.py", lambda _: [pack(REQUESTS[1:2])])

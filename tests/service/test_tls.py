@@ -63,7 +63,7 @@ def test_the_connection_string_is_enough_for_programs_and_commands(
         client.put("large", value)
         assert [item.value for item in client.range(prefix="large")] == [value]
     monkeypatch.setenv("QUORATE", cluster.connection_string)
-    for command in ("status", "member list", "member lead n2", f"backup {tmp_path}/b"):
+    for command in ("status", "member lead n2", f"backup {tmp_path}/b"):
         assert run(command.split()) == 0, command
 
 

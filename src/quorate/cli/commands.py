@@ -211,10 +211,10 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Run one replica until SIGTERM or Ctrl-C.",
             ["quorate serve --config /etc/quorate/n1.toml"],
         ),
-        "member list": Command(
-            f"{SERVICE}.members:list_command",
-            "List the members of a cluster.",
-            ["quorate member list --endpoints host1,host2,host3"],
+        "raise-format": Command(
+            f"{SERVICE}.status:raise_format_command",
+            "Complete an upgrade, and enable its features.",
+            ["quorate raise-format 2 --endpoints host1,host2,host3"],
         ),
         "member add": Command(
             f"{SERVICE}.members:add_command",

@@ -11,6 +11,7 @@ from unittest.mock import AsyncMock, Mock
 import msgspec
 import pytest
 
+from quorate._util import terminal
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.cli.service import failures, members
 from quorate.service.admin import reconfigure
@@ -82,7 +83,7 @@ def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
     monkeypatch.setattr(admin, "status", AsyncMock(return_value=leader))
     monkeypatch.setattr(reconfigure, "send_request", AsyncMock(side_effect=AssertionError))
     where = str(tmp_path / "c.toml")
-    for words in (["remove", "n1"], ["list"]):
+    for words in (["remove", "n1"], ["lead", "n1"]):
         assert run(["member", *words, "--endpoints", where]) == BAD_ARGUMENTS
         assert "got another" in " ".join(capsys.readouterr().err.split())
     for command, code in (("status", failures.UNAVAILABLE), ("doctor", 1)):
@@ -196,13 +197,21 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
         if node == "n3":
             raise Unavailable("it is down")
         role = "leader" if node == "n2" else "follower"
-        return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints)
+        members = {"n2": "voter", "n3": "learner"}
+        versions = {"version": f"0.{node[1]}.0", "format": 1, "newest_format": int(node[1])}
+        return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints, {}, members, **versions)
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
     monkeypatch.setattr(Dispatcher, "read", AsyncMock(side_effect=Unavailable))
+    monkeypatch.setattr(terminal, "width", lambda: 200)
     assert run(["status", "--endpoints", "host1"]) == 0
     assert asked == ["host1", "host2:7001", "host3:7001"]
-    assert capsys.readouterr().out.count("no response") == 1
+    removed, leader, down = (
+        " ".join(it.split()) for it in capsys.readouterr().out.splitlines()[-3:]
+    )
+    assert removed == "host1 n1 follower (not a member) 1 1 1 0.1.0 1"
+    assert leader == "host2:7001 n2 leader 1 1 1 0.2.0 1 (can apply 2)"
+    assert down == "host3:7001 n3 no response (learner)"
 
 
 def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(

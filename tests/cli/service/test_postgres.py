@@ -69,7 +69,7 @@ def test_no_command_shows_the_password(
         url + "?sslmod=require",
         f"host=localhost password={PASSWORD}",
     ]
-    commands = "status", "status --json", "doctor", "member list", "user list --timeout 0.1"
+    commands = "status", "status --json", "doctor", "member lead n1", "user list --timeout 0.1"
     for each in urls:
         lines = [(*command.split(), "--endpoints", each) for command in commands]
         if "/" in each:  # anything else is the name of a new folder

@@ -24,6 +24,7 @@ LOCK_KEY = messages.LOCKS_PREFIX + b"shop/1"
         ("alice", LeaseRevoked(1, "", []), []),
         ("alice", LeaseRevoked(1, "", [LOCK_KEY]), ["lock.broken"]),
         ("alice", messages.RaiseTokens(5), ["fencing_tokens.raised"]),
+        ("alice", messages.RaiseFormat(2), ["format.raised"]),
         (ROOT_USER, LeaseRevoked(1, "", []), ["lease.revoked"]),
         ("", LeaseRevoked(1, "", []), ["lease.revoked"]),
     ],
@@ -34,7 +35,7 @@ def test_only_a_change_that_needs_no_permission_is_left_out(
     replicator, _ = paxos_replicator(config_of())
     replicator.machine.users.apply(messages.AdoptRootToken("0" * 64))
     replicator.audit_change(change, Origin(user), 1)
-    kinds = ("lock.broken", "lease.revoked", "fencing_tokens.raised")
+    kinds = ("lock.broken", "lease.revoked", "fencing_tokens.raised", "format.raised")
     assert [kind for kind in kinds if audit_events.find(kind)] == written
 
 

@@ -14,6 +14,7 @@ from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
 from quorate.service.api.messages import MemberAction
+from quorate.service.api.store_format import RELEASE
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.server import connection_limits, native
 from quorate.service.server.auth import Principal
@@ -32,14 +33,13 @@ NOT_UTF_8 = messages.encode(messages.Reconfigure(MemberAction.LEAD, "n2")).repla
     b"n2", b"\xff\xff"
 )
 TOO_DEEP = b"\0\0\x27\x13\x92\xa1p" + b"\x91" * 9999 + b"\x90"  # a ping, and more
-# A command that some replica cannot read must not get into the log: none would start again.
-DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
+NO_TAG = messages.encode(["w", 1, 1, 1, 0, [[]]])
 
 
 @pytest.mark.parametrize(
     "frame",
-    [b"\0\0\0\1\xc1", b"\xff\xff\xff\xff", NOT_UTF_8, TOO_DEEP, DEEP],
-    ids=["not msgpack", "too long", "not UTF-8", "too deep", "unknown fields"],
+    [b"\0\0\0\1\xc1", b"\xff\xff\xff\xff", NOT_UTF_8, TOO_DEEP, NO_TAG],
+    ids=["not msgpack", "too long", "not UTF-8", "too deep", "a command without a tag"],
 )
 def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) -> None:
     transport = mock.Mock(get_extra_info=lambda _: None)
@@ -171,12 +171,28 @@ def test_a_connection_is_relayed_only_once() -> None:
     start_relay.assert_called_once()
 
 
+@pytest.mark.parametrize(
+    ("release", "is_folder", "makes_way"),
+    [((99,), True, True), (RELEASE, True, False), ((0,), True, False), ((99,), False, False)],
+)
+def test_only_a_folders_server_makes_way_and_only_for_a_newer_release(
+    release: tuple[int, ...], is_folder: bool, makes_way: bool
+) -> None:
+    port = Port(limit=10)
+    make_way = mock.Mock()
+    callback = make_way if is_folder else None
+    connection = NativeConnection(port.handler, port.connections, make_way=callback)
+    transport = port.accept(connection)
+    connection.data_received(messages.encode(messages.Hello(release=release)))
+    assert (make_way.called, transport.close.called) == (makes_way, not makes_way)
+
+
 MANY = messages.OPERATIONS_MAX + 1
 
 
 @pytest.mark.parametrize(
     "body",
-    [["w", 1, 1, 1, 0, [0] * MANY], ["?", 1]],
+    [["w", 1, 1, 1, 0, [0] * MANY], ["?", "no id"]],
     ids=["a placeholder would be large", "unknown tag"],
 )
 def test_an_invalid_request_before_the_login_ends_the_connection(body: list[Any]) -> None:

@@ -189,7 +189,7 @@ def test_a_restored_backup_keeps_its_keys_but_no_locks_sessions_or_retirement() 
 
 
 def test_an_installed_snapshot_has_every_field_of_its_header() -> None:
-    header = Header(1, 20, 3, 4, b"5", 6, 7, Stamp(8), 9, 10, 11, 12, has_evicted=True)
+    header = Header(1, 20, 3, 4, b"5", 6, 7, Stamp(8), 9, 10, 11, 12, True, 1, (("n1", 2),))
     store = StateMachine()
     store.install(StateMachine.restored(header, []))
     assert store.header() == header

@@ -1,17 +1,20 @@
-"""A program that writes, watches and holds a lock: `python program.py NAME`, with $QUORATE set.
+"""A program that writes, watches and holds locks: `python program.py NAME WRITERS`, with $QUORATE.
 
-Any version must be able to run this, so it uses only the public API of 0.1.0. It prints a line for
-each write that its watch has delivered. When its stdin ends, it checks that nothing was lost.
+Any version must be able to run this, so it uses only the public API of 0.1.0. Under the next
+release, each round also tries the new command and the new read. After each round, it prints the
+revision, and how often the new command has been accepted and rejected. On SIGTERM, it checks that
+nothing was lost.
 """
 
 from __future__ import annotations
 
 import asyncio
-import itertools
-import select
+import contextlib
+import signal
 import sys
 
 import quorate
+from quorate.service.api import messages
 
 WAIT_MAX_S = 120
 PAUSE_S = 0.05
@@ -19,35 +22,76 @@ LARGE_BYTES = 100_000
 """Messages of this size travel in pieces between replicas."""
 
 
-def is_told_to_stop() -> bool:
-    return bool(select.select([sys.stdin], [], [], 0)[0])
+class Program:
+    """The calls of one program, and what it has been told about them."""
+
+    def __init__(self, client: quorate.AsyncClient, name: str) -> None:
+        self.client = client
+        self.name = name
+        self.written: dict[bytes, tuple[bytes, int]] = {}
+        self.accepted = 0
+        self.rejected = 0
+
+    async def put(self) -> None:
+        number = len(self.written)
+        key = f"programs/{self.name}/{number:06}".encode()
+        value = b"%d" % number + bytes(0 if number % 200 else LARGE_BYTES)
+        self.written[key] = value, 0
+        self.written[key] = value, await self.client.put(key, value)
+
+    async def use_new_calls(self) -> None:
+        if not hasattr(messages, "Increment"):
+            return
+        try:
+            await self.client._core.write(messages.Increment(f"increments/{self.name}".encode()))
+        except quorate.IncompatibleVersion:
+            assert not self.accepted, "the format has decreased"
+            self.rejected += 1
+            # Overloaded is the response if the format has been raised in the meantime.
+            with contextlib.suppress(quorate.IncompatibleVersion, quorate.Overloaded):
+                await self.client._core.read(messages.CountKeys())
+        else:
+            self.accepted += 1
+            assert (await self.client._core.read(messages.CountKeys()))[0] > 0
+
+    async def count_round(self) -> None:
+        """Increment a counter that all programs share. Only the lock makes that safe."""
+        async with self.client.lock("shared", ttl=WAIT_MAX_S / 4):
+            await self.client.put("rounds", str(await self.number("rounds") + 1))
+
+    async def number(self, key: str) -> int:
+        item = await self.client.get(key)
+        return 0 if item is None else int(item.value)
 
 
-async def main(name: str) -> None:
+async def main(name: str, writers: int) -> None:
+    stopped = asyncio.Event()
+    asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
     prefix = f"programs/{name}/"
-    written: list[tuple[bytes, bytes, int]] = []
     async with (
         quorate.AsyncClient(timeout=WAIT_MAX_S) as client,
         client.lock(name, ttl=WAIT_MAX_S / 4) as lock,
     ):
-        changes = client.watch(prefix, since=0)
-        for number in itertools.takewhile(lambda _: not is_told_to_stop(), itertools.count()):
-            key = f"{prefix}{number:06}".encode()
-            value = b"%d" % number + bytes(0 if number % 50 else LARGE_BYTES)
-            revision = await client.put(key, value)
-            written.append((key, value, revision))
-            change = await asyncio.wait_for(anext(changes), WAIT_MAX_S)
-            seen = [(it.key, it.item.value, change.revision) for it in change.events]
-            assert seen == written[-1:], f"the watch has missed revision {revision}"
+        program = Program(client, name)
+        changes = client.watch(prefix, since=await client.put(f"started/{name}", ""))
+        while not stopped.is_set():
+            # These calls share a frame, so a rejection must not affect its neighbours.
+            puts = [program.put() for _ in range(writers)]
+            await asyncio.gather(program.use_new_calls(), *puts, program.count_round())
+            for _ in range(writers):
+                change = await asyncio.wait_for(anext(changes), WAIT_MAX_S)
+                (event,) = change.events
+                assert program.written[event.key] == (event.item.value, change.revision)
             assert lock.held, "the lock was lost"
-            print(revision, flush=True)
+            print("round", change.revision, program.accepted, program.rejected, flush=True)
             await asyncio.sleep(PAUSE_S)
         await changes.aclose()
-        stored = [(it.key, it.value, it.mod_revision) for it in await client.range(prefix=prefix)]
-        assert stored == written, "an acknowledged write was lost"
+        stored = {it.key: (it.value, it.mod_revision) for it in await client.range(prefix=prefix)}
+        assert stored == program.written, "an acknowledged write was lost"
+        assert await program.number(f"increments/{name}") == program.accepted
         queue = [entry.token for entry in await client.locks() if entry.lock == name]
         assert queue == [lock.token], "the lock was lost"
 
 
 if __name__ == "__main__":
-    asyncio.run(main(sys.argv[1]))
+    asyncio.run(main(sys.argv[1], int(sys.argv[2])))

@@ -51,7 +51,8 @@ class Sampler:
         if kind in simple:
             return simple[kind]
         if kind is Annotated:
-            return self.value(arguments[0])
+            value, most = self.value(arguments[0]), getattr(arguments[1], "le", None)
+            return value if most is None else min(value, most)
         if kind in (typing.Union, types.UnionType):
             return self.value(self._options(hint)[0 if self._is_full else -1])
         if kind is list or (kind is tuple and arguments[-1] is ...):

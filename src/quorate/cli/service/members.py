@@ -1,4 +1,4 @@
-"""The members of a cluster: `quorate member list`, `add`, `remove`, `lead`, `replace`."""
+"""The members of a cluster: `quorate member add`, `remove`, `lead`, `replace`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.errors import UsageError
-from quorate.service.addresses import client_address, redact
+from quorate.service.addresses import client_address
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
@@ -24,29 +24,6 @@ from quorate.service.targets.kinds import find_target
 
 DEFAULT_DIRECTORY = Path("quorate-data")
 Name = Annotated[str, Argument(metavar="NODE", help="The name of the member.")]
-
-
-def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
-    """List the members, and whether each one votes and responds."""
-    reports = _reports(endpoints)
-    leader = _leader(reports)
-    if leader is None:
-        terminal.warn(f"quorate: no leader found at {redact(endpoints)}")
-        return UNAVAILABLE
-    rows = [
-        {
-            "node": node,
-            "member": kind,
-            "role": reports[node].role if node in reports else "no response",
-            "client": leader.endpoints.get(node, ""),
-        }
-        for node, kind in leader.members.items()
-    ]
-    if json:
-        terminal.print_json(rows)
-    else:
-        terminal.table(tuple(rows[0]), [tuple(row.values()) for row in rows])
-    return 0
 
 
 def add_command(

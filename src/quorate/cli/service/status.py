@@ -1,13 +1,16 @@
-"""`quorate status`: one row for each replica."""
+"""`quorate status`, with one row for each replica, and `raise-format`."""
 
 from __future__ import annotations
 
 import asyncio
+from typing import Annotated
 
 from quorate._util import terminal
-from quorate.cli.service.failures import UNAVAILABLE
-from quorate.cli.service.options import Endpoints, require_store
+from quorate._util.parameters import Argument
+from quorate.cli.service.failures import UNAVAILABLE, exit_on_service_error
+from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.service.admin.store_admin import admin_of
+from quorate.service.api.messages import RaiseFormat, validate
 from quorate.service.config import DEFAULT_FOLDER
 
 
@@ -24,3 +27,20 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     for warning in status.warnings:
         terminal.warn(f"quorate: {warning}")
     return 0 if status.is_available else UNAVAILABLE
+
+
+def raise_format_command(
+    format: Annotated[int, Argument(min=1, help="The new format, as `quorate status` shows it.")],
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: Timeout = 5.0,
+) -> None:
+    """Enable the features of a newer version. Afterwards, there is no way back to an older one.
+
+    Fails unless each replica is running and can apply FORMAT. On PostgreSQL, all programs must
+    have been upgraded. A format never decreases, so the command is safe to retry.
+    """
+    validate(RaiseFormat(format))
+    admin = admin_of(require_store(endpoints))
+    with exit_on_service_error(endpoints):
+        is_raised = asyncio.run(admin.raise_format(format, timeout))
+    print(f"the store has format {format} " + ("now" if is_raised else "or a newer one already"))

@@ -99,7 +99,7 @@ class _MemberChange:
         """Return the error for a change that is in doubt."""
         return OutcomeUnknown(
             f"the outcome of `{self._name}` is unknown, and it may still take effect ({why}); "
-            "check with `quorate member list`"
+            "check with `quorate status`"
         )
 
     async def make(self) -> None:

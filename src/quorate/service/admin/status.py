@@ -10,16 +10,33 @@ from quorate._util.progress import percent
 from quorate._util.sizes import format_size
 from quorate.errors import QuorateError
 from quorate.service.api.errors import RequestFailed, StoreRetired
-from quorate.service.api.messages import RETIRED_KEY, Get, Report, SnapshotTransfer, WhoAmI
+from quorate.service.api.messages import (
+    RETIRED_KEY,
+    Get,
+    MemberRole,
+    Report,
+    SnapshotTransfer,
+    WhoAmI,
+)
+from quorate.service.api.store_format import FORMAT
 from quorate.service.api.users import Identity
 from quorate.service.client.rpc.admin import reports_in
 from quorate.service.etcd_url import EtcdUrl
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.targets.base import StoreTarget
 
-CLUSTER_HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
-FOLDER_HEADINGS = ("folder", "state", "revision", "keys")
-DATABASE_HEADINGS = ("endpoint", "database", "schema", "role", "version", "keys", "memory")
+CLUSTER_HEADINGS = ("endpoint", "node", "role", "applied", "revision", "keys", "version", "format")
+FOLDER_HEADINGS = ("folder", "state", "revision", "keys", "version", "format")
+DATABASE_HEADINGS = (
+    "endpoint",
+    "database",
+    "schema",
+    "role",
+    "version",
+    "keys",
+    "memory",
+    "format",
+)
 ETCD_HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
 READ_TIMEOUT_S = 2.0
 ETCD_TIMEOUT_S = 3.0
@@ -52,11 +69,11 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
         for report in reports
         if report.catching_up is not None
     ]
-    has_leader = any(report.leads for report in reports)
-    retirement = await check_retired(target) if has_leader else None
+    leader = next((report for report in reports if report.leads), None)
+    retirement = await check_retired(target) if leader else None
     return StatusTable(
         headings=CLUSTER_HEADINGS,
-        rows=[_row(replica.endpoint, replica.report) for replica in replicas],
+        rows=[_row(replica.endpoint, replica.report, leader) for replica in replicas],
         details={
             replica.endpoint: replica.report and msgspec.structs.asdict(replica.report)
             for replica in replicas
@@ -67,7 +84,7 @@ async def cluster_status(target: StoreTarget) -> StatusTable:
             *sorted({report.warning for report in reports if report.warning}),
             *([str(retirement)] if retirement else []),
         ],
-        is_available=has_leader and retirement is None,
+        is_available=leader is not None and retirement is None,
     )
 
 
@@ -96,11 +113,22 @@ def _progress(transfer: SnapshotTransfer) -> str:
     return f"{done}% of a snapshot of {format_size(transfer.total_bytes)} from {transfer.source}"
 
 
-def _row(endpoint: str, report: Report | None) -> tuple[str, ...]:
+def _row(endpoint: str, report: Report | None, leader: Report | None) -> tuple[str, ...]:
+    # Only the leader is sure to know the members, including those that do not respond.
+    names = {address: node for node, address in leader.endpoints.items()} if leader else {}
+    node = report.node if report else names.get(endpoint, "–")
+    role = report.role if report else "no response"
+    if leader and node != "–" and leader.members.get(node) != MemberRole.VOTER:
+        role += f" ({leader.members.get(node, 'not a member')})"
     if report is None:
-        return (endpoint, "–", "no response", "", "", "", "", "")
+        return (endpoint, node, role, "", "", "", "", "")
     counts = map(str, (report.applied, report.revision, report.keys))
-    return (endpoint, report.node, report.role, report.leader, report.ballot, *counts)
+    versions = report.version, _format(report.format, report.newest_format)
+    return (endpoint, node, role, *counts, *versions)
+
+
+def _format(format: int, newest_format: int) -> str:
+    return f"{format} (can apply {newest_format})" if newest_format > format else str(format)
 
 
 async def folder_status(target: StoreTarget) -> StatusTable:
@@ -109,7 +137,7 @@ async def folder_status(target: StoreTarget) -> StatusTable:
     # The name, the role and the ballot of the only replica mean nothing to a folder's user.
     replica = dict(zip(status.headings, status.rows[0], strict=True))
     state = "available" if status.is_available else "unavailable"
-    row = (target.endpoints[0], state, replica["revision"], replica["keys"])
+    row = (target.endpoints[0], state, *(replica[it] for it in FOLDER_HEADINGS[2:]))
     return msgspec.structs.replace(status, headings=FOLDER_HEADINGS, rows=[row])
 
 
@@ -120,13 +148,13 @@ async def database_status(url: PostgresUrl) -> StatusTable:
     try:
         survey = await survey_database(url)
     except RequestFailed as error:
-        rows = [(endpoint, "", url.schema, "unavailable", "", "", "") for endpoint in url.endpoints]
+        rows = [(endpoint, "", url.schema, "unavailable", *[""] * 4) for endpoint in url.endpoints]
         return StatusTable(
             DATABASE_HEADINGS, rows, dict.fromkeys(url.endpoints), [str(error)], False
         )
     server, store = survey.server, survey.store
     role = "retired" if survey.is_retired else "primary"
-    counts = str(store.keys), format_size(store.used_bytes)
+    counts = str(store.keys), format_size(store.used_bytes), _format(store.format, FORMAT)
     return StatusTable(
         headings=DATABASE_HEADINGS,
         rows=[

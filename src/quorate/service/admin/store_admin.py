@@ -1,4 +1,4 @@
-"""The table that gives each kind of store its status, diagnosis, backup, restore and retirement.
+"""The table that gives each kind of store its procedures, such as status, backup and restore.
 
 These procedures use clients, and clients use targets, so they cannot be methods of a target. Each
 method imports its procedure itself: `quorate status` must start quickly, and must work without the
@@ -16,7 +16,17 @@ from quorate._util.progress import OnProgress, no_progress
 from quorate.service.admin import status
 from quorate.service.admin.retirement import retire
 from quorate.service.admin.status import StatusTable
-from quorate.service.api.errors import RequestFailed, StoreRetired, Unavailable, Unsupported
+from quorate.service.api.errors import (
+    IncompatibleVersion,
+    OutcomeUnknown,
+    RequestFailed,
+    StoreRetired,
+    Unavailable,
+    Unsupported,
+)
+from quorate.service.api.messages import RaiseFormat
+from quorate.service.api.store_format import check_members
+from quorate.service.client.rpc.admin import reports_in
 from quorate.service.targets.base import StoreTarget
 from quorate.service.targets.etcd import EtcdCluster
 from quorate.service.targets.folder import Folder
@@ -90,6 +100,18 @@ class StoreAdmin(Generic[T]):
         """Make the store reject everything but backups, for good. See `admin.retirement`."""
         raise self.target.unsupported("`quorate backup`")
 
+    async def raise_format(self, format: int, timeout_s: float) -> bool:
+        """Raise the store's format for good. Returns False if it had that or a newer one.
+
+        Raises:
+            IncompatibleVersion: If a member cannot apply the format, or is not responding.
+        """
+        transport = self.target.transport()
+        try:
+            return (await transport.write(RaiseFormat(format), timeout_s)).succeeded
+        finally:
+            await transport.close()
+
 
 class NativeAdmin(StoreAdmin[NativeTarget]):
     """Administers Quorate's own replicas, and trusts each of them."""
@@ -154,6 +176,22 @@ class PbftAdmin(NativeAdmin):
         self.target.check_client()
         return await back_up_pbft(self.target.connector(), file, timeout_s, on_progress)
 
+    async def raise_format(self, format: int, timeout_s: float) -> bool:
+        self.target.check_client()
+        deadline = time.monotonic() + timeout_s
+        # The replicas go by what each has announced in the log. One that is down may have gone
+        # back to an older release since, and one that has just started has announced nothing yet.
+        replicas = await self.target.replicas()
+        silent = {each.endpoint: 0 for each in replicas if each.report is None}
+        check_members(format, silent | {it.node: it.newest_format for it in reports_in(replicas)})
+        while True:
+            try:
+                return await super().raise_format(format, timeout_s)
+            except IncompatibleVersion:
+                if time.monotonic() + RETRY_S >= deadline:
+                    raise
+            await asyncio.sleep(RETRY_S)
+
 
 class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     """Administers a store in PostgreSQL."""
@@ -211,6 +249,19 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         self.target.check_client()
         await retire(self.target.transport(), timeout_s)
 
+    async def raise_format(self, format: int, timeout_s: float) -> bool:
+        self.target.check_client()
+        from quorate.service.client.postgres.admin import exclude_older_programs
+
+        await exclude_older_programs(self.target.url, format)
+        try:
+            return await super().raise_format(format, timeout_s)
+        except RequestFailed as error:  # which would mean that nothing has changed
+            raise OutcomeUnknown(
+                f"older programs are excluded now, but the rest has failed ({error}); run the "
+                "command again"
+            ) from error
+
 
 class EtcdAdmin(StoreAdmin[EtcdCluster]):
     """Reports the status of etcd, which has its own tools for everything else."""
@@ -218,6 +269,9 @@ class EtcdAdmin(StoreAdmin[EtcdCluster]):
     async def status(self) -> StatusTable:
         self.target.check_client()
         return await status.etcd_status(self.target.url)
+
+    async def raise_format(self, format: int, timeout_s: float) -> bool:
+        raise self.target.unsupported("`quorate raise-format`")
 
 
 ADMINS: dict[type[StoreTarget], type[StoreAdmin[Any]]] = {

@@ -49,7 +49,7 @@ class Code(enum.IntEnum):
         STORE_FULL: The store or the leader's disk has no room for the write.
         UNSUPPORTED: This kind of cluster does not support the call.
         INVALID_ARGUMENT: The request is malformed or exceeds a limit.
-        INCOMPATIBLE_VERSION: Client and replica speak different versions of the protocol.
+        INCOMPATIBLE_VERSION: The versions of the protocol differ, or a newer format is needed.
         UNAVAILABLE: The store was not reached in time.
         ABANDONED: The caller abandoned the write before it was applied, and it never will be.
         LOCK_LOST: The lease of a lock has expired.
@@ -199,7 +199,7 @@ class InvalidArgument(RequestFailed, InvalidValue):
 
 
 class IncompatibleVersion(RequestFailed):
-    """A replica and this program have incompatible versions of Quorate.
+    """The call needs a newer format of the store, or two versions of Quorate are incompatible.
 
     Args:
         problem: Which versions have met.
@@ -369,6 +369,10 @@ _MESSAGES = {
     Code.QUOTA_EXCEEDED: (
         "the user has reached its quota; delete keys and close unused leases, watches and clients, "
         "or ask an administrator to check `quorate user usage` and run `quorate role quota`"
+    ),
+    Code.INCOMPATIBLE_VERSION: (
+        "the call needs a newer format than the store has; upgrade all replicas, or on PostgreSQL "
+        "all programs, and then run `quorate raise-format`"
     ),
     Code.ABANDONED: "the write was abandoned before it was applied",
     Code.COMPACTED: "the requested revision has been compacted; read a newer revision",

@@ -49,6 +49,8 @@ EXPIRES_MAX = 1 << 36
 STORE_BYTES_MAX = 4 << 30
 """The default quota of a store."""
 QUOTA_BYTES_MAX = 1 << 50
+FORMAT_MAX = 255
+"""The highest possible format of a store. PBFT's replicas announce theirs in one byte."""
 HISTORY_CHANGES_MAX = 250_000
 """The maximum configurable length of the history. A historical read scans all later changes."""
 SEQUENCE_DIGITS = 16
@@ -347,6 +349,19 @@ class RaiseTokens(StrictStruct, frozen=True, tag=20):
     above: int
 
 
+class RaiseFormat(StrictStruct, frozen=True, tag=24):
+    """Allow all that a newer format includes; see `store_format`. A format never decreases."""
+
+    format: int
+
+
+class Unknown(StrictStruct, frozen=True, tag=0):
+    """Takes the place of a command or a read that `format` does not include, so that the others in
+    its request are executed as usual. Its result is Code.INCOMPATIBLE_VERSION."""
+
+    format: int
+
+
 class Enqueue(StrictStruct, frozen=True, tag=21):
     """Append an etcd client's key to the queue of a lock, unless its lease already has one there.
 
@@ -444,6 +459,7 @@ Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
     | Grant | KeepAlive | Revoke | ForceRevoke | Release | TimeToLive | Compact
     | LeaveRevisionZero | SetLimits | RaiseTokens | Enqueue | Dequeue | Proclaim | UserCommand
+    | RaiseFormat | Unknown
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -493,6 +509,8 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_number("revision", command.revision)
         case RaiseTokens():
             _validate_number("fencing token", command.above, RAISED_TOKEN_MAX)
+        case RaiseFormat():
+            _validate_number("format", command.format, FORMAT_MAX)
         case SetLimits():
             _validate_number("quota_bytes", command.quota_bytes, QUOTA_BYTES_MAX)
             _validate_number("history_changes", command.history_changes, HISTORY_CHANGES_MAX)
@@ -721,7 +739,7 @@ class DescribeLeases(msgspec.Struct, frozen=True, array_like=True, tag=8, gc=Fal
     after: int | None = None
 
 
-Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases | ListUsage | DescribeLeases
+Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases | ListUsage | DescribeLeases | Unknown
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
@@ -808,6 +826,13 @@ class ReadSnapshot(msgspec.Struct, frozen=True, array_like=True, tag="b", gc=Fal
     when it received the first request."""
 
 
+class UnknownRequest(msgspec.Struct, frozen=True, array_like=True, tag="?", gc=False):
+    """Takes the place of a request that the store's format does not include, and is rejected. The
+    first field of each future kind of request must be an `id`, to which that response refers."""
+
+    id: int
+
+
 class MemberAction(enum.StrEnum):
     """What a Reconfigure request does with its node."""
 
@@ -859,6 +884,8 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         forwarded_address: With that identity: the client's IP address, for the audit log.
         revoked: From a replica: the client's certificate is revoked. Nothing else follows.
         generation: From a replica: when its cluster was last restored from a backup; 0 if never.
+        release: From a folder's server: its version of Quorate. To that server: the version of a
+            process that wants to replace it.
     """
 
     version: int = VERSION
@@ -878,6 +905,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     forwarded_address: str = ""
     revoked: bool = False
     generation: int = 0
+    release: tuple[int, ...] = ()
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
@@ -913,7 +941,7 @@ class RequestKind(enum.IntEnum):
     """The kind of request that an ErrorResponse refers to."""
 
     FRAME = 1
-    """A frame that could not be read, is of another version, or has no id to refer to."""
+    """A frame that could not be read, is of another version or an unknown kind, or has no id."""
     WRITE = 2
     QUERY = 3
     WATCH = 4
@@ -959,6 +987,8 @@ class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=Fa
                 return ErrorResponse(RequestKind.RECONFIGURE, 0, code, message, leader)
             case Status() | ReadSnapshot():
                 return ErrorResponse(RequestKind.FRAME, 0, code, message, leader)
+            case UnknownRequest():
+                return ErrorResponse(RequestKind.FRAME, request.id, code, message, leader)
 
     @staticmethod
     def of_frame(error: ServiceError) -> ErrorResponse:
@@ -1175,6 +1205,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         capacity_bytes: The largest quota that fits into that memory.
         users_at_quota: The users whose puts are rejected. Only administrators see their names,
             and others see "" for each.
+        format: The format of the store.
+        newest_format: The newest format that the replica can apply.
     """
 
     node: str
@@ -1217,6 +1249,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     memory_bytes: int = 0
     capacity_bytes: int = 0
     users_at_quota: list[str] = []
+    format: int = 0
+    newest_format: int = 0
 
     @property
     def leads(self) -> bool:
@@ -1224,7 +1258,10 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         return self.role in (ReplicaRole.LEADER, ReplicaRole.PRIMARY)
 
 
-Request = Write | Query | Watch | QueueWatch | Unwatch | Status | Reconfigure | ReadSnapshot
+Request = (
+    Write | Query | Watch | QueueWatch | Unwatch | Status | Reconfigure | ReadSnapshot
+    | UnknownRequest
+)  # fmt: skip
 """What a client may ask of the service, over any wire protocol."""
 FromClient = Hello | Ping | Request
 FromServer = (

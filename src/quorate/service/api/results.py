@@ -88,6 +88,7 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
             that was set if that does not fit into the memory of the replicas.
         history_changes: The maximum number of changes that the history keeps.
         history_bytes: The maximum memory for the history, in addition to `used_bytes`.
+        format: Determines which calls the store supports; see `quorate raise-format`.
     """
 
     store_id: int
@@ -99,3 +100,4 @@ class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):
     quota_bytes: int
     history_changes: int
     history_bytes: int
+    format: int

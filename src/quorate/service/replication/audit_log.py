@@ -49,6 +49,7 @@ class AuditEvent(enum.StrEnum):
     TOKEN_REVOKED = "token.revoked"
     LIMITS_SET = "limits.set"
     FENCING_TOKENS_RAISED = "fencing_tokens.raised"
+    FORMAT_RAISED = "format.raised"
     LOCK_BROKEN = "lock.broken"
     LEASE_REVOKED = "lease.revoked"
     BACKUP_STARTED = "backup.started"
@@ -205,6 +206,8 @@ def _describe(change: AuditedChange) -> tuple[AuditEvent, dict[str, object]]:
             }
         case messages.RaiseTokens(above):
             return AuditEvent.FENCING_TOKENS_RAISED, {"above": str(above)}
+        case messages.RaiseFormat(format):
+            return AuditEvent.FORMAT_RAISED, {"format": format}
         case Retirement():
             return AuditEvent.STORE_RETIRED, {}
         case LockKeyRemoved(key, owner):

@@ -10,6 +10,10 @@ does the same, and overwrite acknowledged writes. The kernel releases the lock o
 has exited. So that a busy server is not mistaken for a hung one, a separate thread responds to
 health checks on the socket `alive`.
 
+A client that finds a server of an older release starts a process with the argument `replace`. That
+process asks the server to stop, and takes over. Clients reconnect as after a crash, and keep their
+locks. Without this, a folder that is always in use could never be upgraded.
+
 The server is the child of a supervisor, which has imported all modules in advance so that it can
 replace the child quickly. A system without `fork` has no supervisor, and only clients replace it.
 """
@@ -32,6 +36,7 @@ from quorate.service.api.folder_layout import (
     HEALTH_SOCKET,
     LOCK_FILE,
     LOG_FILE,
+    REPLACE,
     SOCKET,
     data_directories,
     missing_data,
@@ -103,6 +108,22 @@ def _accepts_clients(folder: Path) -> bool:
     return True
 
 
+async def ask_to_make_way(folder: Path) -> None:
+    """Ask the server to stop if it has an older release, and wait until it has done so."""
+    import asyncio
+
+    from quorate.service.api import messages
+    from quorate.service.api.store_format import RELEASE
+
+    reader = asyncio.StreamReader()
+    with contextlib.suppress(OSError):  # `acquire_folder` deals with a server that is gone or hangs
+        async with asyncio.timeout(KILL_TIMEOUT_S):
+            protocol = asyncio.StreamReaderProtocol(reader)
+            with contextlib.closing(await local_sockets.connect(protocol, folder / SOCKET)) as link:
+                link.write(messages.encode(messages.Hello(release=RELEASE)))
+                await reader.read()
+
+
 def start_health_thread(folder: Path) -> None:
     """Start a thread that responds to health checks from other processes."""
     listener = local_sockets.listen_for_pings(folder / HEALTH_SOCKET)
@@ -151,7 +172,8 @@ def folder_config(folder: Path) -> Config:
 
 
 async def serve(folder: Path, lock: int) -> None:
-    """Serve until there have been no clients for a while, or the folder or its socket is gone."""
+    """Serve until there have been no clients for a while, the folder or its socket is gone, or a
+    newer release takes over."""
     import asyncio
 
     from msgspec.structs import replace
@@ -160,16 +182,23 @@ async def serve(folder: Path, lock: int) -> None:
     from quorate.service.server.replica import Server
 
     ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
+    replaced: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
+
+    def make_way() -> None:
+        if not replaced.done():
+            replaced.set_result(None)
+
     # The folder may have been renamed since this process or its parent started.
     config = folder_config(folder.absolute())
-    server = Server(replace(config, directory=str(folder / config.directory)), ended.set_result)
+    config = replace(config, directory=str(folder / config.directory))
+    server = Server(config, ended.set_result, make_way=make_way)
     await server.start()
     _redirect_output(folder)
     used_at = time.monotonic()
-    while time.monotonic() < used_at + IDLE_TIMEOUT_S:
+    while time.monotonic() < used_at + IDLE_TIMEOUT_S and not replaced.done():
         if not os.fstat(lock).st_nlink or not os.path.exists(folder / SOCKET):
             break
-        await asyncio.wait((ended,), timeout=1)
+        await asyncio.wait((ended, replaced), timeout=1, return_when=asyncio.FIRST_COMPLETED)
         if ended.done():
             return
         # Without a boot id, the next server could not tell how much of a lease has passed.
@@ -216,11 +245,23 @@ def _run_server(folder: Path, lock: int) -> None:
         sys.exit(str(error))
 
 
-def main(path: Path) -> None:
+def _displace_older_server(folder: Path) -> None:
+    import asyncio
+
+    # Load the server first. No lease can be renewed until this process serves the folder, and a
+    # release that cannot even be imported must not stop the one that works.
+    import quorate.service.server.replica  # noqa: F401
+
+    asyncio.run(ask_to_make_way(folder))
+
+
+def main(path: Path, *, replaces: bool = False) -> None:
     """Serve a folder in a child process, and replace the child if it is killed."""
     try:
         folder = processes.enter_directory(path)
         lock = open_file(folder / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
+        if replaces:
+            _displace_older_server(folder)
         if not acquire_folder(folder, lock):
             return
         file_locks.unlock_for_process(lock)
@@ -261,4 +302,4 @@ def supervise(server: int, folder: Path, lock: int, ended: int) -> int:
 
 if __name__ == "__main__":
     processes.detach()  # so that the caller has no child that keeps running
-    main(Path(sys.argv[1]))
+    main(Path(sys.argv[1]), replaces=REPLACE in sys.argv[2:])

@@ -41,7 +41,9 @@ def placeholder(head: bytes) -> messages.Request:
             return messages.Status()
         case "b":
             return messages.ReadSnapshot()
-    raise BadMessage(f"expected the tag of a request, got {tag!r}")
+        case "h" | "p":
+            raise BadMessage(f"expected the tag of a request, got {tag!r}")
+    return messages.UnknownRequest(_numbers(head, 1)[0][0])
 
 
 def _numbers(head: bytes, count: int) -> tuple[list[int], int]:

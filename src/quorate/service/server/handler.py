@@ -14,14 +14,16 @@ from msgspec.structs import replace
 
 from quorate._util.tasks import TaskSet
 from quorate.errors import UsageError
-from quorate.service.api import messages
+from quorate.service.api import messages, store_format
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
+    Code,
     InvalidArgument,
     OutcomeUnknown,
     ServiceError,
     Unauthenticated,
     Unsupported,
+    error_for,
 )
 from quorate.service.replication.audit_log import AuditEvent, Origin
 from quorate.service.replication.replicator import Replicator, RequestServer
@@ -121,6 +123,10 @@ class Handler:
             encoded: The request as msgpack, if the adapter already has it in that form. A write is
                 then stored in the log without being encoded again.
         """
+        format = self._replicator.machine.format
+        if not store_format.is_within(format, request):
+            request = store_format.restricted_request(format, request)
+            encoded = None
         try:
             access = None
             if self._auth is not None:
@@ -148,6 +154,8 @@ class Handler:
                         self._replicator.scrub()
                     is_admin = access is None or access.permissions.identity.admin
                     requester.send(self._report(is_admin))
+                case messages.UnknownRequest():
+                    raise error_for(Code.INCOMPATIBLE_VERSION)
                 case _ if server is None:
                     raise _unsupported(request)
                 case messages.Watch():

@@ -7,6 +7,7 @@ and the memory that the connections use, and their meters bound the processor ti
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
@@ -22,6 +23,7 @@ from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.service.api.pbft.signed_config import is_valid_login
+from quorate.service.api.store_format import FORMAT, RELEASE, restricted
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.connection_limits import (
@@ -50,13 +52,19 @@ _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 class NativeConnection(asyncio.Protocol):
     """A connection to a client. It is the Requester for that client's requests.
 
+    A folder's server passes `make_way`, which is called if a newer release wants to replace it.
+
     Attributes:
         host: The client's IP address; "" for a folder.
         meter: The layer directly above the socket, which gives this connection its turns.
     """
 
     def __init__(
-        self, handler: Handler, connections: Connections, keys: ReplicaKeys | None = None
+        self,
+        handler: Handler,
+        connections: Connections,
+        keys: ReplicaKeys | None = None,
+        make_way: Callable[[], None] | None = None,
     ) -> None:
         self.congested = False
         self.host = ""
@@ -64,6 +72,7 @@ class NativeConnection(asyncio.Protocol):
         self._handler = handler
         self._connections = connections
         self._keys = keys  # only in a Byzantine cluster
+        self._make_way = make_way
         self._greeting = messages.Hello()
         self._frames = messages.FrameReader()
         self._bodies: list[bytes] = []  # of frames that wait for a turn
@@ -106,6 +115,7 @@ class NativeConnection(asyncio.Protocol):
             leads=handler.leads,
             leader=handler.leader_address(),
             generation=handler.generation,
+            release=() if self._make_way is None else RELEASE,
         )
         if self._keys is not None:
             self._greeting = self._keys.greeting(self._greeting, self._binding())
@@ -170,13 +180,33 @@ class NativeConnection(asyncio.Protocol):
                 self._on_frame(body)
 
     def _on_frame(self, body: bytes) -> None:
-        message = _decoder.decode(body)
+        try:
+            message = _decoder.decode(body)
+        except msgspec.ValidationError:
+            return self._on_unknown_frame(body)
         if type(message) is messages.Ping:
             self.send(messages.Pong(clock_ms()))
         elif type(message) is messages.Hello:
             self._on_hello(message)
         else:
             self._handler.handle(self._principal or self._identify(), message, self, body)
+
+    def _on_unknown_frame(self, body: bytes) -> None:
+        """Reject what this release does not know in a request, and handle the rest."""
+        # The connection must stay open. A newer client would reconnect and resend the same frame,
+        # with its renewals behind it, until its leases had expired and its locks were lost.
+        self.meter.charge(CONTAINER_S * min(len(body), messages.OPERATIONS_MAX))
+        known = restricted(FORMAT, body, messages.FromClient)
+        try:
+            request = _decoder.decode(known)
+        except msgspec.ValidationError as error:  # its kind is known, but a field is not
+            rejection = IncompatibleVersion(
+                f"the replica cannot decode the request ({error})",
+                "if this program has a newer version of Quorate, upgrade the replicas",
+            )
+            self.send(messages.ErrorResponse.of(placeholder(body[:HEAD_BYTES]), rejection))
+        else:
+            self._handler.handle(self._principal or self._identify(), request, self, known)
 
     def _is_affordable(self, body: bytes) -> bool:
         """Charge for an expensive frame. If it has too many elements, reject its request."""
@@ -244,6 +274,11 @@ class NativeConnection(asyncio.Protocol):
             )
             text = f"protocol version must be {messages.VERSION}, got {hello.version}"
             self._reject(IncompatibleVersion(text))
+        elif hello.release:
+            if self._make_way is not None and hello.release > RELEASE:
+                self._make_way()  # the successor waits until this connection is closed
+            else:
+                self.close()
         elif hello.relay:
             if not self._is_relayed and (leader := self._handler.leader_address()):
                 self._is_relayed = True

@@ -27,6 +27,7 @@ from quorate.runtime.node import Node
 from quorate.service.addresses import address, needs_tls
 from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
+from quorate.service.api.store_format import FORMAT
 from quorate.service.config import Config
 from quorate.service.etcd import require_extra
 from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
@@ -77,6 +78,7 @@ class Server:
         check_invariants: Whether to check the whole store as entries are applied, which is
             affordable only in simulations.
         file: The file that `config` came from. Changes to the credentials in it are applied.
+        make_way: For a folder: called when a newer release wants to serve it instead.
     """
 
     def __init__(
@@ -88,8 +90,10 @@ class Server:
         *,
         check_invariants: bool = False,
         file: Path | None = None,
+        make_way: Callable[[], None] | None = None,
     ) -> None:
         self._file = file
+        self._make_way = make_way
         self.config = config
         self._host, self._port = config.client_listener()  # a folder has no port
         self.tls = load_tls(config) if self._port else None
@@ -223,7 +227,7 @@ class Server:
 
     async def _listen(self) -> asyncio.Server:
         def accept() -> asyncio.Protocol:
-            connection = NativeConnection(self.handler, self.connections, self.keys)
+            connection = NativeConnection(self.handler, self.connections, self.keys, self._make_way)
             return connection.meter.wrap(
                 connection if self.tls is None else connection.secured(self.tls)
             )
@@ -290,6 +294,8 @@ class Server:
             memory_bytes=self.replicator.memory_limit.size_bytes,
             capacity_bytes=self.replicator.memory_limit.capacity().quota_bytes,
             users_at_quota=[user if for_admin else "" for user in users_at_quota(machine)],
+            format=machine.format,
+            newest_format=FORMAT,
             writes=statistics.writes,
             reads=statistics.reads,
             write_latency=_latency(statistics.write_latency),

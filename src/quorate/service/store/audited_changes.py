@@ -31,6 +31,7 @@ AuditedChange = (
     messages.UserCommand
     | messages.SetLimits
     | messages.RaiseTokens
+    | messages.RaiseFormat
     | LeaseRevoked
     | LockKeyRemoved
     | Retirement

@@ -20,7 +20,7 @@ class EntryKind(enum.IntEnum):
     """What an entry does besides advancing the time.
 
     A replica stops when it meets an unknown kind. If it skipped the entry, its state would diverge
-    from that of the other replicas.
+    from that of the other replicas. So a new kind needs a new format; see `api.store_format`.
     """
 
     WRITES = 0

@@ -198,6 +198,8 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Status: Permissions._status,
     messages.Reconfigure: Permissions._admins,
     messages.ReadSnapshot: Permissions._backup,
+    messages.UnknownRequest: Permissions._anybody,
+    messages.Unknown: Permissions._anybody,
     # Reads.
     messages.Get: Permissions._get,
     messages.Range: Permissions._range,
@@ -230,6 +232,7 @@ _RULES: dict[type, Callable[[Permissions, Any], None]] = {
     messages.Compact: Permissions._admins,
     messages.SetLimits: Permissions._admins,
     messages.RaiseTokens: Permissions._admins,
+    messages.RaiseFormat: Permissions._admins,
     messages.SetUser: Permissions._admins,
     messages.RemoveUser: Permissions._admins,
     messages.SetRole: Permissions._admins,

@@ -10,16 +10,18 @@ import contextlib
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, zip_longest
-from typing import Any, get_args
+from typing import Annotated, Any, get_args
 
 import msgspec
 
+from quorate.errors import StorageError
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.items import Item
 from quorate.service.api.messages import STORE_BYTES_MAX, Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
+from quorate.service.api.store_format import FIRST_FORMAT, FORMAT
 from quorate.service.api.users import Directory, Identity, LeaseInfo, Usage
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor, etcd_queues, quotas, usage
@@ -59,7 +61,7 @@ _SUCCEEDED = WriteResult(succeeded=True)
 _SESSION_COMMANDS = messages.OpenSession, messages.CloseSession, messages.NoOp
 _Describing = (
     messages.Info | messages.WhoAmI | messages.ListUsers | messages.ListLeases
-    | messages.ListUsage | messages.DescribeLeases
+    | messages.ListUsage | messages.DescribeLeases | messages.Unknown
 )  # fmt: skip
 _Description = StoreInfo | Identity | Directory | list[int] | list[Usage] | list[LeaseInfo] | Code
 
@@ -80,6 +82,8 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     history_changes: int
     history_bytes: int
     has_evicted: bool
+    format: Annotated[int, msgspec.Meta(le=FORMAT)]
+    announced_formats: tuple[tuple[str, int], ...]
     memory_limits: dict[str, int] = {}
     memory_bytes: int = 0
 
@@ -131,6 +135,8 @@ class StateMachine:
             also `active_quota_bytes`.
         memory_limits: The memory limit that each replica has announced, sorted by name. The dict is
             replaced, and never changed.
+        format: Determines what may be written; see `api.store_format`.
+        announced_formats: Under PBFT, the newest format that each replica has announced.
         user: The user whose batch is being applied; "" if authentication is disabled.
     """
 
@@ -144,6 +150,8 @@ class StateMachine:
         self.memory_limits: dict[str, int] = {}
         self._memory_bytes = 0  # the one of these limits that the store must fit into
         self._capacity_bytes = UNLIMITED  # the largest quota that does
+        self.format = FIRST_FORMAT
+        self.announced_formats: dict[str, int] = {}
         self.keyspace = Keyspace()
         self.leases = Leases()
         self.sessions = Sessions()
@@ -315,6 +323,7 @@ class StateMachine:
             self.keyspace.delete(messages.RETIRED_KEY)
             self.keyspace.commit()
         self._change_store_id(origin)
+        self.announced_formats = {}
         self.sessions = Sessions()
         self.set_memory_limits(dict.fromkeys(self.memory_limits, 0))  # it runs on other replicas
         self.stamp = Stamp()  # the other leases keep the time that they had left
@@ -480,6 +489,8 @@ class StateMachine:
             case messages.ListLeases():
                 fits = len(self.leases) <= messages.LISTED_LEASES_MAX
                 return self.leases.ids() if fits else Code.TOO_MANY_KEYS
+            case messages.Unknown():
+                return self._unknown(query)
 
     def _info(self) -> StoreInfo:
         history = self.keyspace.history
@@ -493,6 +504,7 @@ class StateMachine:
             quota_bytes=self.active_quota_bytes,
             history_changes=history.changes_max,
             history_bytes=min(history.bytes_max, history.capacity_bytes),
+            format=self.format,
         )
 
     # Commands. Those whose cost depends on the contents of the store return OVERLOADED once the
@@ -666,6 +678,26 @@ class StateMachine:
         self._report(command)
         return self._result()
 
+    def _raise_format(self, command: messages.RaiseFormat) -> Result:
+        # All members could apply the format when this command was admitted, but this replica may
+        # have gone back to an older release since. If it continued, it would reject the commands
+        # that the other replicas execute, and its state would diverge.
+        if command.format > FORMAT:
+            raise StorageError(
+                f"the store was raised to format {command.format}, and this version of Quorate "
+                f"knows only format {FORMAT}; no data is lost: start the newer version"
+            )
+        is_raised = command.format > self.format
+        if is_raised:
+            self.format = command.format
+            self._report(command)
+        return self._result(is_raised)
+
+    def _unknown(self, placeholder: messages.Unknown) -> Code:
+        # A new leader, or an idle process on PostgreSQL, may not have applied a RaiseFormat yet
+        # when it replaces a command. The store may support that command, so the client must retry.
+        return Code.OVERLOADED if placeholder.format < self.format else Code.INCOMPATIBLE_VERSION
+
     def _compact(self, command: messages.Compact) -> Result:
         if command.revision > self.revision:
             return Code.FUTURE_REVISION
@@ -733,6 +765,8 @@ class StateMachine:
             has_evicted=self.sessions.has_evicted,
             memory_limits=self.memory_limits,
             memory_bytes=self._memory_bytes,
+            format=self.format,
+            announced_formats=tuple(sorted(self.announced_formats.items())),
         )
 
     @contextlib.contextmanager
@@ -783,6 +817,8 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.LeaveRevisionZero: StateMachine._leave_revision_zero,
     messages.SetLimits: StateMachine._set_limits,
     messages.RaiseTokens: StateMachine._raise_tokens,
+    messages.RaiseFormat: StateMachine._raise_format,
+    messages.Unknown: StateMachine._unknown,
     **dict.fromkeys(get_args(messages.UserCommand), StateMachine._change_users),
     # These three affect only the session, and `Sessions.execute_once` has handled them.
     messages.OpenSession: lambda *_: _SUCCEEDED,
@@ -881,6 +917,8 @@ class Restorer:
         machine.stamp = header.stamp
         machine.store_id = header.store_id
         machine.quota_bytes = header.quota_bytes
+        machine.format = header.format
+        machine.announced_formats = dict(header.announced_formats)
         machine.keyspace = Keyspace(
             self._items,
             self._history(),

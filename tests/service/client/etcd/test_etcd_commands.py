@@ -35,7 +35,7 @@ def test_commands_show_etcd_or_reject_it(
     assert "invoices" in capsys.readouterr().out
     for command in (
         ["backup", f"{tmp_path}/b"],
-        ["member", "list"],
+        ["raise-format", "1"],
         ["doctor"],
         ["ui"],
         ["whoami"],

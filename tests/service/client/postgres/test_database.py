@@ -15,9 +15,10 @@ import pytest
 
 import quorate
 from quorate.service.api import messages
+from quorate.service.api.store_format import RELEASE
 from quorate.service.client.core import ClientCore
 from quorate.service.client.postgres import admin, connection, schema, sharing, sql_table
-from quorate.service.client.postgres.entries import RELEASE, Action, DatabaseEntry, encode_entry
+from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
 from quorate.service.postgres_url import PostgresUrl

@@ -23,7 +23,7 @@ from quorate import (
     WritesLost,
 )
 from quorate.service.api import messages
-from quorate.service.client.postgres import entries, notifications, snapshots
+from quorate.service.client.postgres import notifications, snapshots
 from quorate.service.client.postgres.follower import IDLE_S
 from quorate.service.client.postgres.link import DatabaseLink
 from quorate.service.client.postgres.table import Append
@@ -317,7 +317,7 @@ async def test_a_process_stops_at_what_a_newer_release_has_written(
         head = server.tables.head
         assert head is not None
         if novelty == "format":
-            server.tables.head = msgspec.structs.replace(head, format=entries.FORMAT + 1)
+            server.tables.head = msgspec.structs.replace(head, format=head.format + 1)
         else:
             entry = {
                 "action": (7, NEWER),

@@ -7,8 +7,9 @@ from unittest import mock
 
 import pytest
 
+from quorate.service.api.store_format import RELEASE
 from quorate.service.client.postgres import breaks, sharing
-from quorate.service.client.postgres.entries import RELEASE, Action, DatabaseEntry, encode_entry
+from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import Head, LogRow
 from quorate.service.postgres_url import PostgresUrl

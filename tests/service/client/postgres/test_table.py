@@ -56,10 +56,10 @@ def run(request: pytest.FixtureRequest, database: Any) -> Callable[[Story], None
 
 
 async def create(table: LogTable) -> None:
-    assert not await table.create(1, 1, EPOCH, 0, GRACE_MS)  # a part is missing
+    assert not await table.create(1, 1, EPOCH, 0, GRACE_MS, 1)  # a part is missing
     for writer in (1, 2):
         await table.write_part(SnapshotId(0, writer), 0, b"first")
-        assert await table.create(writer, 1, EPOCH, 0, GRACE_MS) == (writer == 1)
+        assert await table.create(writer, 1, EPOCH, 0, GRACE_MS, 1) == (writer == 1)
 
 
 async def head_of(table: LogTable) -> Head:

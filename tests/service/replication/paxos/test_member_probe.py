@@ -7,6 +7,7 @@ import time
 
 import pytest
 
+from quorate.service.api.store_format import FORMAT
 from quorate.service.replication.paxos.member_probe import (
     RESEND_S,
     TIMEOUT_S,
@@ -22,7 +23,7 @@ from support.virtual_time import in_virtual_time
 def test_only_a_replica_that_may_vote_responds(may_vote: bool) -> None:
     node = fake_node()
     HealthCheck("n2", node, lambda: may_vote).on_message("n1", HealthPing(7))
-    assert node.told == [("n1", HealthPong(7))] * may_vote
+    assert node.told == [("n1", HealthPong(7, FORMAT))] * may_vote
 
 
 @in_virtual_time
@@ -34,8 +35,8 @@ async def test_silent_members_are_asked_again_until_enough_have_responded() -> N
     running = asyncio.create_task(check.run(lambda healthy: len(healthy) == 2))
     await asyncio.sleep(1.5 * RESEND_S)
     assert node.told == [("n2", HealthPing(1)), ("n3", HealthPing(1))] * 2
-    check.on_message("n3", HealthPong(1))
-    assert await running == {"n1", "n3"}
+    check.on_message("n3", HealthPong(1, 7))
+    assert await running == {"n1": FORMAT, "n3": 7}
     assert time.monotonic() - began < TIMEOUT_S
     assert check._responses == {}
 
@@ -46,5 +47,5 @@ async def test_a_response_to_an_earlier_check_does_not_count() -> None:
     await check.run(lambda _: True)
     running = asyncio.create_task(check.run(lambda healthy: len(healthy) == 2))
     await asyncio.sleep(RESEND_S / 2)
-    check.on_message("n2", HealthPong(1))
-    assert await running == {"n1"}
+    check.on_message("n2", HealthPong(1, FORMAT))
+    assert await running == {"n1": FORMAT}

@@ -173,7 +173,7 @@ def test_impossible_changes_of_members_are_rejected(
         cluster.crash(other)
         assert "have no leader" in refused("replace", other, "--dir", str(tmp_path))
         assert (tmp_path / other).exists()
-    assert quorate(["member", "list", *there]) == UNAVAILABLE
+    assert quorate(["status", *there]) == UNAVAILABLE
     assert quorate(["member", "remove", "n1", *there]) == UNAVAILABLE
 
 

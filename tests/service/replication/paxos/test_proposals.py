@@ -34,6 +34,7 @@ class Leader:
             self.node.submitted.append,
             lambda: (0, Stamp()),
             lambda: False,
+            lambda: 1,
             Statistics(),
             ClientMemory(StateMachine()),
             64 << 20,

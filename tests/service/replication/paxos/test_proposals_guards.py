@@ -44,6 +44,7 @@ class Leader:
             self.node.submitted.append,
             lambda: (0, Stamp()),
             lambda: is_copy,
+            lambda: 1,
             self.statistics,
             self.memory,
             QUEUE_SHARE * WEIGHT,

@@ -20,6 +20,7 @@ from quorate.protocols.multi_paxos import ReadIndex, ReadIndexReady, ReplicaStat
 from quorate.protocols.reconfigurable_paxos import Member, Members, TransferLeadership, value_of
 from quorate.service.api import messages
 from quorate.service.api.messages import EventKind, ReplicaRole
+from quorate.service.api.store_format import FORMAT
 from quorate.service.api.users import Role
 from quorate.service.replication.audit_log import Origin
 from quorate.service.replication.invariant_checker import InvariantChecker
@@ -721,7 +722,7 @@ async def test_messages_between_replicators_reach_their_parts(tmp_path: Path) ->
     replica.output(reconfigurable_paxos.SnapshotNeeded(5, "n2"))
     await asyncio.sleep(MOMENT_S)
     told = [message for _, message in replica.node.told]
-    assert told == [HealthPong(1), Record(0, 0, b"", 0), FetchRecord(0, 0)]
+    assert told == [HealthPong(1, FORMAT), Record(0, 0, b"", 0), FetchRecord(0, 0)]
 
 
 @in_virtual_time

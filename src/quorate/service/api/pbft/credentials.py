@@ -22,6 +22,7 @@ from quorate.service.api.messages import (
     ReadResponse,
     ReadSnapshot,
     SnapshotPart,
+    UnknownRequest,
     Watch,
     Write,
     Written,
@@ -42,7 +43,8 @@ then cost no more than the largest single request."""
 UNAUTHENTICATED_OPERATION_BYTES_MAX = 4 << 10
 """Replicas drop larger operations of clients without a valid token, and do not respond to them."""
 
-Requests = list[Write | Query | Watch | ReadSnapshot]
+OrderedRequest = Write | Query | Watch | ReadSnapshot | UnknownRequest
+Requests = list[OrderedRequest]
 """The content of one operation of the protocol."""
 Responses = list[Written | ReadResponse | Changes | SnapshotPart | ErrorResponse]
 """The result of one operation: a response to each of its requests. The response to a Watch has no

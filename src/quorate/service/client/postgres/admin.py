@@ -10,9 +10,11 @@ import msgspec
 
 from quorate._util.threads import on_selector_loop
 from quorate.errors import UsageError
-from quorate.service.api.errors import Unavailable
+from quorate.service.api.errors import IncompatibleVersion, Unavailable
+from quorate.service.api.store_format import FORMAT, check_members
 from quorate.service.client.postgres import schema, snapshots
-from quorate.service.client.postgres.log_reader import read_store
+from quorate.service.client.postgres.entries import decode_entry
+from quorate.service.client.postgres.log_reader import LogReader, read_store
 from quorate.service.client.postgres.sql_table import SqlTable, open_table
 from quorate.service.client.postgres.table import StoreMissing, TablesLocked
 from quorate.service.postgres_url import PostgresUrl
@@ -159,6 +161,45 @@ async def _blocking_sessions(table: SqlTable) -> list[BlockingSession]:
 
 def _tables(table: SqlTable) -> str:
     return f"ARRAY{[f'{table.schema}.{name}' for name in schema.TABLES]}::regclass[]"
+
+
+@on_selector_loop
+async def exclude_older_programs(url: PostgresUrl, format: int) -> None:
+    """Raise the format in the store's head. Programs that cannot apply it stop there.
+
+    Raises:
+        IncompatibleVersion: If this program cannot apply the format, or one that writes cannot.
+        RequestFailed: If the database cannot be written.
+    """
+    check_members(format, {"this program": FORMAT})
+    with contextlib.closing(await open_table(url, False)) as table:
+        reader = LogReader(str(url))
+        await reader.catch_up(table, await reader.exchange(table))
+        assert reader.head is not None
+        if format <= reader.head.format:
+            return
+        # The store has no list of members, but each entry has its author's format. The holder of a
+        # lock renews it several times in each grace period, and would lose it if it were excluded.
+        grace_ms = reader.head.grace_ms
+        rows = await table.query(
+            f"SELECT encode(entry, 'hex') FROM {table.schema}.quorate_log "
+            f"WHERE store = '{url.store}' AND now_ms > '{reader.head.current_ms - grace_ms}'"
+        )
+        entries = (decode_entry(bytes.fromhex(text or "")) for (text,) in rows)
+        if older := [entry.release for entry in entries if 0 < entry.format < format]:
+            raise IncompatibleVersion(
+                f"format {format} requires that all programs can apply it, but one with Quorate "
+                f"{'.'.join(map(str, min(older)))} has written in the last {grace_ms / 1000:g} s",
+                "upgrade or stop all programs that use the store, and retry after that time",
+            )
+        # A head that a failover has moved must not come to look intact; see `breaks`.
+        if not await table.query(
+            f"SELECT {table.schema}.quorate_begin(); UPDATE {table.schema}.quorate_head "
+            f"SET format = greatest(format, '{format}'), txid = txid_current() "
+            f"WHERE store = '{url.store}' "
+            f"AND {table.schema}.quorate_is_intact(xmin, txid, instance, timeline) RETURNING 1"
+        ):
+            raise Unavailable("the database has just failed over; run the command again")
 
 
 @on_selector_loop

@@ -23,8 +23,9 @@ from __future__ import annotations
 import secrets
 
 from quorate.service.api import messages, store_ids
+from quorate.service.api.store_format import RELEASE
 from quorate.service.api.values import prefix_end
-from quorate.service.client.postgres.entries import RELEASE, Action, DatabaseEntry, encode_entry
+from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.table import Append, Head
 from quorate.service.store.cursor import LEASE
 from quorate.service.store.state_machine import StateMachine

@@ -2,14 +2,12 @@
 
 During a deployment, two releases of Quorate apply the same log. A process stops at an entry that it
 cannot decode, because its state would diverge if it skipped the entry. So a release may write a new
-kind of entry, command or field only to a store whose head has a higher format than FORMAT, and only
-an operator may raise that, once the older release is gone. ADR 63 has the procedure.
+kind of entry, command or field only if the store's format includes it; see `api.store_format`.
 """
 
 from __future__ import annotations
 
 import enum
-import re
 
 import msgspec
 
@@ -17,10 +15,6 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._version import __version__
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import StrictStruct, Write
-
-FORMAT = 1
-"""The newest format that this release can read, and the one with which it creates a store."""
-RELEASE = tuple(int(number) for number in re.findall(r"\d+", __version__)[:3])
 
 
 class Action(enum.IntEnum):
@@ -42,6 +36,7 @@ class DatabaseEntry(StrictStruct, frozen=True):
         seen_digest: The digest of the author's store at that point, which readers compare.
         batches: The writes.
         epoch: For a break, the new epoch.
+        format: The newest format that the author can apply; 0 if it does not say.
     """
 
     action: Action
@@ -50,6 +45,7 @@ class DatabaseEntry(StrictStruct, frozen=True):
     seen_digest: int = 0
     batches: list[Write] = msgspec.field(default_factory=list)
     epoch: int = 0
+    format: int = 0
 
 
 encode_entry = msgspec.msgpack.Encoder().encode

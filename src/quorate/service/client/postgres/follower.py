@@ -22,7 +22,7 @@ import msgspec
 
 from quorate._util import clock
 from quorate._util.backoff import Backoff
-from quorate.service.api import messages
+from quorate.service.api import messages, store_format
 from quorate.service.api.errors import (
     Code,
     PermissionDenied,
@@ -242,7 +242,14 @@ class LogFollower:
         # break were queued now, it would be appended in the new epoch.
         if service is None or client not in service.clients:
             return
+        assert self.reader.copy is not None
+        format = self.reader.copy.machine.format
+        if not store_format.is_within(format, request):
+            request = store_format.restricted_request(format, request)
         match request:
+            case messages.UnknownRequest():
+                error = error_for(Code.INCOMPATIBLE_VERSION)
+                return client.send(messages.ErrorResponse.of(request, error))
             case messages.Write():
                 self._writes.append(_QueuedWrite(client, request, size))
                 if any(type(each) is not messages.KeepAlive for each in request.commands):

@@ -13,7 +13,7 @@ import msgspec
 from quorate._util import clock
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import this_process
-from quorate.service.api import messages
+from quorate.service.api import messages, store_format
 from quorate.service.api.errors import (
     InvalidArgument,
     RequestFailed,
@@ -256,13 +256,15 @@ def _call_all(calls: list[Callable[[], None]]) -> None:
 
 
 def _validate(write: messages.Write) -> int:
-    """Return the encoded size of a write. Raises InvalidArgument unless all can apply it."""
+    """Return the encoded size of a write. Raises RequestFailed unless all can apply it."""
     # An entry stays in the log. One that could not be decoded would stop every process for good.
     encoded = messages.encode_body(write)
     try:
         _decode_write(encoded).validate()
     except DECODE_ERRORS as error:
         raise InvalidArgument(f"invalid write: {error}") from None
+    format = store_format.requested_format(write)
+    store_format.check_members(format, {"this program": store_format.FORMAT})
     return len(encoded)
 
 

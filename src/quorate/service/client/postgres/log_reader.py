@@ -9,10 +9,9 @@ from collections.abc import Callable
 from quorate._util import clock
 from quorate.service.api.errors import IncompatibleVersion, RequestFailed
 from quorate.service.api.messages import Result, Write
+from quorate.service.api.store_format import FORMAT, RELEASE
 from quorate.service.client.postgres import breaks, snapshots
 from quorate.service.client.postgres.entries import (
-    FORMAT,
-    RELEASE,
     Action,
     DatabaseEntry,
     encode_entry,
@@ -122,7 +121,8 @@ class LogReader:
         """The request that appends these writes in the epoch of the copy."""
         copy = self.copy
         assert copy is not None
-        entry = DatabaseEntry(Action.WRITES, RELEASE, copy.chain, copy.machine.digest, writes)
+        seen = copy.chain, copy.machine.digest
+        entry = DatabaseEntry(Action.WRITES, RELEASE, *seen, writes, format=FORMAT)
         return Append(
             encode_entry(entry),
             copy.epoch,

@@ -117,4 +117,6 @@ async def create_store(table: LogTable, machine: StateMachine, grace_s: float | 
         while await upload.write_next(table):
             pass
     grace_ms = int(1000 * (grace_s or breaks.GRACE_S))
-    return await table.create(upload.id.writer, upload.parts, epoch, machine.now_ms, grace_ms)
+    return await table.create(
+        upload.id.writer, upload.parts, epoch, machine.now_ms, grace_ms, machine.format
+    )

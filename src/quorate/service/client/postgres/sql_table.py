@@ -18,6 +18,7 @@ import msgspec
 from psycopg.pq.abc import PGresult
 
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreFull
+from quorate.service.api.store_format import FORMAT
 from quorate.service.client.postgres import schema
 from quorate.service.client.postgres.connection import (
     PostgresConnection,
@@ -26,7 +27,6 @@ from quorate.service.client.postgres.connection import (
     read_only_server,
     rows_of,
 )
-from quorate.service.client.postgres.entries import FORMAT
 from quorate.service.client.postgres.notifications import POLL_MAX_S
 from quorate.service.client.postgres.table import (
     Append,
@@ -144,8 +144,10 @@ class SqlTable(LogTable):
             part=part,
         )
 
-    async def create(self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int) -> bool:
-        values = self._store, FORMAT, grace_ms, epoch, now_ms, writer, parts
+    async def create(
+        self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int
+    ) -> bool:
+        values = self._store, format, grace_ms, epoch, now_ms, writer, parts
         return await self._call("create", *values) == "t"
 
     async def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:

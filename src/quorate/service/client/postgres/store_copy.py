@@ -7,9 +7,9 @@ from collections import OrderedDict
 
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Result
+from quorate.service.api.store_format import RELEASE
 from quorate.service.client.postgres import breaks
 from quorate.service.client.postgres.entries import (
-    RELEASE,
     Action,
     DatabaseEntry,
     decode_entry,

@@ -201,7 +201,9 @@ class LogTable(Protocol):
     async def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
         """Read a part of a snapshot. Returns None if it has been deleted."""
 
-    async def create(self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int) -> bool:
+    async def create(
+        self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int
+    ) -> bool:
         """Create the store from a complete snapshot at slot 0. Returns False if it exists."""
 
     async def publish(self, snapshot: SnapshotId, parts: int, chain: int) -> None:

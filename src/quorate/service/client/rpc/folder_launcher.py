@@ -23,7 +23,7 @@ from quorate._util.files import check_links
 from quorate._util.fork import PerProcess
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
-from quorate.service.api.folder_layout import SOCKET, data_directories, lock_directory
+from quorate.service.api.folder_layout import REPLACE, SOCKET, data_directories, lock_directory
 from quorate.service.location import log_new_store
 
 ATTEMPTS = 3
@@ -89,6 +89,19 @@ def _start_server_once(folder: str) -> None:
                     bypass.release()
 
 
+async def replace_server(folder: str) -> None:
+    """Start a process that takes over from a server of an older release. Raises OSError."""
+
+    def start() -> None:
+        # The lock keeps the older programs from starting their own server again when they lose
+        # their connections, and the newer ones from starting a process each.
+        with lock_directory(folder) as lock:
+            if not lock.contended:
+                start_server(folder, REPLACE)
+
+    await asyncio.get_running_loop().run_in_executor(THREADS, start)
+
+
 def _start_and_log(folder: str) -> None:
     is_new = not data_directories(Path(folder))
     start_server(folder)
@@ -107,10 +120,10 @@ def module_command(module: str) -> tuple[list[str], dict[str, str]]:
     return [executable, "-P", "-m", module], environment
 
 
-def start_server(folder: str) -> None:
+def start_server(folder: str, *arguments: str) -> None:
     """Start a process that serves the folder, unless one does. Raises OSError."""
     command, environment = module_command("quorate.service.server.folder_daemon")
-    command.append(folder)
+    command += [folder, *arguments]
     try:
         started = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import math
 from collections.abc import AsyncGenerator, Sequence
 from contextvars import Context
@@ -13,6 +14,8 @@ from quorate._util.fork import this_process
 from quorate.errors import UsageError
 from quorate.service.addresses import Address, client_address
 from quorate.service.api.errors import RequestFailed, TlsError
+from quorate.service.api.messages import VERSION
+from quorate.service.api.store_format import RELEASE
 from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
@@ -23,7 +26,9 @@ from quorate.service.client.rpc.connection import (
     describe_failure,
     version_mismatch,
 )
-from quorate.service.client.rpc.folder_launcher import check_can_launch
+from quorate.service.client.rpc.folder_launcher import check_can_launch, replace_server
+
+log = logging.getLogger("quorate")
 
 CONNECT_S = 0.5
 CONNECT_MAX_S = 1.5
@@ -40,6 +45,8 @@ AVOID_S = 1.0
 """For how long a replica that timed out is tried last."""
 RELAY_S = 10.0
 """For how long the client asks other replicas to relay to a leader that it cannot connect to."""
+REPLACE_S = 60.0
+"""For how long a client uses a folder's older server after an attempt to replace it."""
 RESTORED = "the cluster was restored from a backup before a response arrived"
 
 
@@ -106,6 +113,7 @@ class LeaderSearch(Connector):
         self._unreachable_until: dict[Address, float] = {}
         self._tls_failed: set[Address] = set()  # since the last connection to any replica
         self._connect_failed: set[Address] = set()  # likewise
+        self._replace_after = -math.inf
 
     def redirect(self, leader: str) -> None:
         self.hint = client_address(leader) if leader else None
@@ -152,7 +160,22 @@ class LeaderSearch(Connector):
             return None
         self._tls_failed.clear()
         self._connect_failed.clear()
+        # A server with another protocol stays: its programs could not use its successor.
+        is_older = link.hello.version == VERSION and () < link.hello.release < RELEASE
+        if is_older and not address[1] and now > self._replace_after:
+            link.abort()
+            await self._replace_server(address)
+            return None
         return await self._keep_if_leader(link, address, now)
+
+    async def _replace_server(self, folder: Address) -> None:
+        """Replace a folder's server by one of this release, and connect again at once."""
+        try:
+            await replace_server(folder[0])
+        except OSError as error:
+            log.warning("cannot replace the older process that serves %s: %s", folder[0], error)
+        self._replace_after = asyncio.get_running_loop().time() + REPLACE_S
+        self.hint = folder
 
     def _note_failure(self, address: Address, problem: str | None) -> None:
         """Update `problem`. One replica that is down explains no timeout, but all of them do."""

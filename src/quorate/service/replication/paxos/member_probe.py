@@ -1,4 +1,4 @@
-"""Checks which members are working right now, before a membership change."""
+"""Checks which members are working right now, before a change of the members or the format."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from quorate.kernel import Message, NodeId
 from quorate.runtime import Node
+from quorate.service.api.store_format import FORMAT
 
 TIMEOUT_S = 2.0
 """How long members have to respond. An open connection proves nothing: the peer may be paused."""
@@ -22,9 +23,10 @@ class HealthPing(Message, frozen=True):
 
 
 class HealthPong(Message, frozen=True):
-    """Replica → leader: the sender is running and can vote."""
+    """Replica → leader: the sender is running, can vote, and can apply `format`."""
 
     number: int
+    format: int
 
 
 class HealthCheck:
@@ -41,22 +43,23 @@ class HealthCheck:
         self._node = node
         self._may_vote = may_vote
         self._numbers = itertools.count(1)
-        self._responses: dict[int, asyncio.Queue[NodeId]] = {}  # by the number of the ping
+        self._responses: dict[int, asyncio.Queue[dict[NodeId, int]]] = {}  # by ping
 
-    async def run(self, is_enough: Callable[[set[NodeId]], bool]) -> set[NodeId]:
-        """Return this replica and the members that respond, once `is_enough` or on timeout."""
+    async def run(self, is_enough: Callable[[set[NodeId]], bool]) -> dict[NodeId, int]:
+        """Return this replica and the members that respond, once `is_enough` or on timeout. Each
+        has the newest format that it can apply."""
         number = next(self._numbers)
         responses = self._responses[number] = asyncio.Queue()
-        healthy = {self._me}
+        healthy = {self._me: FORMAT}
         try:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(TIMEOUT_S):
-                    while not is_enough(healthy):
-                        for peer in sorted(self._node.transport.peers - healthy):
+                    while not is_enough(set(healthy)):
+                        for peer in sorted(self._node.transport.peers - healthy.keys()):
                             self._node.tell(peer, HealthPing(number))
                         with contextlib.suppress(TimeoutError):
                             async with asyncio.timeout(RESEND_S):
-                                healthy.add(await responses.get())
+                                healthy |= await responses.get()
         finally:
             del self._responses[number]
         return healthy
@@ -65,6 +68,6 @@ class HealthCheck:
         """Handle a message from another replica."""
         if isinstance(message, HealthPing):
             if self._may_vote():
-                self._node.tell(peer, HealthPong(message.number))
+                self._node.tell(peer, HealthPong(message.number, FORMAT))
         elif message.number in self._responses:
-            self._responses[message.number].put_nowait(peer)
+            self._responses[message.number].put_nowait({peer: message.format})

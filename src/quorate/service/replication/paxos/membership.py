@@ -121,7 +121,8 @@ class Membership:
                     )
             return None
 
-        if problem := obstacle(await self._health_check.run(lambda it: obstacle(it) is None)):
+        responded = await self._health_check.run(lambda it: obstacle(it) is None)
+        if problem := obstacle(set(responded)):
             raise Unavailable(problem)
 
     async def _submit_until_made(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:

@@ -30,6 +30,7 @@ from quorate.service.api.messages import (
     Write,
     Written,
 )
+from quorate.service.api.store_format import includes
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.replicator import clock_ms
@@ -64,6 +65,7 @@ class Proposals:
         read_clock: Returns the store's time for a new entry, and how it was measured.
         is_restored_copy: Returns whether the data directory is a copy, whose original may still be
             in use. The store then gets a new id before anything is written.
+        store_format: Returns the format of the store.
         statistics: Counts the writes that fail, and times the others.
         memory: Charges the queued writes to their users.
         queued_bytes_max: The size of the queue beyond which writes are rejected.
@@ -78,6 +80,7 @@ class Proposals:
         submit: Callable[[Message], None],
         read_clock: Callable[[], tuple[int, Stamp]],
         is_restored_copy: Callable[[], bool],
+        store_format: Callable[[], int],
         statistics: Statistics,
         memory: ClientMemory,
         queued_bytes_max: int,
@@ -87,6 +90,7 @@ class Proposals:
         self._submit = submit
         self._read_clock = read_clock
         self._is_restored_copy = is_restored_copy
+        self._store_format = store_format
         self._statistics = statistics
         self._queued_bytes_max = queued_bytes_max
         self._changed_store_id = False
@@ -235,6 +239,8 @@ class Proposals:
         callers: Sequence[Caller] = (),
         memory_limits: dict[str, int] | None = None,
     ) -> None:
+        if not includes(self._store_format(), kind):
+            return  # members with the previous release would stop at this entry
         # Read the clock now, after all writes of the entry have arrived. A renewal then counts from
         # a moment after its holder sent it; see `lease_clock.py`.
         now_ms, stamp = self._read_clock()

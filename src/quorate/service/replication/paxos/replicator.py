@@ -20,6 +20,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull, error_for
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.messages import MemberRole, ReplicaRole
+from quorate.service.api.store_format import requested_format
 from quorate.service.config import Config
 from quorate.service.replication.audit_log import Origin
 from quorate.service.replication.backup_streams import BackupStreams
@@ -29,6 +30,7 @@ from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
+from quorate.service.replication.paxos.format_gate import FormatGate
 from quorate.service.replication.paxos.lease_clock import LeaseClock
 from quorate.service.replication.paxos.member_probe import HealthCheck, HealthPing, HealthPong
 from quorate.service.replication.paxos.membership import Membership
@@ -90,10 +92,12 @@ class PaxosReplicator(Replicator, RequestServer):
             self.submit,
             self._lease_clock.read,
             self._is_restored_copy,
+            lambda: machine.format,
             self.statistics,
             self.memory,
             self.limits.queued_write_bytes,
         )
+        self._format_gate = FormatGate(self._health_check, self.members)
         self._reads = PendingReads(self.submit, self.statistics.read_latency)
         self._responder = ReadResponder(machine, self.memory)
         self._watchers = Watchers(machine, self.memory)
@@ -151,6 +155,7 @@ class PaxosReplicator(Replicator, RequestServer):
         self._scrubber.start()
 
     async def stop(self) -> None:
+        await self._format_gate.stop()
         await self._scrubber.stop()
         await self._compactor.stop()
         await self._transfer.stop()
@@ -250,6 +255,8 @@ class PaxosReplicator(Replicator, RequestServer):
         if not self.serves:
             raise not_leader()
         self._proposals.admit(requester, write, caller)
+        if (format := requested_format(write)) > self.machine.format:
+            self._format_gate.admit(format)
         if not self._quota.admits(write, len(encoded)):
             raise self._handle_full_disk()
         is_release = type(write.commands[0]) is messages.Release

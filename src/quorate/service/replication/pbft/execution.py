@@ -15,11 +15,13 @@ from functools import partial
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.msgpack_scan import array_header, scan
+from quorate.errors import BadMessage
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.messages import Ordered
 from quorate.protocols.pbft.state import Operation, Stamp, digest
-from quorate.service.api import messages, store_ids
+from quorate.service.api import messages, store_format, store_ids
 from quorate.service.api.errors import (
     Code,
     Compacted,
@@ -29,7 +31,7 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.api.messages import ErrorResponse, encode_body
-from quorate.service.api.pbft.credentials import Requests
+from quorate.service.api.pbft.credentials import OrderedRequest, Requests
 from quorate.service.api.pbft.size_limits import check_sizes
 from quorate.service.config import Members
 from quorate.service.replication.pbft.access import AccessControl
@@ -48,8 +50,9 @@ PAGE_BYTES = RESPONSE_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
 """The maximum size of a command's result in a response, unless the result has items."""
+FORMAT_BYTES = 1
 MEMORY_LIMIT_BYTES = 8
-"""The length of the operation in which a replica announces its memory limit."""
+"""The lengths of the operations in which a replica announces its format and its memory limit."""
 
 _NO_ROOM = "earlier requests in the same batch used up its size or work limit; retry the request"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
@@ -59,7 +62,7 @@ class Executor:
     """Applies operations to a store, with the same responses on every correct replica.
 
     `offer_backup` lets a client fetch the current store, and returns the store's digest. `members`
-    names the replicas, whose operations announce their memory limits.
+    names the replicas, whose operations announce their formats and memory limits.
 
     Attributes:
         on_audited: Called with a client, its user, and each change or backup that it has made.
@@ -91,6 +94,10 @@ class Executor:
             self.advance_time(batch.stamp)
         return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
 
+    def format_of(self, replica: NodeId) -> int:
+        """The newest format that a replica can apply, according to its latest announcement."""
+        return self.machine.announced_formats.get(replica, store_format.FIRST_FORMAT)
+
     def advance_time(self, stamp: Stamp) -> None:
         """Advance the store's time to a stamp, and expire the leases that are certainly over."""
         # Stamps may decrease: the next primary's clock may be behind, and a faulty one may stamp
@@ -108,7 +115,10 @@ class Executor:
             limit = {operation.client: int.from_bytes(operation.op)}
             self.machine.set_memory_limits(limit, self._members.faults_max)
             return b""
-        requests = _decode_requests(operation.op)
+        if len(operation.op) == FORMAT_BYTES and operation.client in self._members.replicas:
+            self.machine.announced_formats[operation.client] = int.from_bytes(operation.op)
+            return b""
+        requests = _decode_requests(operation.op, self.machine.format)
         if requests is None:
             error = InvalidArgument("operation must be a canonically encoded list of requests")
             return encode_body([ErrorResponse.of_frame(error)])
@@ -172,7 +182,7 @@ class Executor:
     def _respond(
         self,
         client: NodeId,
-        request: messages.Write | messages.Query | messages.Watch | messages.ReadSnapshot,
+        request: OrderedRequest,
         budget: WorkLimit,
     ) -> (
         messages.Written
@@ -184,6 +194,8 @@ class Executor:
         authorize = self._agreed_access.authorize
         now_s = self.machine.now_ms / 1000
         try:
+            if isinstance(request, messages.UnknownRequest):
+                raise error_for(Code.INCOMPATIBLE_VERSION)
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
             if isinstance(request, messages.ReadSnapshot):
@@ -235,6 +247,12 @@ class Executor:
                 Code.DEADLINE_EXCEEDED,
                 "write is too old to be checked for duplicates; check the client's clock",
             )
+        # Only the ordered announcements may decide, and not this replica's own release. Otherwise
+        # an upgraded replica would raise the format where an older one rejects the command, or
+        # where it had rejected the command itself before it was upgraded and replayed its log.
+        if (format := store_format.requested_format(write)) > self.machine.format:
+            announced = {it: self.format_of(it) for it in self._members.replicas}
+            store_format.check_members(format, announced)
         results = self.machine.write(
             write, client, budget, caller, partial(self.on_audited, client)
         )
@@ -248,7 +266,25 @@ def _first_store_id(batch: Ordered, stamp: Stamp) -> int:
     return store_ids.new_id(stamp.time_ms, int.from_bytes(digest(batch.operations)))
 
 
-def _decode_requests(encoded: bytes) -> Requests | None:
+def _decode_requests(encoded: bytes, format: int) -> Requests | None:
+    """The requests in an operation, with placeholders for what a format lacks; None if invalid."""
+    requests = _decode_canonical(encoded)
+    if requests is not None and all(store_format.is_within(format, it) for it in requests):
+        return requests
+    try:
+        scan(encoded, messages.ELEMENTS_MAX)  # limits the work below
+        count, at = array_header(encoded)
+        pieces = [encoded[:at]]
+        for _ in range(count):
+            end = scan(encoded, messages.ELEMENTS_MAX, at).end
+            pieces.append(store_format.restricted(format, encoded[at:end], OrderedRequest))
+            at = end
+    except (BadMessage, *DECODE_ERRORS):
+        return None
+    return _decode_canonical(b"".join((*pieces, encoded[at:])))
+
+
+def _decode_canonical(encoded: bytes) -> Requests | None:
     """The requests in an operation, or None unless every replica would read the same ones."""
     try:
         requests: Requests = _requests_decoder.decode(encoded)

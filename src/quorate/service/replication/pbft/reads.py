@@ -17,6 +17,7 @@ from quorate.protocols.pbft.messages import Read, ReadReply
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.pbft.reads import without_revision
+from quorate.service.api.store_format import is_within
 from quorate.service.replication.pbft import execution
 from quorate.service.replication.pbft.ticker import time_of_day_ms
 from quorate.service.store.work_limit import WorkLimit
@@ -64,6 +65,8 @@ class FastReads:
         room = execution.RESPONSE_BYTES_MAX
         responses = []
         for query in queries:
+            if not is_within(self._machine.format, query):
+                return None  # as a replica does that cannot decode the query
             response = self._executor.read(self._admit(client, query), budget)
             encoded = messages.encode_body(without_revision(query, response))
             room -= len(encoded)

@@ -23,12 +23,13 @@ from quorate.service.api.messages import ReplicaRole
 from quorate.service.api.pbft.credentials import agreed_clock, node_credentials, replica_group
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.api.pbft.watch_messages import Received, Subscribe
+from quorate.service.api.store_format import FORMAT
 from quorate.service.config import Config
 from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission
 from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.execution import MEMORY_LIMIT_BYTES, Executor
+from quorate.service.replication.pbft.execution import FORMAT_BYTES, MEMORY_LIMIT_BYTES, Executor
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
@@ -159,13 +160,20 @@ class PbftReplicator(Replicator):
             self.checkpoints.finish_batch(output, results)
             # A recent batch shows that the cluster works. A replica that made a request while the
             # others had not started yet would wait for it in vain, and leave the view alone.
-            if self._is_recent(output) and self.memory_limit.should_announce():
-                self.submit(Tick(self.memory_limit.size_bytes.to_bytes(MEMORY_LIMIT_BYTES)))
+            if self._is_recent(output):
+                self._announce()
         elif type(output) is Queried:
             self.feeds.report_progress(output.client)
             self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))
         elif type(output) is StateNeeded:
             self.checkpoints.restore(output)
+
+    def _announce(self) -> None:
+        """Put this replica's format and memory limit into the log, unless they are there."""
+        if self.executor.format_of(self.config.node) != FORMAT:
+            self.submit(Tick(FORMAT.to_bytes(FORMAT_BYTES)))
+        elif self.memory_limit.should_announce():
+            self.submit(Tick(self.memory_limit.size_bytes.to_bytes(MEMORY_LIMIT_BYTES)))
 
     def _audit(
         self, client: NodeId, user: str, change: AuditedChange | messages.ReadSnapshot

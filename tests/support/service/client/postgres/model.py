@@ -21,7 +21,6 @@ from msgspec.structs import replace
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.postgres import sharing
 from quorate.service.client.postgres.connection import SILENCE_S
-from quorate.service.client.postgres.entries import FORMAT
 from quorate.service.client.postgres.follower import LogFollower
 from quorate.service.client.postgres.table import (
     Append,
@@ -121,13 +120,15 @@ class Tables:
     def read_part(self, snapshot: SnapshotId, part: int) -> bytes | None:
         return self.parts.get((snapshot, part))
 
-    def create(self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int) -> bool:
+    def create(
+        self, writer: int, parts: int, epoch: int, now_ms: int, grace_ms: int, format: int
+    ) -> bool:
         if self.head is not None or self._count(SnapshotId(0, writer)) != parts:
             self._delete(lambda id: id.writer == writer)
             return False
         clock_ms = self.clock_ms()
         latest_entry = 0, epoch, 0, now_ms, clock_ms, clock_ms
-        self.head = Head(FORMAT, grace_ms, *latest_entry, True, epoch, 0, 0, 0, 0, writer, parts, 0)
+        self.head = Head(format, grace_ms, *latest_entry, True, epoch, 0, 0, 0, 0, writer, parts, 0)
         self._delete(lambda id: id.writer != writer)
         return True
 

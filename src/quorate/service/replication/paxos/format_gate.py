@@ -1,0 +1,60 @@
+"""Lets a leader raise the store's format only if all members can apply the new one."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Callable, Collection
+
+from quorate._util.tasks import TaskSet
+from quorate.kernel import NodeId
+from quorate.service.api.errors import Overloaded
+from quorate.service.api.store_format import check_members
+from quorate.service.replication.paxos.member_probe import HealthCheck
+
+VALID_S = 1.0
+"""How long the members' responses count. A member may go back to an older release at any time."""
+
+
+class FormatGate:
+    """Asks the members for their formats when a client wants to raise the store's.
+
+    Args:
+        health_check: Asks the members.
+        members: Returns their names.
+    """
+
+    def __init__(
+        self, health_check: HealthCheck, members: Callable[[], Collection[NodeId]]
+    ) -> None:
+        self._health_check = health_check
+        self._members = members
+        self._announced: dict[NodeId, int] = {}
+        self._valid_until = -math.inf
+        self._is_asking = False
+        self._tasks = TaskSet()
+
+    def admit(self, format: int) -> None:
+        """Check that the store may be raised to a format.
+
+        Raises:
+            Overloaded: While the members are being asked. Clients retry by themselves.
+            IncompatibleVersion: If a member cannot apply the format, or has not responded.
+        """
+        if time.monotonic() > self._valid_until:
+            if not self._is_asking:
+                self._is_asking = True
+                self._tasks.spawn(self._ask())
+            raise Overloaded("the leader is asking the members for their formats")
+        # A majority is not enough. Suppose that n3 is down, and still has the older release. When
+        # it returns, it exits at the new format, and the cluster no longer tolerates a failure.
+        check_members(format, {name: self._announced.get(name, 0) for name in self._members()})
+
+    async def _ask(self) -> None:
+        self._announced = await self._health_check.run(lambda it: it.issuperset(self._members()))
+        self._valid_until = time.monotonic() + VALID_S
+        self._is_asking = False
+
+    async def stop(self) -> None:
+        """Stop asking."""
+        await self._tasks.cancel()

@@ -1,0 +1,273 @@
+"""Stores move from this release to the next one and back, under load and with held locks.
+
+`support.compatibility.next_release` derives the next release from today's source. If
+QUORATE_TEST_OLD names the Python of an environment with an earlier release, that is the old one.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import json
+import os
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import pytest
+
+import quorate
+from campaigns.live_faults import check_logs
+from quorate.cli.service.failures import UNAVAILABLE
+from quorate.service.api.folder_layout import SOCKET
+from support.compatibility import shapes
+from support.compatibility.deployments import Broken, Cluster, Deployment
+from support.compatibility.next_release import (
+    ADDITIONS,
+    MARKS_KEY,
+    NEXT_FORMAT,
+    Release,
+    build_next_release,
+)
+from support.paths import TESTS
+from support.servers.server import Database
+from support.waiting import wait_until
+
+pytestmark = pytest.mark.slow
+
+WRITERS = 16 if "QUORATE_SEEDS" in os.environ else 2
+NODES = {"multi_paxos": ["n1", "n2", "n3"], "pbft": ["n1", "n2", "n3", "n4"]}
+ORDERS = [
+    pytest.param(protocol, order, id="-".join((protocol, *order)))
+    for protocol, nodes in NODES.items()
+    for order in itertools.permutations(nodes)
+]
+
+
+@pytest.fixture(scope="module")
+def old() -> Release:
+    python = os.environ.get("QUORATE_TEST_OLD")
+    if python is None:
+        return Release(quorate.__version__, path=Path(quorate.__file__).parents[1])
+    release = Release("", os.path.abspath(python))
+    version = release.run("-c", "import quorate; print(quorate.__version__)").stdout.strip()
+    return release._replace(version=version)
+
+
+@pytest.fixture(scope="module")
+def new(tmp_path_factory: pytest.TempPathFactory) -> Release:
+    return build_next_release(tmp_path_factory.mktemp("next"))
+
+
+@pytest.fixture(scope="module")
+def ungated(tmp_path_factory: pytest.TempPathFactory) -> Release:
+    return build_next_release(tmp_path_factory.mktemp("ungated"), is_gated=False)
+
+
+@contextlib.contextmanager
+def old_cluster(directory: Path, protocol: str, old: Release, new: Release) -> Iterator[Cluster]:
+    """A cluster of the old release, which a program of each release uses."""
+    with Cluster(directory, WRITERS, protocol, old) as cluster:
+        for node in cluster.nodes:
+            cluster.start_replica(node, old)
+        cluster.start_program("old", old)
+        cluster.start_program("new", new)
+        cluster.settle()
+        yield cluster
+        finish(cluster, new)
+        cluster.check_digests()
+    check_logs(directory)
+
+
+@contextlib.contextmanager
+def folder_in(directory: Path) -> Iterator[Deployment]:
+    with Deployment(str(directory / "store"), directory, WRITERS) as folder:
+        folder.callback(stop_server, folder)
+        yield folder
+    check_logs(directory)
+
+
+def stop_server(folder: Deployment) -> None:
+    Path(folder.where, SOCKET).unlink(missing_ok=True)
+
+
+def finish(store: Deployment, new: Release) -> None:
+    """Stop the programs, and check that the lock which they share has protected their counter."""
+    for name in [*store.programs]:
+        store.stop_program(name)
+    assert store.number(new, "rounds") == store.finished_rounds
+
+
+def assert_gate_is_closed(store: Deployment, program: str = "new") -> None:
+    latest = store.latest_round(program)
+    if latest.accepted:
+        raise Broken("the new command was accepted before the format was raised")
+    assert latest.rejected
+
+
+def assert_format_cannot_rise(store: Deployment, new: Release, obstacle: str) -> None:
+    result = store.raise_format(new)
+    assert (result.returncode, obstacle in result.stderr) == (UNAVAILABLE, True), result.stderr
+    assert_gate_is_closed(store)
+
+
+def raise_format(store: Deployment, new: Release, program: str = "new") -> None:
+    assert_gate_is_closed(store, program)
+    result = store.raise_format(new)
+    assert result.returncode == 0, result.stderr
+    assert store.latest_round(program).accepted
+
+
+def upgrade(cluster: Cluster, order: Sequence[str], new: Release) -> None:
+    """Upgrade all replicas. The first one leads while the others are still old."""
+    first, *others = order
+    cluster.install(first, new)
+    cluster.give_lead(first)
+    assert_format_cannot_rise(cluster, new, others[-1])
+    for node in others:
+        cluster.install(node, new)
+        assert_gate_is_closed(cluster)
+
+
+@pytest.mark.nightly(except_for=["multi_paxos-n3-n1-n2"])
+@pytest.mark.parametrize(("protocol", "order"), ORDERS)
+def test_a_cluster_is_upgraded_in_any_order(
+    protocol: str, order: Sequence[str], old: Release, new: Release, tmp_path: Path
+) -> None:
+    with old_cluster(tmp_path, protocol, old, new) as cluster:
+        upgrade(cluster, order, new)
+        raise_format(cluster, new)
+        assert {report.format for report in cluster.settle().values()} == {NEXT_FORMAT}
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("protocol", NODES)
+def test_a_cluster_can_go_back_until_its_format_is_raised(
+    protocol: str, old: Release, new: Release, tmp_path: Path
+) -> None:
+    with old_cluster(tmp_path, protocol, old, new) as cluster:
+        first, second, *_ = nodes = cluster.nodes
+        upgrade(cluster, nodes, new)
+        cluster.write_snapshots()
+        for node in nodes:
+            cluster.install(node, old)
+            assert_format_cannot_rise(cluster, new, node)
+        upgrade(cluster, nodes[::-1], new)
+
+        cluster.stop_replica(first)
+        assert_format_cannot_rise(cluster, new, "not responding")
+        cluster.start_replica(first, new)
+        cluster.give_lead(first)
+        assert cluster.number(new, MARKS_KEY.decode()) == 0
+        raise_format(cluster, new)
+        cluster.give_lead(second)
+        if protocol == "multi_paxos":  # PBFT has only one kind of entry
+            assert cluster.number(new, MARKS_KEY.decode()) > 0
+
+        # The old release now stops, both at the log and at a snapshot, and damages neither.
+        for _ in ("log", "snapshot"):
+            cluster.stop_replica(first)
+            assert cluster.start_replica(first, old).wait() != 0
+            assert "version" in cluster.replicas[first].output.splitlines()[-1]
+            cluster.start_replica(first, new)
+            cluster.write_snapshots()
+
+
+@pytest.mark.nightly("and-back")
+@pytest.mark.parametrize("way", ["forward", "and-back"])
+def test_a_folders_older_server_makes_way(
+    way: str, old: Release, new: Release, tmp_path: Path
+) -> None:
+    with folder_in(tmp_path) as folder:
+
+        def server_version() -> str:
+            folder.wait_for_rounds()
+            return wait_until(folder.reports)["n1"].version
+
+        folder.start_program("old", old)
+        assert server_version() == old.version
+        if way == "and-back":
+            folder.start_program("withdrawn", new)
+            assert server_version() == new.version
+            assert_gate_is_closed(folder, "withdrawn")
+            folder.stop_program("withdrawn")
+            stop_server(folder)
+            wait_until(lambda: server_version() == old.version)
+        folder.start_program("new", new)
+        assert server_version() == new.version
+        raise_format(folder, new)
+        folder.start_program("late", old)
+        assert server_version() == new.version
+        finish(folder, new)
+
+
+@pytest.mark.nightly("waiting")
+@pytest.mark.parametrize("grace", ["shortened", "waiting"])
+def test_programs_on_postgresql_are_upgraded_one_by_one(
+    grace: str, old: Release, new: Release, postgres: Database, tmp_path: Path
+) -> None:
+    with Deployment(postgres.url(), tmp_path, WRITERS) as store:
+        store.start_program("new", new)  # even the store that it creates has the old format
+        store.start_program("old", old)
+        assert_format_cannot_rise(store, new, old.version)
+        store.stop_program("old")
+        if grace == "waiting":
+            store.start_program("rolled-back", old)  # it loads all that the new one has written
+            store.stop_program("rolled-back")
+            assert_format_cannot_rise(store, new, old.version)
+        else:
+            postgres.sql("UPDATE quorate.quorate_head SET grace_ms = 1, txid = txid_current()")
+        assert store.number(new, MARKS_KEY.decode()) == 0
+        wait_until(lambda: store.raise_format(new).returncode == 0)
+        assert store.latest_round("new").accepted
+        assert store.number(new, MARKS_KEY.decode()) > 0
+        excluded = store.command(old, "put", "key", "value")
+        assert excluded.returncode == UNAVAILABLE
+        assert f"format {NEXT_FORMAT}" in excluded.stderr
+        finish(store, new)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    ("kind", "symptom"),
+    [
+        ("multi_paxos", "has exited"),
+        ("pbft", "replicas differ|has exited"),
+        ("folder", "another version"),
+        ("postgres", "has exited"),
+    ],
+    ids=["multi_paxos", "pbft", "folder", "postgres"],
+)
+def test_without_the_gate_an_upgrade_breaks_the_store(
+    kind: str, symptom: str, old: Release, ungated: Release, postgres: Database, tmp_path: Path
+) -> None:
+    def on_cluster() -> None:
+        with old_cluster(tmp_path, kind, old, ungated) as cluster:
+            cluster.install("n3", ungated)
+            if kind == "multi_paxos":
+                cluster.give_lead("n3")
+
+    def on_folder() -> None:
+        with folder_in(tmp_path) as folder:
+            folder.start_program("new", ungated)
+            folder.stop_program("new")
+            stop_server(folder)
+            if failure := folder.command(old, "get", "rounds", "--timeout", "20").stderr:
+                raise Broken(failure)
+
+    def on_postgres() -> None:
+        with Deployment(postgres.url(), tmp_path, WRITERS) as store:
+            store.start_program("old", old)
+            store.start_program("new", ungated)
+
+    with pytest.raises(Broken, match=symptom):
+        {"folder": on_folder, "postgres": on_postgres}.get(kind, on_cluster)()
+
+
+def test_the_shape_of_a_format_has_the_additions_of_the_next_release(new: Release) -> None:
+    script = (
+        f"import json, sys; sys.path.append({str(TESTS)!r})\n"
+        "from support.compatibility.shapes import current_shape\n"
+        "print(json.dumps(current_shape()))"
+    )
+    changed = shapes.differences(shapes.current_shape(), json.loads(new.run("-c", script).stdout))
+    assert set(changed) == {*ADDITIONS, "Increment.key"}
