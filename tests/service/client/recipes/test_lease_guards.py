@@ -313,7 +313,19 @@ async def test_leases_with_one_ttl_are_renewed_together_and_never_late(world: Wo
     first.stop()
     Renewal(core, 3, TTL_S, clock.now() - 5, mock.Mock())  # its grant was slow
     await asyncio.sleep(20)
-    assert sent_at == {0: [10], 1: [10, 20, 30], 2: [24], 3: [16, 26]}
+    assert sent_at == {0: [10], 1: [10, 16, 26], 2: [24], 3: [16, 26]}
+
+
+@simulate(seeds=1)
+async def test_a_batch_takes_new_leases_again_once_a_newer_one_has_ended(world: World) -> None:
+    core = scripted_core()
+    sent_at = record_renewals(core)
+    Renewal(core, 0, TTL_S, clock.now(), mock.Mock())
+    Renewal(core, 1, TTL_S, clock.now() - 5, mock.Mock()).stop()
+    await asyncio.sleep(15)
+    Renewal(core, 2, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(12)
+    assert sent_at == {0: [10, 20], 2: [20]}
 
 
 @simulate(seeds=1)

@@ -264,7 +264,7 @@ class _Batch:
         """Add a lease to a batch that will renew it by `due_at`, perhaps much earlier."""
         key = id(asyncio.get_running_loop()), ttl_s  # a batch keeps its loop, so the id is unique
         batch = cls._newest.get(key)
-        if batch is None or not 0 < len(batch._members) < BATCH_MAX or not batch.renews_by(due_at):
+        if batch is None or not batch._accepts(1, due_at):
             batch = cls._newest[key] = cls(ttl_s, due_at)
         batch._members[renewal] = None
         return batch
@@ -273,6 +273,10 @@ class _Batch:
         self._members.pop(renewal, None)
         if not self._members:
             self._timer.cancel()
+
+    def _accepts(self, count: int, due_at: float) -> bool:
+        """Whether there is room for more leases, whose renewal is due by `due_at`."""
+        return 0 < len(self._members) <= BATCH_MAX - count and self.renews_by(due_at)
 
     def renews_by(self, due_at: float) -> bool:
         """Whether the next renewal is at most a moment after `due_at`."""
@@ -294,6 +298,19 @@ class _Batch:
         self._set_timer(self._due_at - clock.now(), self._renew)
         for renewal in list(self._members):
             renewal.supervise()
+        self._merge()
+
+    def _merge(self) -> None:
+        """Move the leases to the newest batch, so that slow grants do not add writes for good."""
+        key = id(self.loop), self._ttl_s
+        newest = self._newest.get(key)
+        if newest is None or not newest._members:
+            self._newest[key] = self
+        elif newest is not self and newest._accepts(len(self._members), self._due_at):
+            for renewal in list(self._members):
+                self.leave(renewal)
+                newest._members[renewal] = None
+                renewal._batch = newest
 
 
 class LeasedKey:
