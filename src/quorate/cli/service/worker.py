@@ -106,7 +106,7 @@ def _import_client(target: str) -> Client | AsyncClient:
         for each, value in vars(module).items()
         if issubclass(type(value), Client | AsyncClient)  # isinstance would evaluate lazy proxies
     }
-    if name not in clients and "quorate.contrib.django" in sys.modules:
+    if not clients and "quorate.contrib.django" in sys.modules:
         raise UsageError(IN_DJANGO)
     if name not in clients:
         found = " or ".join(f"{module_name}:{each}" for each in clients)
