@@ -76,8 +76,8 @@ def grade(module: Module, mutant: SolutionMutant | None, shares: Sequence[float]
         sys.meta_path.insert(0, _Substitute(f"quorate.protocols.{module.name}", source))
         source = "from support.workbench.labs.catalogue import solve\n"
         source += f"WORLDS = solve({module.lab!r}, None)\n"
-    signal.signal(signal.SIGVTALRM, _interrupt)
-    signal.setitimer(signal.ITIMER_VIRTUAL, CPU_S_MAX * (sum(shares) + ABRIDGED))
+    signal.signal(signal.SIGPROF, _interrupt)
+    signal.setitimer(signal.ITIMER_PROF, CPU_S_MAX * (sum(shares) + ABRIDGED))
     stages = [abridged(each, share) for share in shares for each in repeatable_stages(module.lab)]
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "solution.py")
