@@ -10,9 +10,9 @@ from typing import Any
 
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
-from quorate.service.client.jobs import worker
+from quorate.service.client.jobs import spec
 from quorate.service.client.jobs.state import Definition, JobState, Run
-from quorate.service.client.jobs.versions import JobVersions, Registration
+from quorate.service.client.jobs.versions import JobVersions
 from quorate.service.client.jobs.worker import LockHold, Worker
 from support.service.patches import Patch, nothing, replaced_by, returns
 
@@ -35,9 +35,10 @@ def forgets_the_old_schedule(redefine: Any) -> Any:
 
 
 def never_goes_back(is_newest: Any) -> Any:
-    def mutant(self: JobVersions, mine: Registration) -> bool:
-        is_older = self._state is not None and mine.generation < self._state.generation
-        return not is_older and is_newest(self, mine)
+    def mutant(self: JobVersions) -> bool:
+        state = self.stored_state
+        is_older = state is not None and self._mine.generation < state.generation
+        return not is_older and is_newest(self)
 
     return mutant
 
@@ -99,7 +100,7 @@ GUARDS = {
         (JobState, "skip_late_runs", nothing), "punctual", seed=10
     ),
     "all workers use one lock": by_seed(
-        (worker, "LockSpec", locks_its_host), "exclusion", seed=21
+        (spec, "LockSpec", locks_its_host), "exclusion", seed=21
     ),
     "a worker that stops releases the lock": by_seed(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3

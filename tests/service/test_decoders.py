@@ -42,9 +42,9 @@ from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
 from quorate.service.api.users import Role, User
+from quorate.service.client.jobs.roster import Version
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
-from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.postgres import entries
 from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
@@ -479,7 +479,7 @@ DEFINITION = Definition(next(iter(JobKind)))
 NOW = datetime(2030, 1, 1, tzinfo=UTC)
 RECORDS = [
     JobState("job", DEFINITION, 1, 0.0, 0.0),
-    Registration(DEFINITION, 1),
+    Version("1", "job", DEFINITION, 1),
     RunRecord(id="1", scheduled=NOW, ended=NOW, outcome=RunOutcome.SKIPPED),
     Holder("host", 1, 0.0),
 ]

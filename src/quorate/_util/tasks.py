@@ -36,6 +36,18 @@ class TaskSet:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
+async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
+    """Wait until the first of several coroutines finishes, and cancel the others."""
+    tasks = [asyncio.create_task(each) for each in waits]
+    try:
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+    for task in done:
+        task.result()
+
+
 def require_asyncio() -> None:
     """Raise UsageError unless an event loop of asyncio is running in this thread."""
     if asyncio._get_running_loop() is None:

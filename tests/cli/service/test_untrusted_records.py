@@ -62,12 +62,12 @@ def hostile_puts() -> Iterator[Put]:
     jobs += [(each, each) for each in GARBAGE]
     for number, (state, run) in enumerate(jobs):
         yield Put(b"quorate/jobs/%d/state" % number, state)
-        yield Put(b"quorate/jobs/%d/runs/0" % number, run)
+        yield Put(b"quorate/runs/%d/0" % number, run)
     for name in (b"", b"%1B%5B2J", b"\xff" * 3000, b"payroll/x", b"%70ayroll"):
         yield Put(b"quorate/jobs/%s/state" % name, encoded(STATE))
     yield Put(b"quorate/jobs/payroll/state", encoded(STATE))
-    yield Put(b"quorate/jobs/payroll/runs/0", b"\xff")
-    yield Put(b"quorate/jobs/payroll/workers/1", b"\xff")
+    yield Put(b"quorate/runs/payroll/0", b"\xff")
+    yield Put(b"quorate/jobs/payroll/versions/1", b"\xff")
     for number, value in enumerate([*map(encoded, variants(HOLDER)), *GARBAGE]):
         yield Put(b"quorate/locks/%%1B%d/1" % number, value, ttl_ms=3_600_000)
     yield Put(b"quorate/locks/payroll/1", encoded(HOLDER), ttl_ms=3_600_000)

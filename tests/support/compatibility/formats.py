@@ -27,9 +27,9 @@ from quorate.service.api.results import RangeResult, StoreInfo
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.client.jobs.repository import JobRepository
+from quorate.service.client.jobs.roster import Version
 from quorate.service.client.jobs.state import JobState, Run
 from quorate.service.client.jobs.status import RunRecord
-from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.postgres import notifications, store_copy
 from quorate.service.client.postgres.entries import DatabaseEntry
 from quorate.service.client.recipes.lock_queue import Holder
@@ -153,7 +153,7 @@ _OF_RECIPES = (
     Holder,
     EtcdHolder,
     JobState,
-    Registration,
+    Version,
     RunRecord,
     decision_log.CounterRecord,
     InDoubtStatus,
@@ -221,7 +221,7 @@ def derived_values() -> dict[str, Any]:
         ),
         "interval of checkpoints": credentials.CHECKPOINT_INTERVAL,
         "window": credentials.WINDOW,
-        "keys of a job": [job.state, job.workers, job.record(123)],
+        "keys of a job": [job.state, job.versions, job.record(123)],
         "id of a run": Run(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
         "key of a decision counter": decision_log.PREFIX + transaction.counter_name,

@@ -76,7 +76,7 @@ def show_command(
         "state": _state(job),
         "since": _time(job.running_since, _zone(job)),
         "next run": _time(job.next_time, _zone(job)),
-        "workers": str(job.workers),
+        "workers": "?" if job.workers is None else str(job.workers),
     }
     for label, fact in facts.items():
         if fact:
@@ -100,7 +100,7 @@ def trigger_command(
     returned, or is backing off after a failure.
     """
     with connect(endpoints, timeout, namespace) as client:
-        has_no_worker = any(job.name == name and not job.workers for job in client.jobs.list())
+        has_no_worker = any(job.name == name and job.workers == 0 for job in client.jobs.list())
         client.jobs.trigger(name)
     _confirm(name, "triggered", json)
     if has_no_worker:
@@ -202,7 +202,7 @@ def _state(job: JobStatus) -> str:
     states = ["paused"] if job.paused else []
     if job.running_since is not None:
         states.append("overdue" if job.overdue else "running")
-    elif not job.workers:
+    elif job.workers == 0:
         states.append("no worker")
     holder = f"\n{job.holder}" if job.holder else ""
     return (", ".join(states) or "idle") + holder

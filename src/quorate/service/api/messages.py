@@ -70,6 +70,8 @@ RESERVED_PREFIX = b"quorate/"
 that deletes keys to make room may need a lock for that."""
 GROUPS_PREFIX = b"quorate/groups/"
 JOBS_PREFIX = b"quorate/jobs/"
+RUNS_PREFIX = b"quorate/runs/"
+"""The prefix of the records of runs. They are apart from the jobs, which all workers watch."""
 LEASED_PREFIXES = LOCKS_PREFIX, GROUPS_PREFIX
 """The prefixes of keys that must have a lease. Without one, a lock might never be released."""
 BACKUP_PERMISSION = b"quorate/backup"
@@ -80,7 +82,7 @@ STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
 DECISION_LOG_PREFIX = b"quorate/decisions/"
 """The prefix of the decision log of two-phase commit."""
-NAMED_PREFIXES = *LEASED_PREFIXES, JOBS_PREFIX, STATUS_PREFIX, DECISION_LOG_PREFIX
+NAMED_PREFIXES = *LEASED_PREFIXES, JOBS_PREFIX, RUNS_PREFIX, STATUS_PREFIX, DECISION_LOG_PREFIX
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""

@@ -42,7 +42,7 @@ class AsyncJobs:
             Unavailable: If no leader responded in time.
 
         Example:
-            >>> [job.name for job in await client.jobs.list() if job.failures or not job.workers]
+            >>> [job.name for job in await client.jobs.list() if job.failures or job.workers == 0]
             []
         """
         return await self._control(timeout).statuses()

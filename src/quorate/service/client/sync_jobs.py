@@ -42,7 +42,7 @@ class Jobs:
             Unavailable: If no leader responded in time.
 
         Example:
-            >>> [job.name for job in client.jobs.list() if job.failures or not job.workers]
+            >>> [job.name for job in client.jobs.list() if job.failures or job.workers == 0]
             []
         """
         return self._loop.call(self._async.list(timeout=timeout))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 from h2.events import ResponseReceived
 
@@ -152,12 +153,13 @@ async def test_jobs_run_once_although_no_write_of_their_state_gets_a_response(et
                 records = await client.jobs.runs(name)
                 assert [(it.outcome, it.attempts) for it in records] == [(RunOutcome.DONE, 1)]
     assert sorted(calls) == ["mailer", "report"]
-    assert len(lost) >= 7
+    assert len(lost) >= 6
 
 
 async def new_job(client: quorate.AsyncClient) -> JobRepository:
     keys = JobRepository(core_of(client), "job")
-    await keys.create(JobState("job", Definition(JobKind.SINGLETON), 1, 0.0, 0.0))
+    state = keys.new_state(Definition(JobKind.SINGLETON), 1, 0.0)
+    await client.put(keys.state, msgspec.json.encode(state))
     return keys
 
 

@@ -155,7 +155,7 @@ FORK = """
     client.start()
     wait_for_beat()
     if os.fork():
-        while len(client.locks()) < 2:
+        while client.jobs.list()[0].workers < 2:
             time.sleep(0.01)
         client.close()
         os.wait()

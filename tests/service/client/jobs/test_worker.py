@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
 import pytest
 
 from quorate import JobKind, JobRun, LockLost, PermissionDenied, RunOutcome, Unavailable
+from quorate._util.tasks import first_of
 from quorate.service.client.jobs import worker as worker_module
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.scheduled_job import ScheduledJob
+from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
-from quorate.service.client.jobs.worker import HOOK_MAX_S, JobSpec, Worker, first_of
+from quorate.service.client.jobs.supervisor import JobSupervisor
+from quorate.service.client.jobs.worker import HOOK_MAX_S, Worker
 from quorate.testing import World, simulate
 from support.service.client.jobs.memory_store import MemoryStore
-from support.service.client.recipes.scripted_core import never
 
 PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
 TOKEN = 5
@@ -55,8 +57,7 @@ class Job:
         self.failures: list[BaseException] = []
         self.changed = asyncio.Event()
         self.is_active = mock.Mock(return_value=True)
-        self.follow = mock.AsyncMock(side_effect=never)
-        self.wait_until = mock.AsyncMock()
+        self.supervisor = JobSupervisor()
         self._hook_s = hook_s
         now = time.time()
         definition = Definition(JobKind.SCHEDULE, interval_s=PERIOD_S, **options)
@@ -72,8 +73,10 @@ class Job:
         spec = JobSpec.checked(
             self.store, "job", definition, self._function, 5, self._on_failure, run_at_start
         )
-        self.worker: Any = Worker(spec, self.clock, Hooks())
-        self.worker.versions = self
+        self.repository = self.store.repository
+        self.placement = mock.Mock(versions=self, wait_for_turn=mock.AsyncMock(return_value=True))
+        self.placement.is_held_by_another.return_value = False
+        self.worker: Any = Worker(spec, self.clock, Hooks(), self.placement)
         self.run_once = ScheduledJob(self.worker).run_once
 
     @property
@@ -86,9 +89,13 @@ class Job:
         return [record.outcome for record in self.store.records]
 
     async def started(self) -> Job:
-        self.worker.start(self.run_once)
+        self.worker.start(self.run_once, self.supervisor)
         await asyncio.sleep(1)
         return self
+
+    async def wait_until(self, condition: Callable[[JobState], bool]) -> None:
+        while not condition(self.state):
+            await self.changed.wait()
 
     async def _round_trip(self) -> None:
         await asyncio.sleep(0.01)
@@ -305,10 +312,11 @@ async def test_a_cancelled_worker_keeps_the_lock_until_its_coroutine_has_ended(
 @simulate(seeds=1)
 async def test_a_denied_permission_is_reported_once(world: World) -> None:
     job = Job()
-    job.follow.side_effect = job.lock.acquire.side_effect = denied = PermissionDenied("revoked")
+    job.lock.acquire.side_effect = denied = PermissionDenied("revoked")
     await job.started()
-    assert job.worker.denial.result() is denied
-    await asyncio.gather(job.worker._following, job.worker._working)
+    await job.supervisor.spawn(job.run_once, mock.Mock(), "cannot run")
+    assert job.supervisor.denial.result() is denied
+    await job.worker._working
 
 
 @simulate(seeds=1)
@@ -341,6 +349,7 @@ async def test_a_worker_waits_for_the_state_and_then_queues_the_times_that_are_d
         running = asyncio.create_task(job.run_once())
         await asyncio.sleep(1)
     job.changed.set()
+    job.changed.clear()
     await running
     assert job.outcomes == [RunOutcome.DONE]
 
@@ -391,11 +400,12 @@ async def test_a_worker_carries_on_after_an_error_of_the_service(world: World) -
 async def test_run_at_start_requests_one_run_once_the_job_has_a_state(world: World) -> None:
     job = Job(run_at_start=True)
     await job.store.repository.update(lambda state: state.runs.clear())
-    await job.started()
+    with mock.patch.object(job, "wait_until", wraps=job.wait_until) as wait_until:
+        await job.started()
+    assert wait_until.await_count == 2  # for the state, and in the lock's queue
     await job.store.repository.update(lambda state: setattr(state, "start_requested", 0.0))
     await asyncio.sleep(30)
     assert [record.triggered for record in job.store.records] == [True]
-    job.wait_until.assert_awaited_once()
 
 
 @simulate(seeds=1)

@@ -18,8 +18,9 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import worker as worker_module
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.repository import JobRepository
+from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import Attempt, Definition, JobState
-from quorate.service.client.jobs.worker import JobSpec, Worker
+from quorate.service.client.jobs.worker import Worker
 from quorate.service.client.recipes.lock_queue import Contender, evict_holders
 from quorate.testing import World, simulate
 from support.service.client.jobs.office import PERIOD_S, TTL_S, Office
@@ -91,8 +92,9 @@ def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
         spec = JobSpec.checked(
             mock.Mock(namespace=""), "job", Definition(JobKind.SINGLETON), job, TTL_S, None, False
         )
-        worker = Worker(spec, mock.Mock(), Hooks())
+        worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
         async with worker.hold_lock() as hold:
+            assert hold is not None
             await worker.call(hold, mock.Mock())
 
     async def main() -> None:
@@ -127,7 +129,7 @@ async def test_the_wait_for_the_lock_does_not_count_while_an_etcd_client_leads(
     store = mock.Mock(namespace="", read_queue=mock.AsyncMock(side_effect=read_queue))
     definition = Definition(JobKind.SINGLETON)
     spec = JobSpec.checked(store, "job", definition, lambda: None, TTL_S, None, False)
-    worker = Worker(spec, mock.Mock(), Hooks())
+    worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
     worker.health = health = mock.Mock()
     leader = queue_of(b"job") + b"native"
     assert await check_twice() == (0, None)

@@ -51,7 +51,7 @@ def diagnose_jobs(jobs: Iterable[JobStatus], namespace: str = "") -> Iterator[Fi
             continue
         if clash := describe_clash(job.modules):
             yield Finding(FindingCode.JOB_NAME_CLASH, f"job {job.name!r} {clash}", CLASH_REMEDY)
-        if not job.workers:
+        if job.workers == 0:
             yield _without_worker(job, argument)
         elif job.failures >= FAILURES_MIN:
             yield _failing(job, argument)

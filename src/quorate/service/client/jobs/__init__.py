@@ -1,11 +1,14 @@
 """Singletons and scheduled jobs: functions that run in only one of many processes.
 
-There is no central scheduler. Every process that defines a job is a worker for it. Workers compete
-for the job's lock, and the holder records what it does in the job's state, one key in the store.
+There is no central scheduler. Every process that defines a job is a worker for it. One worker
+takes the job's lock, and records what it does in the job's state, one key in the store.
 
 | module | duty |
 | --- | --- |
 | `scheduler` | collects the decorated functions of a client, and starts a worker for each |
+| `spec` | a decorated function, and the arguments of its decorator |
+| `registration`, `roster` | the one lease and the one watch of a process; the live workers |
+| `placement` | which worker takes the lock of a job, so that the others need not queue |
 | `worker` | one process's participation in one job: the lock, the call, graceful shutdown |
 | `singleton`, `scheduled_job` | when each kind of job takes the lock, and what it records |
 | `state` | the state machine of a job, without I/O |

@@ -12,21 +12,21 @@ from datetime import datetime
 from quorate._util.decoding import TIMESTAMP_MAX, decode_valid
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import OutcomeUnknown
-from quorate.service.api.items import Change
-from quorate.service.api.messages import JOBS_PREFIX
+from quorate.service.api.items import Change, Item
+from quorate.service.api.messages import JOBS_PREFIX, RUNS_PREFIX
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.repository import (
     HISTORY_MAX,
     JobRepository,
     decode_state,
 )
+from quorate.service.client.jobs.roster import Roster, Version
 from quorate.service.client.jobs.state import JobState, as_datetime
 from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
-from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lease import name_in
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
-from quorate.service.client.recipes.prefix_snapshot import snapshot, visible_snapshot
+from quorate.service.client.recipes.prefix_snapshot import snapshot, visible_parts, visible_snapshot
 
 log = logging.getLogger(__name__)
 
@@ -44,36 +44,45 @@ class JobControl:
 
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
         """Like `statuses`, each with up to `limit` of its latest records, newest first."""
-        values = _values(await visible_snapshot(self._store, JOBS_PREFIX, self._timeout))
+        items, roster = await self._read_jobs()
+        records = _items(await visible_snapshot(self._store, RUNS_PREFIX, self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = defaultdict[bytes, list[tuple[bytes, bytes]]](list)
-        for key, value in values.items():
-            folders[key[: key.rindex(b"/") + 1]].append((key, value))
+        for key, item in items.items():
+            folders[key[: key.rindex(b"/") + 1]].append((key, item.value))
         histories = []
-        for key, value in values.items():
+        for key, item in items.items():
             if key.endswith(b"/state"):
                 try:
                     keys = JobRepository(self._store, name_in(key))
                     if key != keys.state:  # no worker reads this key, whatever name it resembles
                         continue
-                    state = decode_state(value)
+                    state = decode_state(item.value)
                 except (BadMessage, UsageError) as error:  # it must not hide the jobs of others
                     log.warning("ignoring the malformed job at %r: %r", key, str(error))
                     continue
                 state.name = name_in(key)  # permissions apply to the key, and not to the value
-                latest = keys.records_in(values, limit)
-                workers = decode_valid(folders[keys.workers], Registration)
-                histories.append((_status(state, workers, holders, latest), latest))
+                latest = keys.records_in(item, records, limit)
+                versions = decode_valid(folders[keys.versions], Version)
+                histories.append((_status(state, versions, roster, holders, latest), latest))
         return sorted(histories, key=lambda history: history[0].name)
+
+    async def _read_jobs(self) -> tuple[dict[bytes, Item], Roster]:
+        """The states and versions that the user may see, and the registrations."""
+        parts = await visible_parts(self._store, JOBS_PREFIX, self._timeout)
+        roster = Roster(self._store.namespace)
+        roster.visible = tuple(parts)
+        items = _items(*parts.values())
+        return {key: item for key, item in items.items() if not roster.apply(key, True)}, roster
 
     async def records(self, job: str) -> list[RunRecord]:
         """The latest records of a job, newest first."""
         keys = JobRepository(self._store, job)
-        values = _values(await snapshot(self._store, keys.prefix, self._timeout))
-        if keys.state not in values:
+        if (state := await self._store.get(keys.state, self._timeout)) is None:
             raise _unknown(job)
-        return keys.records_in(values, HISTORY_MAX)
+        records = _items(await snapshot(self._store, keys.runs, self._timeout))
+        return keys.records_in(state, records, HISTORY_MAX)
 
     async def trigger(self, job: str) -> None:
         """Request a run now."""
@@ -94,13 +103,20 @@ class JobControl:
         """Delete the state and the records of a job that has no worker."""
         keys = JobRepository(self._store, job)
         while True:
-            found = await snapshot(self._store, keys.prefix, self._timeout)
-            items = {key: item for key, item, _ in found.events if item}
-            if keys.state not in items:
+            if (state := await self._store.get(keys.state, self._timeout)) is None:
                 raise _unknown(job)
-            if any(key.startswith(keys.workers) for key in items):
+            store_id = self._store.store_id
+            items, roster = await self._read_jobs()
+            stored = {key: it.value for key, it in items.items() if key.startswith(keys.versions)}
+            workers = _count_workers(decode_valid(stored.items(), Version), roster)
+            if workers is None:
+                raise UsageError(
+                    f"cannot tell whether job {job!r} has workers; use a user that may see all "
+                    "jobs of its program"
+                )
+            if workers:
                 raise UsageError(f"cannot forget job {job!r} while it has workers; stop them first")
-            if await keys.delete(items[keys.state].mod_revision, found.store_id):
+            if await keys.delete(state.mod_revision, stored, store_id):
                 return
 
     async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
@@ -116,8 +132,14 @@ class JobControl:
             raise OutcomeUnknown(self._store.timeout_message) from None
 
 
-def _values(found: Change) -> dict[bytes, bytes]:
-    return {key: item.value for key, item, _ in found.events if item}
+def _items(*snapshots: Change) -> dict[bytes, Item]:
+    return {key: item for each in snapshots for key, item, _ in each.events if item}
+
+
+def _count_workers(versions: list[Version], roster: Roster) -> int | None:
+    """The number of a job's workers; None if the user sees none, but may not see all."""
+    is_complete = all(roster.workers_of(each) is not None for each in versions)
+    return len(roster.all_workers_of(versions)) or (0 if is_complete else None)
 
 
 def _unknown(job: str) -> UsageError:
@@ -126,7 +148,8 @@ def _unknown(job: str) -> UsageError:
 
 def _status(
     state: JobState,
-    workers: list[Registration],
+    versions: list[Version],
+    roster: Roster,
     holders: Mapping[str, QueueEntry],
     latest: list[RunRecord],
 ) -> JobStatus:
@@ -142,14 +165,14 @@ def _status(
         schedule=definition.schedule_text,
         tz=definition.tz,
         paused=state.is_paused,
-        workers=len(workers),
+        workers=_count_workers(versions, roster),
         holder=entry.holder if entry else None,
         running_since=running_since,
         overdue=running_since is not None and attempt is not None and attempt.is_overdue,
         next_time=_as_time(next_time) if next_time else None,
         last_run=latest[0] if latest else None,
         failures=state.failures,
-        modules=tuple(sorted({each.module for each in workers} - {""})),
+        modules=tuple(sorted({it.module for it in versions if roster.workers_of(it)} - {""})),
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
 
 import msgspec
@@ -30,7 +31,6 @@ class JobHealth:
     """The health indicators of one worker.
 
     Attributes:
-        registration: Whether the worker is registered and follows the job's state.
         work: Whether the worker's requests for the lock and for the job's runs succeed.
         duration: Whether the current run takes too long.
     """
@@ -44,7 +44,7 @@ class JobHealth:
         namespace: str,
     ) -> None:
         subject = f"job {job!r}"
-        self.registration = registry.indicator(subject)
+        self._stored = registry.indicator(subject)
         self.work = registry.indicator(subject)
         self.duration = registry.indicator(subject)
         self._obstacle = registry.indicator(subject)
@@ -57,16 +57,17 @@ class JobHealth:
         self._ttl_s = ttl_s
         self._state: JobState | None = None
         self._unchanged_since = clock.now()
-        self._active_at = clock.now()
-        self._uniform_at = clock.now()
+        self._inactive_since = math.inf
+        self._mixed_since = math.inf
 
-    def start(self) -> None:
-        """Count the worker as not ready until it has registered."""
-        self.registration.report(HealthReason.STARTING, "not registered yet", "wait a few seconds")
+    @property
+    def has_suspicion(self) -> bool:
+        """Whether something will become a problem if it lasts."""
+        return self._inactive_since < math.inf or self._mixed_since < math.inf
 
     def close(self) -> None:
         """End all problems, because the worker has stopped."""
-        for each in self.registration, self.work, self.duration, self._obstacle, self._outcome:
+        for each in self._stored, self.work, self.duration, self._obstacle, self._outcome:
             each.close()
         self._clash.close()
 
@@ -89,13 +90,19 @@ class JobHealth:
         ):
             self.work.recover()
 
+    def check_state(self, error: Exception | None) -> None:
+        """Report if the job's stored state cannot be used."""
+        if error is None:
+            self._stored.recover()
+        else:
+            self._stored.report_error(error, "cannot use the job's state")
+
     def check_name(self, modules: Iterable[str], has_mixed_code: bool) -> None:
         """Report if the job's live workers belong to different programs, or may do so."""
-        if not has_mixed_code:
-            self._uniform_at = clock.now()
+        self._mixed_since = min(self._mixed_since, clock.now()) if has_mixed_code else math.inf
         if clash := describe_clash(modules):
             self._clash.report(HealthReason.JOB_NAME_CLASH, clash, CLASH_REMEDY)
-        elif clock.now() > self._uniform_at + SETTLE_S:
+        elif clock.now() > self._mixed_since + SETTLE_S:
             cause = "its workers have different code, and each run uses the code of only one"
             self._clash.report(HealthReason.MIXED_CODE, cause, _DEPLOYMENT_REMEDY)
         else:
@@ -107,9 +114,9 @@ class JobHealth:
         if state != self._state:
             self._state = state
             self._unchanged_since = now
-        if state is None or state.definition == self._definition:
-            self._active_at = now
-        if state is None:  # `registration` has the cause
+        is_inactive = state is not None and state.definition != self._definition
+        self._inactive_since = min(self._inactive_since, now) if is_inactive else math.inf
+        if state is None:  # the registration or `check_state` has the cause
             return
         is_running = any(run.attempt is not None for run in state.runs)
         is_stable = now > self._unchanged_since + STABLE_S
@@ -118,7 +125,7 @@ class JobHealth:
         if is_working and now > self._outcome.reported_at + SETTLE_S:
             self._outcome.recover()
 
-        if state.definition != self._definition:
+        if is_inactive:
             self._report_inactive(state.definition)
         elif state.is_paused:
             remedy = f"resume it with `quorate jobs resume {self._argument}`"
@@ -135,7 +142,7 @@ class JobHealth:
     def _report_inactive(self, active: Definition) -> None:
         if self._clash.reason is HealthReason.JOB_NAME_CLASH:  # that is the real cause
             self._obstacle.close()
-        elif clock.now() > self._active_at + SETTLE_S:
+        elif clock.now() > self._inactive_since + SETTLE_S:
             options = msgspec.json.encode(active).decode()
             self._obstacle.report(
                 HealthReason.VERSION_INACTIVE,

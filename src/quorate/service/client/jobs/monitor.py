@@ -1,7 +1,8 @@
 """Notices when a client's jobs are not running, even though no request has failed.
 
 A standby worker, or one that waits for a nightly run, mostly waits on a watch, and a watch waits
-for as long as an outage lasts. So the monitor looks at the store and at each job once a second.
+for as long as an outage lasts. So the monitor looks at the store once a second, and at each job
+that may have a problem.
 """
 
 from __future__ import annotations
@@ -67,9 +68,10 @@ class JobMonitor:
                 f"the event loop or the process has been blocked for more than {STALL_S:g} s",
                 "move blocking calls out of `async def` functions",
             )
+            may_recover = bool(self._store.health.snapshot().problems)
             for worker in self._workers:
-                worker.check_health()
-            self._store.health.review()
+                if may_recover or not worker.is_quiet:
+                    worker.check_health()
             self._write_heartbeat()
             await asyncio.sleep(INTERVAL_S)
 

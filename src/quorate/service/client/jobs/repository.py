@@ -1,8 +1,9 @@
-"""Stores the state and run history of a job, in keys under `quorate/jobs/NAME/`:
+"""Stores the state and the run history of a job. A job has these keys:
 
-- `runs/N`: a ring of the latest records;
-- `state`: the `JobState`;
-- `workers/…`: a `Registration` for each process that has the job, bound to a lease.
+- `quorate/jobs/NAME/state`: the `JobState`;
+- `quorate/jobs/NAME/versions/PROGRAM`: a `Version` for each version of a program that has the job;
+- `quorate/jobs/NAME/workers/…`: the registrations of workers whose first job this is (`Roster`);
+- `quorate/runs/NAME/N`: a ring of the latest records.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from itertools import takewhile
 from typing import TypeVar
 
@@ -18,9 +19,10 @@ import msgspec
 
 from quorate._util.decoding import decode_json, decode_valid
 from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
-from quorate.service.api.messages import JOBS_PREFIX
+from quorate.service.api.items import Item
+from quorate.service.api.messages import JOBS_PREFIX, RUNS_PREFIX
 from quorate.service.client.core import ClientCore
-from quorate.service.client.jobs.state import JobState
+from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.status import RunOutcome, RunRecord
 from quorate.service.client.recipes.lease import key_prefix
 
@@ -37,32 +39,39 @@ class JobRepository:
     """Reads and writes the state and the records of one job.
 
     Attributes:
-        prefix: The prefix of all keys of the job.
+        prefix: The prefix of all keys of the job, except for its records.
         state: The key of the job's state.
-        workers: The prefix of the workers' registrations, which sort after `state`.
+        versions: The prefix of the job's versions.
+        runs: The prefix of the job's records.
     """
 
     def __init__(self, store: ClientCore, job: str) -> None:
         self._store = store
+        self._job = job
         self.prefix = key_prefix(JOBS_PREFIX, job)
         self.state = self.prefix + b"state"
-        self.workers = self.prefix + b"workers/"
+        self.versions = self.prefix + b"versions/"
+        self.runs = key_prefix(RUNS_PREFIX, job)
 
     def record(self, number: int) -> bytes:
         """The key of the record with this number. The keys form a ring buffer."""
-        return self.prefix + b"runs/%d" % (number % HISTORY_MAX)
+        return self.runs + b"%d" % (number % HISTORY_MAX)
 
-    def records_in(self, values: Mapping[bytes, bytes], limit: int) -> list[RunRecord]:
-        """The latest records in a snapshot of the job's keys, newest first."""
-        numbers = range(decode_state(values[self.state]).recorded)[::-1][:limit]
-        keys = takewhile(values.__contains__, map(self.record, numbers))
-        found = [(key, values[key]) for key in keys]
+    def records_in(self, state: Item, items: Mapping[bytes, Item], limit: int) -> list[RunRecord]:
+        """The latest records up to a state, newest first, in a snapshot that is no older."""
+        numbers = range(decode_state(state.value).recorded)[::-1][:limit]
+        keys = takewhile(  # a newer record has replaced one of the oldest
+            lambda key: key in items and items[key].mod_revision <= state.mod_revision,
+            map(self.record, numbers),
+        )
+        found = [(key, items[key].value) for key in keys]
         records: list[RunRecord] = decode_valid(found, RunRecord)
         return records
 
-    async def create(self, state: JobState) -> None:
-        """Store the initial state of the job, unless a state exists."""
-        await self._store.compare_and_set(self.state, None, msgspec.json.encode(state))
+    def new_state(self, definition: Definition, generation: int, now: float) -> JobState:
+        """The initial state of the job."""
+        namespace = self._store.namespace
+        return JobState(self._job, definition, generation, now, now, namespace=namespace)
 
     async def update(self, change: Callable[[JobState], T]) -> T:
         """Apply `change` to the state atomically, and return its result.
@@ -125,9 +134,9 @@ class JobRepository:
         value = msgspec.json.encode(state)
         return value, writes | {self.state: value}
 
-    async def delete(self, mod_revision: int, store_id: int) -> bool:
-        """Delete the state and the records. Returns False if the state has changed."""
-        keys = [self.state, *map(self.record, range(HISTORY_MAX))]
+    async def delete(self, mod_revision: int, versions: Iterable[bytes], store_id: int) -> bool:
+        """Delete the state, the records and some versions. False if the state has changed."""
+        keys = [self.state, *versions, *map(self.record, range(HISTORY_MAX))]
         return await self._store.commit({self.state: mod_revision}, dict.fromkeys(keys), store_id)
 
 

@@ -1,8 +1,8 @@
 """Scheduled jobs: each run takes place in only one of many processes.
 
-Each worker sleeps until the next scheduled time. Then all workers queue for the job's lock, and the
-holder makes one attempt at the run that the job's state shows as due. If the holder dies, the next
-worker in the queue takes over.
+Each worker sleeps until the next scheduled time. Then the worker whose turn it is takes the job's
+lock, and makes one attempt at the run that the job's state shows as due. If that worker dies, the
+next one takes over.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import time
 from datetime import datetime
 from typing import TypeGuard
 
+from quorate._util.tasks import first_of
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.jobs.context import JobRun, StopReason
@@ -21,7 +22,7 @@ from quorate.service.client.jobs.invocation import describe
 from quorate.service.client.jobs.schedule import Schedule
 from quorate.service.client.jobs.state import WORKER_LOST, JobState, Run
 from quorate.service.client.jobs.status import RunOutcome
-from quorate.service.client.jobs.worker import LockHold, Worker, first_of
+from quorate.service.client.jobs.worker import LockHold, Worker
 
 log = logging.getLogger("quorate")
 
@@ -45,12 +46,13 @@ class ScheduledJob:
         if self._start_to_serve is not None:
             await self._request_run_at_start(self._start_to_serve)
             self._start_to_serve = None
-        await self._wait_until_due()
+        while not await self._worker.placement.wait_for_turn(await self._wait_until_due()):
+            pass
         async with self._worker.hold_lock() as hold:
-            # Usually the previous holder has done the run. This check of the cached state only
+            # The previous holder may have done the run. This check of the cached state only
             # saves requests: `_claim` decides on the stored state, atomically with its write.
             cached = self._worker.versions.state
-            if not self._is_due(cached):
+            if hold is None or not self._is_due(cached):
                 return
             # A host cannot notice that its clocks stood still. Suppose that this virtual machine
             # was suspended for ten minutes, and that another worker has recorded some missed times
@@ -76,13 +78,14 @@ class ScheduledJob:
             lambda state: state.request_at_start(started, self._clock.now())
         )
 
-    async def _wait_until_due(self) -> None:
+    async def _wait_until_due(self) -> JobState:
         versions = self._worker.versions
         while not self._is_due(state := versions.state):
             if state is None:
                 await versions.changed.wait()
             else:
                 await first_of(versions.changed.wait(), self._clock.sleep_until(_due_at(state)))
+        return state
 
     def _is_due(self, state: JobState | None) -> TypeGuard[JobState]:
         now = self._clock.now()
@@ -104,7 +107,7 @@ class ScheduledJob:
         if run is None or now < state.retry_at:
             return None
         if state.has_attempts_left(run):
-            state.begin(run, self._worker.new_attempt(hold))
+            self._worker.begin(state, run, hold)
         else:
             state.finish(run, RunOutcome.FAILED, WORKER_LOST, now)
         return run
@@ -136,18 +139,24 @@ class ScheduledJob:
 
     async def _record_done(self, hold: LockHold) -> None:
         now = self._clock.now()
-        await self._worker.update_run(
-            hold, lambda state, run: state.finish(run, RunOutcome.DONE, "", now)
-        )
+
+        def finish(state: JobState, run: Run) -> None:
+            state.finish(run, RunOutcome.DONE, "", now)
+            self._worker.placement.share(state)
+
+        await self._worker.update_run(hold, finish)
 
     async def _record_failure(self, hold: LockHold, context: JobRun, error: BaseException) -> None:
         attempts = self._definition.attempts
         message = "job %r: attempt %d of %d failed for run %s"
         log.error(message, self._name, context.attempt, attempts, context.id, exc_info=error)
         now = self._clock.now()
-        await self._worker.update_run(
-            hold, lambda state, run: state.fail(run, describe(error), now)
-        )
+
+        def fail(state: JobState, run: Run) -> None:
+            state.fail(run, describe(error), now)
+            self._worker.placement.pass_on(state)
+
+        await self._worker.update_run(hold, fail)
         if context.attempt >= attempts:
             await self._worker.report_failure(context, error)
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from collections.abc import Callable, Collection
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate._util.fork import PerProcess
 from quorate.errors import InvalidValue, UsageError
@@ -20,22 +20,66 @@ from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.status import JobKind
 
 if TYPE_CHECKING:
+    from quorate.service.client.jobs.spec import JobSpec
     from quorate.service.client.jobs.state import Definition
-    from quorate.service.client.jobs.worker import JobSpec, Worker
 
 log = logging.getLogger("quorate")
 
 Function = TypeVar("Function", bound=Callable[..., object])
 
 
-class _Running(NamedTuple):
-    """The state of one call of `Scheduler.run`."""
+class _Running:
+    """The workers of one call of `Scheduler.run`, and their registration."""
 
-    workers: list[Worker]
-    stopped: asyncio.Future[None]
+    def __init__(self, store: ClientCore, specs: Collection[JobSpec], hooks: Hooks) -> None:
+        from quorate.service.client.jobs.placement import Placement
+        from quorate.service.client.jobs.registration import Registration
+        from quorate.service.client.jobs.scheduled_job import ScheduledJob
+        from quorate.service.client.jobs.singleton import Singleton
+        from quorate.service.client.jobs.supervisor import JobSupervisor
+        from quorate.service.client.jobs.wall_clock import WallClock
+        from quorate.service.client.jobs.worker import Worker
 
-    async def stop_workers(self, grace_s: float) -> None:
-        await asyncio.gather(*(worker.stop(grace_s) for worker in self.workers))
+        supervisor = JobSupervisor()
+        self.denial = supervisor.denial
+        self.stopped: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        self.workers: list[Worker] = []
+        self._timeout_s = store.timeout
+        self.registration: Registration | None = None
+        self._tasks: list[asyncio.Task[None]] = []
+        if not specs:
+            return
+        clock = WallClock(store)
+        registration = self.registration = Registration(store, specs, clock)
+        for work in registration.follow, registration.maintain:
+            self._tasks.append(
+                supervisor.spawn(work, registration.health, "cannot register this worker")
+            )
+        for spec in specs:
+            worker = Worker(spec, clock, hooks, Placement(spec, registration))
+            is_singleton = spec.definition.kind is JobKind.SINGLETON
+            job = Singleton(worker) if is_singleton else ScheduledJob(worker)
+            worker.start(job.run_once, supervisor)
+            self.workers.append(worker)
+
+    async def stop(self, grace_s: float) -> None:
+        """End the registration at once, so that others take the jobs over, and stop the workers."""
+        await asyncio.gather(self._unregister(), *(worker.stop(grace_s) for worker in self.workers))
+
+    async def _unregister(self) -> None:
+        for task in self._tasks:
+            task.cancel()
+        if self._tasks:
+            await asyncio.wait(self._tasks, timeout=self._timeout_s)
+
+    def close(self) -> None:
+        """End all health problems, and whatever has not stopped in time."""
+        for task in self._tasks:
+            task.cancel()
+        for worker in self.workers:
+            worker.health.close()
+        if self.registration is not None:
+            self.registration.health.close()
 
 
 class Scheduler:
@@ -70,7 +114,7 @@ class Scheduler:
         run_at_start: bool,
     ) -> Callable[[Function], Function]:
         """A decorator that adds a job. Without a `name`, the job has that of its function."""
-        from quorate.service.client.jobs.worker import JobSpec
+        from quorate.service.client.jobs.spec import JobSpec
 
         def decorate(function: Function) -> Function:
             options = ttl_s, on_failure, run_at_start
@@ -117,34 +161,32 @@ class Scheduler:
         closed = self._store.when_closed()
         if self._is_running:
             raise UsageError("this client's jobs are already running")
-        stopped = asyncio.get_running_loop().create_future()
-        running = _Running(self._start_workers(), stopped)
+        running = _Running(self._store, self._specs.values(), self.hooks)
         self._running.set(running)
         self._denial.close()
         self._report_start()
         monitor = JobMonitor(self._store, running.workers)
         monitor.start()
         try:
-            denials = [worker.denial for worker in running.workers]
-            ends: list[asyncio.Future[Any]] = [closed, stopped, *denials]
+            ends: list[asyncio.Future[Any]] = [closed, running.stopped, running.denial]
             await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
-            if not stopped.done():
-                for worker in running.workers:
-                    if worker.denial.done():
-                        # This problem outlives the workers. After `start` or in `lifespan`, nobody
-                        # receives the exception, and the program goes on without its jobs.
-                        effect = f"all stopped, because access to {worker.spec.name!r} was denied"
-                        self._denial.report_error(worker.denial.result(), effect)
-                        raise worker.denial.result()
+            if not running.stopped.done():
+                if running.denial.done():
+                    # This problem outlives the workers. After `start` or in `lifespan`, nobody
+                    # receives the exception, and the program goes on without its jobs.
+                    error = running.denial.result()
+                    assert running.registration is not None
+                    effect = f"stopped {running.registration.subject}, because access was denied"
+                    self._denial.report_error(error, effect)
+                    raise error
                 raise Unavailable("the client was closed", retryable=False)
         except (asyncio.CancelledError, RequestFailed):
-            await running.stop_workers(0)
+            await running.stop(0)
             raise
         finally:
             self._running.set(None)
             self._idleness.close()
-            for worker in running.workers:
-                worker.health.close()
+            running.close()
             monitor.stop(has_failed=self._denial.reason is not None)
 
     async def stop(self, grace_s: float) -> None:
@@ -156,22 +198,6 @@ class Scheduler:
         """
         await asyncio.sleep(0)  # a task for `run` may have been created, and not have started yet
         if (running := self._running.get()) is not None:
-            await running.stop_workers(grace_s)
+            await running.stop(grace_s)
             if not running.stopped.done():
                 running.stopped.set_result(None)
-
-    def _start_workers(self) -> list[Worker]:
-        if self.is_empty:
-            return []
-        from quorate.service.client.jobs.scheduled_job import ScheduledJob
-        from quorate.service.client.jobs.singleton import Singleton
-        from quorate.service.client.jobs.wall_clock import WallClock
-        from quorate.service.client.jobs.worker import Worker
-
-        clock = WallClock(self._store)
-        workers = [Worker(spec, clock, self.hooks) for spec in self._specs.values()]
-        for worker in workers:
-            is_singleton = worker.spec.definition.kind is JobKind.SINGLETON
-            job = Singleton(worker) if is_singleton else ScheduledJob(worker)
-            worker.start(job.run_once)
-        return workers

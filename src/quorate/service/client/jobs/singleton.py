@@ -11,19 +11,15 @@ import asyncio
 import contextlib
 import logging
 
-from quorate.service.api.errors import LockLost, ServiceError, Unavailable
+from quorate._util.tasks import first_of
+from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.jobs.context import SingletonRun, StopReason
 from quorate.service.client.jobs.invocation import describe
 from quorate.service.client.jobs.state import BACKOFF_MAX_S, WORKER_LOST, JobState, Run
 from quorate.service.client.jobs.status import RunOutcome
-from quorate.service.client.jobs.supervisor import RETRY_S
-from quorate.service.client.jobs.worker import LockHold, Worker, first_of
+from quorate.service.client.jobs.worker import LockHold, Worker
 
 log = logging.getLogger("quorate")
-
-HEAD_START_S = 2 * RETRY_S
-"""How long standby workers stay out of the queue after an outage. A worker whose function has
-already returned gets its lock back in this time, so that the function is not run a second time."""
 
 
 class Singleton:
@@ -37,21 +33,15 @@ class Singleton:
         self._name = worker.spec.name
         self._versions = worker.versions
         self._has_returned = False
-        self._had_outage = False
 
     async def run_once(self) -> None:
         """Wait for the lock, and hold it until the function has to start again."""
         if not self._has_returned:
-            await self._versions.wait_until(lambda state: not state.is_paused)
-            if self._had_outage:
-                # This read fails until the outage is over.
-                await self._worker.spec.lock.store.get(self._worker.repository.state)
-                await asyncio.sleep(HEAD_START_S)
-        self._had_outage = True  # unless the lock is acquired below
+            await self._wait_for_turn()
         async with self._worker.hold_lock() as hold:
-            if hold.contender.lost_place and not self._has_returned:
-                raise Unavailable("the worker's lease expired while it was waiting for the lock")
-            self._had_outage = False
+            if hold is None:
+                self._has_returned = False  # another worker has started the function again
+                return
             if not self._has_returned:
                 await self._back_off(hold)
                 if await self._worker.repository.update(lambda state: self._claim(state, hold)):
@@ -59,16 +49,28 @@ class Singleton:
             if self._has_returned:
                 await self._idle(hold)
 
-    async def _back_off(self, hold: LockHold) -> None:
-        """Wait out the backoff after any worker's failure, unless an operator intervenes."""
-        state = self._versions.state
-        if state is None or not state.retry_at:
-            return
+    async def _wait_for_turn(self) -> None:
+        while True:
+            await self._versions.wait_until(lambda state: not state.is_paused)
+            state = self._versions.state
+            assert state is not None
+            if await self._worker.placement.wait_for_turn(state, self._backoff_s(state)):
+                return
+
+    def _backoff_s(self, state: JobState) -> float:
+        """The seconds that remain of the backoff after any worker's failure."""
         # Another host computed `retry_at`. If that host's clock is an hour ahead, waiting until
         # `retry_at` would stop the singleton for an hour, so the wait is capped at the backoff.
         longest_s = state.definition.retry_delay_s(state.failures)
+        return max(min(state.retry_at - self._worker.clock.now(), longest_s), 0.0)
+
+    async def _back_off(self, hold: LockHold) -> None:
+        """Wait out the backoff, unless an operator intervenes."""
+        state = self._versions.state
+        if state is None or not state.retry_at:
+            return
         await first_of(
-            asyncio.sleep(min(state.retry_at - self._worker.clock.now(), longest_s)),
+            asyncio.sleep(self._backoff_s(state)),
             self._versions.wait_until(lambda state: state.is_paused or not state.retry_at),
             self._worker.stopping.wait(),
             hold.lock_lost(),
@@ -89,15 +91,15 @@ class Singleton:
             return True
         if not self._worker.may_start(state, hold) or state.is_paused:
             return False
-        attempt = self._worker.new_attempt(hold)
+        now = self._worker.clock.now()
         for former in list(state.runs):
             if former.is_refunded:
-                state.finish(former, RunOutcome.DONE, StopReason.SHUTDOWN.value, attempt.started)
+                state.finish(former, RunOutcome.DONE, StopReason.SHUTDOWN.value, now)
             else:
-                state.finish(former, RunOutcome.FAILED, WORKER_LOST, attempt.started)
-        run = Run(attempt.started)
+                state.finish(former, RunOutcome.FAILED, WORKER_LOST, now)
+        run = Run(now)
         state.runs.append(run)
-        state.begin(run, attempt)
+        self._worker.begin(state, run, hold)
         state.is_restart_due = False
         return True
 
@@ -135,6 +137,9 @@ class Singleton:
             state.is_restart_due = False  # a trigger has no effect on a function that is running
             if outcome is RunOutcome.FAILED:
                 state.retry_at = now + state.definition.retry_delay_s(state.failures)
+                self._worker.placement.pass_on(state)
+            elif self._has_returned:
+                self._worker.placement.take(state)
 
         await self._worker.update_run(hold, finish)
 

@@ -170,6 +170,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         start_requested: When a starting worker last requested a run; see `request_at_start`.
         namespace: The namespace of the worker that created the job; "" if it had none.
         last_success: The scheduled time of the last run that was done.
+        owner: The id of the worker that goes first; see `placement`.
+        is_held: Whether that worker has said that it holds the job's lock.
     """
 
     name: str
@@ -189,6 +191,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
     start_requested: float = 0.0
     namespace: str = ""
     last_success: float | None = None
+    owner: str = ""
+    is_held: bool = False
 
     @property
     def schedule(self) -> Schedule:
@@ -212,6 +216,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self.collect(now)
         if definition.kind is not self.definition.kind:
             self.runs.clear()
+            self.is_held = False
         self.definition = definition
         self.generation = generation
         self._start_from(now)
@@ -392,6 +397,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         assert run.started is not None
         self._cancel_refund(run)
         self.runs.remove(run)
+        self.is_held = False
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:
             self.last_success = run.scheduled

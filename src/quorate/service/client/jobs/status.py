@@ -85,6 +85,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         tz: The time zone of the schedule.
         paused: Whether `jobs.pause` is in effect.
         workers: The number of registered workers. A dead worker counts until its lease expires.
+            None if that is unknown, because the user may see only some of a program's jobs.
         holder: The process that holds the job's lock, if any. The lock has the job's name.
         running_since: When the current attempt started; None if the function is not running.
         overdue: Whether the current attempt has exceeded its time limit or, if the job has none,
@@ -101,7 +102,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     schedule: str
     tz: str
     paused: bool
-    workers: int
+    workers: int | None
     holder: Holder | None
     running_since: datetime | None
     overdue: bool = False

@@ -38,3 +38,28 @@ async def supervise(
             if loop.time() - began > RETRY_MAX_S:
                 backoff.reset()
             await backoff.wait()
+
+
+class JobSupervisor:
+    """Runs the background tasks of a client's jobs with `supervise`.
+
+    Attributes:
+        denial: Resolves to the first error that says that the client's user lacks a permission.
+    """
+
+    def __init__(self) -> None:
+        self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
+
+    def spawn(
+        self, work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
+    ) -> asyncio.Task[None]:
+        """Start a task that retries `work` until it returns, or is denied access."""
+
+        async def run() -> None:
+            try:
+                await supervise(work, health, effect)
+            except ACCESS_ERRORS as error:
+                if not self.denial.done():
+                    self.denial.set_result(error)
+
+        return asyncio.create_task(run())

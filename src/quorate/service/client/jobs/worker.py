@@ -1,4 +1,4 @@
-"""One process's participation in one job: registration, holding the lock, and graceful shutdown.
+"""One process's participation in one job: holding the lock, and graceful shutdown.
 
 Singletons and scheduled jobs differ in when they acquire the lock and in what they record. This
 module has everything that they share.
@@ -9,78 +9,33 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-import inspect
 import logging
 import os
 import socket
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
-from typing import Any, NamedTuple
+from typing import Any
 
 from quorate._util import clock as boot_clock
-from quorate.errors import InvalidType, UsageError
-from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
+from quorate._util.tasks import TaskSet
+from quorate.errors import UsageError
+from quorate.service.api.errors import ServiceError
 from quorate.service.api.etcd_queue_keys import QueueKey
-from quorate.service.client.core import ClientCore
-from quorate.service.client.health.registry import HealthIndicator
 from quorate.service.client.jobs.context import RunContext, StopReason, StopSignal
 from quorate.service.client.jobs.hooks import Hooks
 from quorate.service.client.jobs.invocation import JobInvocation
 from quorate.service.client.jobs.job_health import JobHealth
-from quorate.service.client.jobs.name_clash import module_of, source_checksum
-from quorate.service.client.jobs.repository import JobRepository
-from quorate.service.client.jobs.signature import accepts, bind_run, run_parameter
-from quorate.service.client.jobs.state import Attempt, Definition, JobState, Run
-from quorate.service.client.jobs.supervisor import supervise
-from quorate.service.client.jobs.versions import JobVersions
+from quorate.service.client.jobs.placement import Placement
+from quorate.service.client.jobs.signature import bind_run
+from quorate.service.client.jobs.spec import JobSpec
+from quorate.service.client.jobs.state import Attempt, JobState, Run
+from quorate.service.client.jobs.supervisor import JobSupervisor
 from quorate.service.client.jobs.wall_clock import WallClock
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+from quorate.service.client.recipes.lock_queue import Contender
 
 log = logging.getLogger("quorate")
 
 HOOK_MAX_S = 60.0
 """How long a worker waits for the job's `on_failure` callback."""
-
-
-class JobSpec(NamedTuple):
-    """A decorated function and the arguments of its decorator.
-
-    Attributes:
-        run_parameter: The parameter of the function that receives the run, if any.
-        defined_at: With `run_at_start`, the `time.monotonic()` of the decoration; otherwise None.
-    """
-
-    name: str
-    definition: Definition
-    lock: LockSpec
-    function: Callable[..., object]
-    on_failure: Callable[..., object] | None
-    run_parameter: inspect.Parameter | None
-    defined_at: float | None
-
-    @classmethod
-    def checked(
-        cls,
-        store: ClientCore,
-        name: str,
-        definition: Definition,
-        function: Callable[..., object],
-        ttl_s: float,
-        on_failure: Callable[..., object] | None,
-        run_at_start: bool,
-    ) -> JobSpec:
-        """Build a spec. Raises TypeError or ValueError for a job that could never run."""
-        name = name or getattr(function, "__name__", "")
-        if not name:  # such as functools.partial
-            raise InvalidType(f"{function!r} has no __name__; pass name= to the decorator")
-        parameter = run_parameter(name, function)
-        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise InvalidType(f"job {name!r} must not be a generator: its body would never execute")
-        if on_failure is not None and not accepts(on_failure, 2):
-            raise InvalidType(f"on_failure of job {name!r} must take two arguments: run and error")
-        lock = LockSpec(store, name, ttl_s)
-        defined_at = time.monotonic() if run_at_start else None
-        return cls(name, definition, lock, function, on_failure, parameter, defined_at)
 
 
 class LockHold:
@@ -128,33 +83,32 @@ class Worker:
         spec: The job.
         clock: The time of day.
         repository: The job's state in the store.
+        placement: When it is this worker's turn.
         versions: The latest known state, and whether this worker's definition is active.
         health: Why the job is not running, if it should be.
         stopping: Set when `stop` begins.
-        denial: Resolves to the error if the client's user lacks permission to run the job.
     """
 
-    def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks) -> None:
+    def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks, placement: Placement) -> None:
         store = spec.lock.store
         self.spec = spec
         self.clock = clock
-        self.repository = JobRepository(store, spec.name)
-        origin = module_of(spec.function), source_checksum(spec.function)
-        self.versions = JobVersions(
-            store, spec.name, spec.definition, spec.lock.ttl_s, clock, *origin
-        )
+        self.placement = placement
+        self.versions = placement.versions
+        self.repository = self.versions.repository
         self.health = JobHealth(
             store.health, spec.name, spec.definition, spec.lock.ttl_s, store.namespace
         )
         self.stopping = asyncio.Event()
-        self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
         self._hooks = hooks
         self._hold: LockHold | None = None
         self._queued_at: float | None = None
         self._leader_check: asyncio.Task[None] | None = None
+        self._checked: asyncio.Event | None = None  # `versions.changed` at the last health check
+        self._tasks = TaskSet()
 
-    def start(self, run_once: Callable[[], Awaitable[None]]) -> None:
-        """Register this worker, and call `run_once` repeatedly until `stop`."""
+    def start(self, run_once: Callable[[], Awaitable[None]], supervisor: JobSupervisor) -> None:
+        """Call `run_once` repeatedly until `stop`."""
 
         async def run_until_stopped() -> None:
             try:
@@ -165,29 +119,20 @@ class Worker:
                 if not self.stopping.is_set():
                     raise
 
-        health = self.health
-        health.start()
-        follow = functools.partial(self.versions.follow, health.registration.recover)
-        self._following = asyncio.create_task(
-            self._supervise(follow, health.registration, "cannot register this worker")
-        )
-        self._working = asyncio.create_task(
-            self._supervise(run_until_stopped, health.work, "cannot run")
-        )
+        self._working = supervisor.spawn(run_until_stopped, self.health.work, "cannot run")
 
-    async def _supervise(
-        self, work: Callable[[], Awaitable[None]], health: HealthIndicator, effect: str
-    ) -> None:
-        try:
-            await supervise(work, health, effect)
-        except ACCESS_ERRORS as error:
-            if not self.denial.done():
-                self.denial.set_result(error)
+    @property
+    def is_quiet(self) -> bool:
+        """Whether nothing has happened since the last health check, and no suspicion is pending."""
+        is_unchanged = self._checked is self.versions.changed
+        return is_unchanged and self._queued_at is None and not self.health.has_suspicion
 
     def check_health(self) -> None:
         """Report what keeps the job from running, or that nothing does any more."""
         if not self.stopping.is_set():
+            self._checked = self.versions.changed
             self.health.check_requests(self.spec.lock.store.renewed_at)
+            self.health.check_state(self.versions.error)
             self.health.check_name(self.versions.modules, self.versions.has_mixed_code)
             self.health.check(self.versions.stored_state, self._queued_at)
             if (
@@ -212,8 +157,8 @@ class Worker:
         A thread that is still running after that keeps the lock, and its outcome is still recorded.
         """
         self.stopping.set()
-        self._following.cancel()
-        tasks = {self._following}
+        self._tasks.cancel_soon()
+        tasks = set()
         hold = self._hold
         if hold is None:
             self._working.cancel()
@@ -240,20 +185,43 @@ class Worker:
                 await self.update_run(hold, JobState.refund)
 
     @contextlib.asynccontextmanager
-    async def hold_lock(self) -> AsyncIterator[LockHold]:
-        """Wait for the job's lock, and hold it for an `async with` block."""
+    async def hold_lock(self) -> AsyncIterator[LockHold | None]:
+        """Wait for the job's lock, and hold it for an `async with` block.
+
+        The block gets None if another worker has taken the job instead. Leaving the queue then
+        saves the renewals of a lease, which for a singleton would go on for weeks.
+        """
         contender = Contender(self.spec.lock)
         self._queued_at = boot_clock.now()
         try:
-            await contender.acquire()
+            await self._acquire(contender)
         finally:
             self._queued_at = None
+        if not contender.token:
+            yield None
+            return
         hold = self._hold = LockHold(contender)
         try:
             yield hold
         finally:
             await self._release_if_ended(hold)
             self._hold = None
+
+    async def _acquire(self, contender: Contender) -> None:
+        """Acquire the lock, unless another worker says first that it holds the lock."""
+        loop = asyncio.get_running_loop()
+
+        async def leave_if_taken() -> None:
+            await self.versions.wait_until(self.placement.is_held_by_another)
+            waiting.reschedule(loop.time())
+
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(None) as waiting:
+                watcher = asyncio.create_task(leave_if_taken())
+                try:
+                    await contender.acquire()
+                finally:
+                    watcher.cancel()
 
     async def _release_if_ended(self, hold: LockHold) -> None:
         """Release the lock, unless the function is still running."""
@@ -263,9 +231,11 @@ class Worker:
         if not hold.is_running:
             await hold.contender.release()
 
-    def new_attempt(self, hold: LockHold) -> Attempt:
-        """A new attempt by this process, starting now."""
-        return Attempt(hold.token, f"{socket.gethostname()}:{os.getpid()}", self.clock.now())
+    def begin(self, state: JobState, run: Run, hold: LockHold) -> None:
+        """Record an attempt by this process, starting now."""
+        process = f"{socket.gethostname()}:{os.getpid()}"
+        state.begin(run, Attempt(hold.token, process, self.clock.now()))
+        self.placement.take(state)
 
     def may_start(self, state: JobState, hold: LockHold) -> bool:
         """Whether this worker may start an attempt. Raises LockLost if it has lost the lock."""
@@ -322,6 +292,15 @@ class Worker:
         await hold.lock_lost()
         log.warning("job %r lost its lock; asking the function to stop", self.spec.name)
         hold.cancel(StopReason.LOCK_LOST)
+        if not self.stopping.is_set():
+            self._tasks.spawn(self._give_up(hold))
+
+    async def _give_up(self, hold: LockHold) -> None:
+        """Tell the other workers that this one has lost the lock."""
+        # They do not queue while the state says that a live worker holds the lock. If an operator
+        # breaks the lock of a thread that hangs, nobody would take the job over without this.
+        with contextlib.suppress(ServiceError):
+            await self.update_run(hold, lambda state, _: self.placement.pass_on(state))
 
     async def report_failure(self, run: RunContext, error: BaseException) -> None:
         """Report a failure, and call `on_failure`. An exception from that is only logged."""
@@ -339,15 +318,3 @@ class Worker:
             log.error("job %r: on_failure timed out after %g s", self.spec.name, HOOK_MAX_S)
         elif call.error is not None:
             log.error("job %r: on_failure raised an exception", self.spec.name, exc_info=call.error)
-
-
-async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
-    """Wait until the first of several coroutines finishes, and cancel the others."""
-    tasks = [asyncio.create_task(each) for each in waits]
-    try:
-        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        for task in tasks:
-            task.cancel()
-    for task in done:
-        task.result()

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 from collections.abc import AsyncIterator
 from typing import Any
 
 import msgspec
 
+from quorate._util import clock
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
 from quorate.service.api.messages import GROUPS_PREFIX
 from quorate.service.client.core import ClientCore
@@ -27,32 +29,56 @@ def membership(
     core: ClientCore, group: str, info: Any, ttl_s: float
 ) -> contextlib.AbstractAsyncContextManager[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
-    return presence(core, group_prefix(group), info, ttl_s, f"group {group!r}")
+    prefix = group_prefix(group)  # an invalid name fails here, and not when the block is entered
+
+    @contextlib.asynccontextmanager
+    async def joined() -> AsyncIterator[None]:
+        async with presence(core, prefix, info, ttl_s, f"group {group!r}"):
+            yield
+
+    return joined()
+
+
+class Presence:
+    """The latest key that `presence` has created."""
+
+    def __init__(self, lease: LeasedKey) -> None:
+        self.lease = lease
+        self._replaced_at = -math.inf
+
+    @property
+    def rejoined_at(self) -> float:
+        """The last `clock.now()` at which the process had lost its key; -inf if it never has."""
+        return self._replaced_at if self.lease.remaining_s > 0 else clock.now()
+
+    def replace(self, lease: LeasedKey) -> None:
+        """Note that a new key has replaced the one that expired."""
+        self.lease = lease
+        self._replaced_at = clock.now()
 
 
 @contextlib.asynccontextmanager
 async def presence(
     core: ClientCore, prefix: bytes, info: Any, ttl_s: float, subject: str
-) -> AsyncIterator[None]:
+) -> AsyncIterator[Presence]:
     """Maintain a leased key under `prefix`, and create a new one whenever its lease expires.
 
     Failures to do so are reported as health problems of `subject`.
     """
     value = msgspec.json.encode(info)
-    lease = await _join(core, prefix, value, ttl_s, subject)
+    current = Presence(await _join(core, prefix, value, ttl_s, subject))
     health = core.health.indicator(subject)
 
     async def keep_rejoining() -> None:
-        nonlocal lease
         while True:
-            await lease.expired.wait()
+            await current.lease.expired.wait()
             if not (core.is_connected or core.closed or health.reason):
                 health.report_error(Unavailable(core.timeout_message), UNLISTED)
             # The client treats a lease as expired before the store does. Revoke the old lease
             # first, or this process would be listed twice until the store expires it.
-            await lease.end()
+            await current.lease.end()
             try:
-                lease = await _join(core, prefix, value, ttl_s, subject)
+                current.replace(await _join(core, prefix, value, ttl_s, subject))
             except ServiceError as error:
                 if not core.closed:
                     health.report_error(error, UNLISTED)
@@ -64,14 +90,14 @@ async def presence(
 
     rejoining = asyncio.create_task(keep_rejoining())
     try:
-        yield
+        yield current
     finally:
         rejoining.cancel()
         health.close()
         try:
             await asyncio.gather(rejoining, return_exceptions=True)
         finally:
-            await lease.end()
+            await current.lease.end()
 
 
 async def _join(

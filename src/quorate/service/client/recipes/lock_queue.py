@@ -136,7 +136,6 @@ class Contender:
         token: The fencing token; 0 before the lock is acquired and after it is released.
         store_id: The id of the store that issued the token; 0 before the lock is acquired.
         lease: The lease of the contender's latest key in the queue.
-        lost_place: Whether a lease expired during the wait, so that the contender queued again.
     """
 
     def __init__(self, spec: LockSpec) -> None:
@@ -144,7 +143,6 @@ class Contender:
         self.token = 0
         self.store_id = 0
         self.lease: LeasedKey | None = None
-        self.lost_place = False
         self._saw_holder = False
         self._wait_s = spec.wait_s
 
@@ -210,7 +208,7 @@ class Contender:
     ) -> bool:
         """Queue once. Returns False if the contender has to queue again."""
         try:
-            is_held = await self._queue(deadline, own)
+            return await self._queue(deadline, own)
         except GracePeriod as grace:
             # After a failover, the queue may look empty only because the holder's key was lost.
             # That holder relies on its last renewal for less than the grace period: see
@@ -223,8 +221,6 @@ class Contender:
             await self.release()
             await asyncio.sleep(grace.remaining_s)
             return False
-        self.lost_place |= not is_held
-        return is_held
 
     async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
         """Join the queue and wait for the lock. Returns False if the lease expired first."""

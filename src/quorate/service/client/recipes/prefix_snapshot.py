@@ -15,16 +15,25 @@ async def snapshot(core: ClientCore, prefix: bytes, timeout: float | None) -> Ch
             return await watch.next()
 
 
+async def visible_parts(
+    core: ClientCore, prefix: bytes, timeout: float | None
+) -> dict[bytes, Change]:
+    """A snapshot of each part of a prefix that the client's user has permission to read."""
+    try:
+        return {prefix: await snapshot(core, prefix, timeout)}
+    except PermissionDenied:
+        prefixes = await core.readable_below(prefix, timeout)
+    return {each: await snapshot(core, each, timeout) for each in prefixes}
+
+
 async def visible_snapshot(core: ClientCore, prefix: bytes, timeout: float | None) -> Change:
     """The keys with a prefix that the client's user has permission to read.
 
     If the user may read only parts of the prefix, the parts can be from different revisions.
     """
-    try:
-        return await snapshot(core, prefix, timeout)
-    except PermissionDenied:
-        prefixes = await core.readable_below(prefix, timeout)
-    parts = [await snapshot(core, each, timeout) for each in prefixes]
-    events = {event.key: event for part in parts for event in part.events}
-    revision = max((part.revision for part in parts), default=0)
+    parts = await visible_parts(core, prefix, timeout)
+    if prefix in parts:
+        return parts[prefix]
+    events = {event.key: event for part in parts.values() for event in part.events}
+    revision = max((part.revision for part in parts.values()), default=0)
     return Change(revision, tuple(events[key] for key in sorted(events)), True, core.store_id)

@@ -86,7 +86,7 @@ function stateOf(status) {
   const states = [
     paused && badge("paused", "warn"),
     running_since && (overdue ? badge("overdue", "bad") : badge("running", "accent")),
-    !workers && badge("no worker", "warn"),
+    workers === 0 && badge("no worker", "warn"),
     isFailing(status) && badge(failedText(failures), "bad"),
   ];
   return states.some(Boolean) ? states : badge("idle");

@@ -44,7 +44,8 @@ class MemoryStore:
     @property
     def records(self) -> list[RunRecord]:
         """Oldest first."""
-        return self.repository.records_in(self.values, 100)[::-1]
+        items = {key: Item(key, value, 1, 1, 1) for key, value in self.values.items()}
+        return self.repository.records_in(items[self.repository.state], items, 100)[::-1]
 
     async def get(self, key: bytes, timeout: float) -> Item | None:
         return Item(key, self.values[key], 1, self.revision, 1) if key in self.values else None

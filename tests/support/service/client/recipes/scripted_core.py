@@ -39,6 +39,7 @@ class ScriptedCore:
         grant_s: The delay before the response to `enqueue`.
         grant_error: The error with which `enqueue` fails, if any.
         positions: The place in the queue for each call of `enqueue`; 0 once the list is empty.
+        grants: How often `enqueue` was called.
         grace_ms: The remaining grace period after a failover, as `enqueue` reports it.
         watches: The number of open watches.
     """
@@ -55,6 +56,7 @@ class ScriptedCore:
         self.grant_s = 0.0
         self.grant_error: Exception | None = None
         self.positions: list[int] = []
+        self.grants = 0
         self.grace_ms = 0
         self.watches = 0
         self.keep_alive = mock.AsyncMock(return_value=True)
@@ -74,6 +76,8 @@ class ScriptedCore:
         return asyncio.create_task(renew())
 
     def enqueue(self, *_: object) -> asyncio.Future[WriteResult]:
+        self.grants += 1
+
         async def grant() -> WriteResult:
             await asyncio.sleep(self.grant_s)
             if self.grant_error is not None:

@@ -1,0 +1,148 @@
+"""A job stays with one worker, jobs spread, and others step in without queueing for every run."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections import Counter
+from typing import Any
+
+import pytest
+
+from quorate import AsyncClient, RunOutcome
+from quorate.service.client.jobs.registration import STEP_IN_S
+from quorate.testing import World, simulate
+from support.service.client.jobs.workers import PERIOD_S, Workers
+from support.waiting import eventually
+
+HOSTS = ("w1", "w2", "w3", "w4", "w5")
+JOBS = [f"job-{number}" for number in range(12)]
+
+
+@pytest.mark.parametrize("duration_s", [0, 3])
+@simulate(seeds=1)
+async def test_a_job_stays_with_its_worker_and_a_run_takes_four_writes(
+    world: World, duration_s: float
+) -> None:
+    workers = Workers(world)
+    workers.work = lambda host: asyncio.sleep(duration_s)
+    workers.start("w1")
+    await eventually(lambda: workers.hosts["report"])
+    workers.start(*HOSTS[1:])
+    await asyncio.sleep(PERIOD_S - 0.5)
+    assert await workers.writes_during(3 * PERIOD_S) == 3 * 4
+    assert workers.hosts["report"] == ["w1"] * 4
+
+
+@simulate(seeds=1)
+async def test_the_jobs_of_the_first_worker_spread_when_others_arrive_and_then_stay(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("w1", jobs=JOBS)
+    await eventually(lambda: len(workers.hosts) == len(JOBS))
+    workers.start("w2", "w3", jobs=JOBS)
+    await asyncio.sleep(4.5 * PERIOD_S)
+    assert all(len(set(hosts[2:])) == 1 for hosts in workers.hosts.values())
+    shares = Counter(hosts[-1] for hosts in workers.hosts.values())
+    assert (len(shares), max(shares.values()) < 9) == (3, True)
+    assert max(map(max, workers.lateness.values())) < 0.5
+
+
+@pytest.mark.parametrize(("options", "late_s"), [({}, STEP_IN_S), ({"max_delay": 1}, 0.25)])
+@simulate(seeds=2)
+async def test_one_worker_steps_in_for_a_dead_one_that_is_still_registered(
+    world: World, options: dict[str, Any], late_s: float
+) -> None:
+    workers = Workers(world)
+    workers.start(*HOSTS, ttl=60, **options)
+    hosts = workers.hosts["report"]
+    await eventually(lambda: hosts)
+    await asyncio.sleep(1)
+    world.host(hosts[0]).crash()
+    assert await workers.writes_during(2 * PERIOD_S) == 2 * 4
+    assert hosts[0] != hosts[1] == hosts[2]
+    assert workers.lateness["report"][1:] == pytest.approx([late_s, 0], abs=0.2)
+
+
+@simulate(seeds=1)
+async def test_a_job_leaves_the_worker_on_which_it_fails(world: World) -> None:
+    async def work(host: str) -> None:
+        assert host != hosts[0]
+
+    workers = Workers(world)
+    hosts = workers.hosts["report"]
+    workers.work = work
+    workers.start("w1", "w2", attempts=2, backoff=0.1)
+    await eventually(lambda: len(hosts) == 3)
+    assert hosts[0] != hosts[1] == hosts[2]
+    assert (await workers.operator.jobs.runs("report"))[-1].outcome is RunOutcome.DONE
+
+
+@simulate(seeds=3)
+async def test_a_job_stays_with_its_worker_through_an_outage(world: World) -> None:
+    workers = Workers(world)
+    workers.start(*HOSTS[:3], ttl=2)
+    hosts = workers.hosts["report"]
+    await eventually(lambda: hosts)
+    world.host("n1").pause()
+    world.host(hosts[0]).pause()
+    await asyncio.sleep(2 * PERIOD_S)
+    world.host("n1").resume()
+    await asyncio.sleep(1.2)  # the owner is the last to come back
+    world.host(hosts[0]).resume()
+    await eventually(lambda: len(hosts) == 2)
+    assert hosts[0] == hosts[1]
+
+
+def singletons(workers: Workers, *hosts: str, does: str = "hang") -> list[str]:
+    """Start workers of the singleton "mailer". Returns the hosts on which it starts."""
+    starts: list[str] = []
+
+    def define(client: AsyncClient, host: str) -> None:
+        @client.singleton("mailer")
+        def mailer() -> None:
+            starts.append(host)
+            assert does != "fail"
+            time.sleep(1000 if does == "hang" else 0)
+
+    workers.start_with(define, *hosts)
+    return starts
+
+
+@pytest.mark.parametrize("does", ["hang", "return"])
+@simulate(seeds=1)
+async def test_the_standby_workers_of_a_singleton_hold_no_lease_for_it(
+    world: World, does: str
+) -> None:
+    workers = Workers(world)
+    async with workers.operator.lock("mailer"):
+        starts = singletons(workers, *HOSTS[:3], does=does)
+        await asyncio.sleep(4 * STEP_IN_S)
+        assert len(await workers.operator.locks()) == 4  # each has found the first one late
+    await asyncio.sleep(1)
+    assert await workers.writes_during(20) == 0
+    assert (len(await workers.operator.locks()), len(starts)) == (1, 1)
+
+
+@simulate(seeds=1)
+async def test_breaking_the_lock_of_a_thread_that_hangs_lets_another_worker_take_over(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    starts = singletons(workers, *HOSTS[:3])
+    for count in 1, 2, 3:
+        await asyncio.sleep(4)
+        assert len(set(starts)) == len(starts) == count
+        await workers.operator.break_lock("mailer")
+
+
+@simulate(seeds=1)
+async def test_a_singleton_that_fails_moves_on_and_nobody_queues_during_its_backoff(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    starts = singletons(workers, *HOSTS[:3], does="fail")
+    await eventually(lambda: len(starts) == 4)
+    await asyncio.sleep(3 * STEP_IN_S)
+    assert (len(set(starts[1:])), len(starts), len(await workers.operator.locks())) == (3, 4, 1)

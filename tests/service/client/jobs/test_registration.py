@@ -1,0 +1,208 @@
+"""One registration serves all jobs of a worker, and a version's definitions are stored once."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from unittest import mock
+
+import msgspec
+import pytest
+
+from quorate import AsyncClient, HealthReason, JobKind, PermissionDenied, UsageError
+from quorate.service.admin.doctor.jobs import diagnose_jobs
+from quorate.service.client.async_client import core_of
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs import registration
+from quorate.service.client.jobs.state import Definition, JobState
+from quorate.service.client.jobs.worker import Worker
+from quorate.testing import World, simulate
+from service.test_users import ROOT_TOKEN, connect, start_secured
+from support.service.client.jobs.workers import PERIOD_S, Workers
+from support.waiting import eventually
+
+JOBS = [f"job-{number}" for number in range(70)]
+NEVER_S = 10**9
+
+
+async def schedules(client: AsyncClient) -> dict[str, tuple[str, int | None]]:
+    return {job.name: (job.schedule, job.workers) for job in await client.jobs.list()}
+
+
+@simulate(seeds=1)
+async def test_a_worker_has_one_lease_and_one_watch_and_an_idle_job_costs_nothing(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    begin_watch = mock.patch.object(
+        ClientCore, "begin_watch", autospec=True, side_effect=ClientCore.begin_watch
+    )
+    with begin_watch as watches:
+        workers.start("w1", jobs=JOBS, period_s=NEVER_S)
+        assert await workers.writes_during(2) == 1 + 2  # the registration, and two transactions
+        workers.start("w2", "w3", jobs=JOBS, period_s=NEVER_S)
+        assert await workers.writes_during(4) == 2
+    assert watches.call_count == len(await workers.keys("/workers/")) == 3
+    assert len(await workers.keys("/versions/")) == len(JOBS)
+    assert {job.workers for job in await workers.operator.jobs.list()} == {3}
+    with mock.patch.object(Worker, "check_health") as check_health:
+        assert await workers.writes_during(5) == 0
+    assert not check_health.called
+    assert all(client.health().ok for client in workers.clients.values())
+
+
+@simulate(seeds=1)
+async def test_the_registration_expires_with_the_shortest_ttl(world: World) -> None:
+    def define(client: AsyncClient, host: str) -> None:
+        for ttl in 2, 60:
+            client.every(NEVER_S, name=f"job-{ttl}", ttl=ttl)(lambda: None)
+
+    workers = Workers(world)
+    workers.start_with(define, "w1")
+    await asyncio.sleep(2)
+    world.host("w1").crash()
+    await asyncio.sleep(3)
+    assert {job.workers for job in await workers.operator.jobs.list()} == {0}
+
+
+@simulate(seeds=1)
+async def test_workers_that_start_together_do_not_all_write_the_definitions(world: World) -> None:
+    workers = Workers(world)
+    commit = mock.patch.object(ClientCore, "commit", autospec=True, side_effect=ClientCore.commit)
+    with commit as commits, mock.patch.object(registration, "WRITES_MAX", 4):
+        workers.start(*(f"w{number}" for number in range(8)), jobs=JOBS[:20], period_s=NEVER_S)
+        await asyncio.sleep(5)
+    assert 10 <= commits.call_count <= 40
+    assert {job.workers for job in await workers.operator.jobs.list()} == {8}
+
+
+@simulate(seeds=3)
+async def test_a_dead_worker_of_the_same_version_does_not_keep_a_rollback_waiting(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("w1", "w2", "w3", ttl=600)
+    await asyncio.sleep(4)
+    workers.start("new", period_s=7)
+    await asyncio.sleep(1)
+    for host in "w1", "w2":
+        world.host(host).crash()
+    world.host("new").terminate()
+    await asyncio.sleep(3)
+    assert await schedules(workers.operator) == {"report": ("every 4 s", 3)}
+    assert len(await workers.keys("/versions/")) == 1
+
+
+@simulate(seeds=1)
+async def test_a_version_that_is_deployed_again_is_the_newest_despite_its_old_record(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("first")
+    await asyncio.sleep(2)
+    workers.start("second", period_s=7, ttl=600)
+    await asyncio.sleep(2)
+    world.host("second").pause()  # so that nobody removes the record of the first
+    world.host("first").terminate()
+    await asyncio.sleep(1)
+    workers.start("again")
+    await asyncio.sleep(1)
+    assert await schedules(workers.operator) == {"report": ("every 4 s", 2)}
+
+
+SENSELESS = JobState("a", Definition(JobKind.SCHEDULE, cron="never"), 0, 0.0, 0.0)
+
+
+@pytest.mark.parametrize("state", [b"\xff", msgspec.json.encode(SENSELESS)])
+@simulate(seeds=1)
+async def test_a_bad_state_is_reported_and_stops_no_other_job(world: World, state: bytes) -> None:
+    workers = Workers(world)
+    await workers.operator.put("quorate/jobs/a/state", state)
+    await workers.operator.put("quorate/jobs/b/versions/1", b"\xff")
+    workers.start("w1", jobs="ab")
+    await eventually(lambda: workers.hosts["b"])
+    await asyncio.sleep(1)
+    problems = workers.clients["w1"].health().problems
+    assert {problem.subject for problem in problems} == {"job 'a'"}
+    await workers.operator.delete("quorate/jobs/a/state")
+    await eventually(lambda: workers.hosts["a"], 2 * PERIOD_S)
+    await eventually(lambda: workers.clients["w1"].health().ok)
+
+
+async def token_for(root: AsyncClient, *prefixes: str) -> str:
+    name = "".join(prefixes)
+    await root.users.set_role(name, lock=prefixes)
+    await root.users.set(name, roles=[name])
+    return (await root.users.create_token(name)).secret
+
+
+@asynccontextmanager
+async def worker(token: str, jobs: str, period_s: float) -> AsyncIterator[AsyncClient]:
+    client = connect(token)
+    for name in jobs.split():
+        client.every(period_s, name=name)(lambda: None)
+    async with client.lifespan():
+        await asyncio.sleep(2)
+        yield client
+
+
+@simulate(seeds=1)
+async def test_a_user_with_several_prefixes_deploys_and_rolls_back(world: World) -> None:
+    async with start_secured(world) as root:
+        token = await token_for(root, "a", "b")
+        async with worker(token, "b1", 100) as old:
+            async with worker(token, "a1 b1", 200):
+                assert (await schedules(old))["b1"] == ("every 200 s", 2)
+            await asyncio.sleep(1)
+            assert await schedules(old) == {"a1": ("every 200 s", 0), "b1": ("every 100 s", 1)}
+        client = connect(token)
+        for name in "a1", "c1":
+            client.every(100, name=name)(lambda: None)
+        async with client:
+            with pytest.raises(PermissionDenied, match="c1"):
+                await client.run()
+
+
+@simulate(seeds=1)
+async def test_a_worker_does_not_act_on_a_watch_that_is_ahead_of_another(world: World) -> None:
+    async def lagging(self: registration.Registration, prefix: bytes) -> None:
+        await (asyncio.Event().wait() if prefix.endswith(b"/a") else keep_reading(self, prefix))
+
+    keep_reading = registration.Registration._keep_reading
+    async with start_secured(world) as root:
+        token = await token_for(root, "a", "b")
+        with mock.patch.object(registration.Registration, "_keep_reading", lagging):
+            async with worker(token, "b1", 100), worker(ROOT_TOKEN, "a1 b1", 200):
+                state = await root.get("quorate/jobs/b1/state")
+        assert state is not None
+        assert state.version == 2  # created, and redefined once
+
+
+@simulate(seeds=1)
+async def test_workers_that_a_user_may_not_see_are_unknown_and_not_absent(world: World) -> None:
+    async with start_secured(world) as root:
+        token = await token_for(root, "b")
+        async with worker(token, "b1", 100) as old, worker(ROOT_TOKEN, "a1 b1 b2", 200):
+            revision = (await root.info()).revision
+            await asyncio.sleep(8)
+            assert (await root.info()).revision == revision  # the versions do not take turns
+            assert await schedules(old) == {"b1": ("every 200 s", 1), "b2": ("every 200 s", None)}
+            assert [it.reason for it in old.health().problems] == [HealthReason.VERSION_INACTIVE]
+            assert not list(diagnose_jobs(await old.jobs.list()))
+            with pytest.raises(UsageError, match="cannot tell whether"):
+                await old.jobs.forget("b2")
+
+
+@simulate(seeds=1)
+async def test_a_record_that_is_newer_than_the_state_is_not_listed_as_an_old_one(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("w1")
+    await eventually(lambda: len(workers.hosts["report"]) == 2)
+    await asyncio.sleep(1)
+    oldest = await core_of(workers.operator).get(b"quorate/runs/report/0")
+    assert oldest is not None
+    await workers.operator.put(oldest.key, oldest.value)  # as when the ring wraps between two reads
+    assert len(await workers.operator.jobs.runs("report")) == 1
