@@ -516,12 +516,8 @@ GROUPS = {
 }
 """The summary of each word that has subcommands, and is not a command itself."""
 
-COMMON = (
-    *("worker", "jobs", "lock", "locks", "get", "put", "watch"),
-    *("status", "doctor", "ui", "init", "up", "serve", "backup"),
-    *("check", "simulate", "play"),
-)
-"""The commands that `quorate --help` describes, most used first. It only names the others."""
+COMMON = ("worker", "jobs", "lock", "locks", "outbox", "health", "doctor", "ui", "get", "put")
+"""What an application's developer needs. `quorate --help` describes these, and names the others."""
 
 HELP_FLAGS = ("-h", "--help")
 

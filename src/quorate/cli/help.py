@@ -15,6 +15,7 @@ OPTIONS = {
 EXAMPLES = [
     "quorate worker app:client",
     "quorate lock migrate -- python manage.py migrate",
+    "quorate show paxos",
     "quorate check paxos --mutant quorum_too_small",
 ]
 
@@ -24,7 +25,8 @@ def print_main_help() -> None:
     print("Usage: quorate [--version] [--debug] COMMAND [ARGUMENTS]\n")
     terminal.say(SUMMARY)
     print()
-    _print_list("Common commands", {name: all_commands()[name].summary for name in COMMON})
+    summaries = GROUPS | {name: command.summary for name, command in all_commands().items()}
+    _print_list("Commands for an application", {name: summaries[name] for name in COMMON})
     others = {
         heading: dict.fromkeys(name.split()[0] for name in commands)
         for heading, commands in SECTIONS.items()
