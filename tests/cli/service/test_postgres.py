@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from quorate import Client, LocalCluster, StoreRetired, UsageError, fence_file
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
+from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.service.postgres_url import PostgresUrl
@@ -209,6 +210,28 @@ def test_a_store_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     for left_behind in (folder, url):
         with pytest.raises(StoreRetired):
             use(left_behind)
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        (["--quota", "50MiB"], (50 << 20, 100_000, 64 << 20)),
+        (["--history-changes", "7", "--history-size", "1MiB"], (4 << 30, 7, 1 << 20)),
+    ],
+)
+def test_a_new_cluster_has_its_default_limits_except_for_those_that_were_changed(
+    options: list[str],
+    expected: tuple[int, int, int],
+    quorate: Quorate,
+    database: Database,
+    tmp_path: Path,
+) -> None:
+    assert quorate("limits", *options)[0] == 0
+    assert quorate("backup", tmp_path / "backup")[0] == 0
+    assert quorate("restore", tmp_path / "backup", tmp_path / "cluster", "host1")[0] == 0
+    _, store = read_backup(tmp_path / "cluster" / "n1.restore")
+    history = store.keyspace.history
+    assert (store.quota_bytes, history.changes_max, history.bytes_max) == expected
 
 
 def test_doctor_finds_the_risks_of_a_server(quorate: Quorate) -> None:

@@ -221,6 +221,18 @@ def test_a_byzantine_cluster_gets_new_keys_and_trusts_only_a_signed_generation(
     assert len({call.args[1] for call in authenticator.call_args_list}) == 2
 
 
+@pytest.mark.parametrize("protocol", ["multi_paxos", "pbft"])
+def test_restore_prints_the_path_of_the_connection_string_and_not_its_token(
+    protocol: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    file, new = save(tmp_path / "backup", "c"), tmp_path / "new"
+    assert quorate(["restore", file, str(new), *PBFT_HOSTS, "--protocol", protocol]) == 0
+    printed = "".join(capsys.readouterr())
+    assert f"export QUORATE={new / 'connection'}\n" in printed
+    assert "qrt_" in (new / "connection").read_text()
+    assert "qrt_" not in printed
+
+
 def test_a_new_cluster_may_have_any_names(tmp_path: Path) -> None:
     hosts = [f"quorate-{n}=quorate-{n}.quorate.svc" for n in range(3)]
     assert quorate(["restore", save(tmp_path / "backup", "c"), str(tmp_path / "new"), *hosts]) == 0

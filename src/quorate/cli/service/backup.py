@@ -250,7 +250,7 @@ def _restore_new_cluster(
         info, connection = asyncio.run(restoring)
     _print_restored(folder, info)
     print(_where_the_data_is(ClusterRestore(folder).restore_file))
-    print_next_steps(folder, connection)
+    print_next_steps(folder, connection, reveal=False)
 
 
 def _where_the_data_is(file: Path) -> str:

@@ -57,7 +57,7 @@ def init_command(
         replicas = load_members(directory / CLUSTER_FILE).clients()
         terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
     else:
-        print_next_steps(directory, connection)
+        print_next_steps(directory, connection, reveal=True)
 
 
 def print_replicas(directory: Path) -> None:
@@ -76,13 +76,22 @@ def print_replicas(directory: Path) -> None:
         print("With two replicas, the cluster is unavailable if either fails. Three tolerate one.")
 
 
-def print_next_steps(directory: Path, connection: ConnectionString) -> None:
-    """Print the replicas as `print_replicas` does, and the connection string."""
+def print_next_steps(directory: Path, connection: ConnectionString, *, reveal: bool) -> None:
+    """Print the replicas as `print_replicas` does, and how to connect to them.
+
+    Without `reveal`, the path of the connection string is printed in place of root's token.
+    """
     print_replicas(directory)
     print("To connect programs and commands to the cluster:")
-    print(f"  {shell.set_variable('QUORATE', connection.reveal())}")
+    file = directory / CONNECTION_FILE
+    if connection.credentials.uses_tls and not reveal:
+        print(f"  {shell.set_variable('QUORATE', str(file.absolute()))}")
+        print("That file has root's credential. On other machines, set QUORATE to a copy of it.")
+    else:
+        print(f"  {shell.set_variable('QUORATE', connection.reveal())}")
+        if connection.credentials.uses_tls:
+            print(f"This is root's credential, and is also in {file}.")
     if connection.credentials.uses_tls:
-        print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
         print(f"Keep {directory} private: its ca.key issues and renews certificates.")
     if connection.credentials.operator:
         print(f"Do not copy it to the replicas: its {OPERATOR_KEY_FILE} can replace their keys.")

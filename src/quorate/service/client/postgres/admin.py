@@ -204,7 +204,10 @@ async def exclude_older_programs(url: PostgresUrl, format: int) -> None:
 
 @on_selector_loop
 async def load_store(url: PostgresUrl, *, partial: bool = False) -> StateMachine:
-    """Load a store at one revision, which includes every write acknowledged before the call.
+    """Load a store for a backup, with every write that was acknowledged before the call.
+
+    The store does not keep PostgreSQL's small default limits, because the backup may be restored
+    as a folder or a cluster. `install_store` sets them again.
 
     With `partial`, the store ends before the first entry that cannot be applied, if there is one.
 
@@ -212,7 +215,9 @@ async def load_store(url: PostgresUrl, *, partial: bool = False) -> StateMachine
         RequestFailed: If the database cannot be read. StoreMissing if it has no such store.
     """
     with contextlib.closing(await open_table(url, False)) as table:
-        return await read_store(table, str(url), partial=partial)
+        machine = await read_store(table, str(url), partial=partial)
+    snapshots.raise_default_limits(machine)
+    return machine
 
 
 @on_selector_loop

@@ -15,11 +15,13 @@ from collections.abc import Iterator
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate.service.api.messages import STORE_BYTES_MAX
 from quorate.service.client.postgres import breaks
 from quorate.service.client.postgres.entries import newer_log
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import Head, LogTable, SnapshotId
 from quorate.service.store import state_machine
+from quorate.service.store.history import HISTORY_BYTES_MAX, HISTORY_MAX
 from quorate.service.store.state_machine import Header, Restorer, StateMachine
 
 SNAPSHOT_SLOTS = 2_000
@@ -120,3 +122,14 @@ async def create_store(table: LogTable, machine: StateMachine, grace_s: float | 
     return await table.create(
         upload.id.writer, upload.parts, epoch, machine.now_ms, grace_ms, machine.format
     )
+
+
+def raise_default_limits(machine: StateMachine) -> None:
+    """Replace each limit that is still PostgreSQL's default by that of a folder or a cluster."""
+    history = machine.keyspace.history
+    if machine.quota_bytes == QUOTA_BYTES:
+        machine.quota_bytes = STORE_BYTES_MAX
+    if history.changes_max == HISTORY_CHANGES:
+        history.changes_max = HISTORY_MAX
+    if history.bytes_max == HISTORY_BYTES:
+        history.bytes_max = HISTORY_BYTES_MAX
