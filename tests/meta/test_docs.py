@@ -32,7 +32,9 @@ CREATED = {
     "worker.py",
 }
 """Files that pages mention, but that exist only after a command has run."""
-KEY = re.compile(r"quorate/(store|retired|backup|(locks|groups|jobs|status|token)/\w*)|billing/\w+")
+KEY = re.compile(
+    r"quorate/(store|retired|backup|(locks|groups|jobs|runs|status|token)/\w*)|billing/\w+"
+)
 """Keys of the store, which look like paths."""
 TELEMETRY = (PACKAGE / "contrib/opentelemetry.py").read_text()
 """Has the names of attributes and metrics, which look like Python's dotted names."""
