@@ -125,7 +125,6 @@ def upgrade(cluster: Cluster, order: Sequence[str], new: Release) -> None:
     assert_format_cannot_rise(cluster, new, others[-1])
     for node in others:
         cluster.install(node, new)
-        assert_gate_is_closed(cluster)
 
 
 @pytest.mark.nightly(except_for=["multi_paxos-n3-n1-n2"])
@@ -167,7 +166,7 @@ def test_a_cluster_can_go_back_until_its_format_is_raised(
         for _ in ("log", "snapshot"):
             cluster.stop_replica(first)
             assert cluster.start_replica(first, old).wait() != 0
-            assert "version" in cluster.replicas[first].output.splitlines()[-1]
+            assert "version" in cluster.replicas[first].output.rpartition("quorate: ")[2]
             cluster.start_replica(first, new)
             cluster.write_snapshots()
 

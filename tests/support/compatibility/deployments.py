@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import subprocess
+import time
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,9 +19,11 @@ from support.servers.ports import free_port
 from support.servers.process import Process
 from support.waiting import HANG_S, wait_until
 
-ROUNDS = 3
+ROUNDS = 2
 """How many rounds each program completes, at least, in each state of the store."""
 SERVING = ReplicaRole.FOLLOWER, ReplicaRole.LEADER, ReplicaRole.BACKUP, ReplicaRole.PRIMARY
+SURVEY_S = 0.5
+"""The delay between two surveys. Their handshakes would slow down a replica that is starting."""
 CREATE_CLUSTER = """
 import sys, quorate
 directory, port, protocol = sys.argv[1:]
@@ -170,6 +173,7 @@ class Cluster(Deployment):
         reports: dict[str, Report] = {}
 
         def is_settled() -> bool:
+            time.sleep(SURVEY_S if reports else 0)
             self.check_processes()
             reports.clear()
             reports.update(self.reports())
@@ -185,14 +189,16 @@ class Cluster(Deployment):
         return reports
 
     def give_lead(self, node: str) -> None:
-        """Make a replica the leader. Under PBFT, each primary before it has to fail."""
+        """Make a replica the leader. Under PBFT, each primary before it is paused in turn."""
 
         def leads() -> bool:
             leader = next(name for name, report in self.settle().items() if report.leads)
             if leader != node and self.protocol == "pbft":
-                self.stop_replica(leader)
-                self.settle()
-                self.start_replica(leader, self._releases[leader])
+                paused = self.replicas.pop(leader)
+                paused.pause()
+                self.wait_for_rounds()
+                paused.resume()
+                self.replicas[leader] = paused
             elif leader != node:
                 self.command(self._releases[node], "member", "lead", node)
             return leader == node

@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 from msgspec.structs import replace
 
+from quorate.errors import UsageError
 from quorate.kernel import Map
 from quorate.protocols.pbft.messages import Executed, Restored, StateNeeded
 from quorate.protocols.pbft.state import Operation, Snapshot
@@ -223,6 +224,18 @@ async def test_a_checkpoint_that_is_superseded_while_it_is_written_is_not_instal
     replica.need(2, LARGE.digest)
     await replica.respond(LARGE)
     assert replica.has_restored(2, LARGE.digest)
+
+
+@in_virtual_time
+async def test_a_replica_stops_at_a_checkpoint_of_a_newer_format(tmp_path: Path) -> None:
+    store = store_of(3)
+    store.format += 1
+    tree = tree_of(store)
+    replica = Replica(tmp_path)
+    replica.node.fail = fail = mock.Mock()
+    replica.need(1, tree.digest)
+    await replica.respond(tree, until=lambda: fail.called)
+    assert isinstance(fail.call_args.args[0], UsageError)
 
 
 @in_virtual_time

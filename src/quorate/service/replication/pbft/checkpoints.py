@@ -13,6 +13,7 @@ from pathlib import Path
 
 from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
+from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNeeded
 from quorate.protocols.pbft.replica import Replica
@@ -176,6 +177,8 @@ class Checkpoints:
                 tree = await fetcher.fetch(needed.digest, tree, lambda: self._needed is not needed)
             except Abandoned:
                 continue
+            except UsageError as error:  # in a background task, raising would not stop the node
+                return self._node.fail(error)
             # The protocol may request a later checkpoint during either await. Installing this one
             # would then clear that request, and the replica would wait for its host forever.
             if self._needed is needed:

@@ -16,6 +16,8 @@ import time
 from collections.abc import Callable, Collection
 from typing import NamedTuple
 
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.service.api.messages import SnapshotTransfer
 from quorate.service.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces, Pieces
@@ -124,7 +126,7 @@ class Fetcher:
                     branches[node.digest] = digests
                     children += self._children(node, digests)
                 else:
-                    known[node.digest] = read_record(piece, node.digest)
+                    known[node.digest] = _read_certified(piece, node.digest)
             del missing[: len(pieces)]
             await self._complete(children)
             for digest, digests in branches.items():
@@ -197,3 +199,14 @@ class Fetcher:
             self._failing.clear()
             self._timeout_s = min(2 * self._timeout_s, TIMEOUT_S_MAX)
             await asyncio.sleep(RETRY_S)
+
+
+def _read_certified(piece: bytes, digest: bytes) -> merkle.Leaf:
+    """The record in a piece that matches its digest. Raises UsageError if it cannot be decoded."""
+    try:
+        return read_record(piece, digest)
+    except DECODE_ERRORS as error:
+        raise UsageError(
+            f"cannot decode a checkpoint that a newer version of Quorate wrote ({error}); no data "
+            "is lost: install that version here"
+        ) from error
