@@ -139,6 +139,7 @@ nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 		-k "postgres-calm or pgbouncer-calm or not conformance" || exit; \
 	done
 	$(call record,postgres-faults,$(PY) -m campaigns.postgres.faults 1200 $(SEED))
+	$(call record,postgres-promotions,$(PY) -m campaigns.postgres.promotions 900 $(SEED))
 	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 600)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers

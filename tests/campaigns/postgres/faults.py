@@ -5,7 +5,7 @@ their own: some use the workload's registers, and others keep a ledger under a l
 one connects through PgBouncer.
 
 To run it: `PYTHONPATH=tests python -m campaigns.postgres.faults SECONDS [SEED]`. The seed
-decides the faults, but not their timing.
+decides the faults, but not their timing. `promotions` adds a synchronous standby.
 """
 
 from __future__ import annotations
@@ -24,9 +24,10 @@ from campaigns.live_faults import OVERLAP, WAIT_MAX_S, check_logs, logging_to, m
 from campaigns.postgres.ledger import Damage, Ledger
 from support.servers.footprint import bounded_footprint
 from support.servers.pgbouncer import PgBouncer
-from support.servers.postgres import ROLE, Postgres, role_url
+from support.servers.postgres import LAZY_WAL, ROLE, Postgres, SynchronousPair, role_url
 from support.servers.process import Process, ProcessFault
-from support.service.workload.clients import Workload
+from support.servers.server import Database
+from support.service.workload.clients import PARTS, Workload
 from support.service.workload.remote_client import RemoteClient
 from support.service.workload.setting import Setting, Violated
 from support.waiting import eventually
@@ -38,20 +39,25 @@ THINK_S = 0.1
 PAUSE_S = 1.5
 """The mean pause between two faults."""
 LASTS_S = (0.1, 0.1, 0.7, 0.7, 2.0, 4.0, 12.0)
+GRACE_S = 3
 SIZES = (0,) * 80 + (1_000,) * 18 + (50_000,) * 2
 
 
 class Site:
     """The servers, and the clients that have processes of their own."""
 
-    def __init__(self, directory: Path, stack: contextlib.ExitStack) -> None:
-        self.server = stack.enter_context(Postgres())
-        self.pooler = stack.enter_context(PgBouncer(self.server))
-        self.database = self.server.create_role_database()
+    def __init__(self, directory: Path, stack: contextlib.ExitStack, *, has_standby: bool) -> None:
+        self._first = stack.enter_context(Postgres(wal_retrieve_retry_interval=100, **LAZY_WAL))
+        self._database = self._first.create_role_database()
+        self.pair = SynchronousPair(self._first, stack) if has_standby else None
+        servers = [self._first, self.pair.standby] if self.pair else [self._first]
+        self._poolers = {it.port: stack.enter_context(PgBouncer(it)) for it in servers}
         # This process, two holders and two writers have a session each, and so does a backup.
-        self.footprint = stack.enter_context(bounded_footprint(self.server, processes=6))
-        self.url = role_url(self.database)
-        urls = {"direct": self.url, "pooled": role_url(self.database, self.pooler.port)}
+        self.footprint = stack.enter_context(bounded_footprint(*servers, processes=6))
+        options = f"?failover_grace={GRACE_S}" if has_standby else ""
+        self.url = role_url(self._database, *self._poolers) + options
+        pooled = role_url(self._database, *(it.port for it in self._poolers.values())) + options
+        urls = {"direct": self.url, "pooled": pooled}
         self.ledger = stack.enter_context(contextlib.closing(Ledger(directory / "ledger.db")))
         self.holders = {
             name: stack.enter_context(self.ledger.process("work", url, name, TIMEOUT_S))
@@ -61,6 +67,21 @@ class Site:
             f"{name}-writer": RemoteClient(url, TIMEOUT_S, directory / f"{name}-writer.log")
             for name, url in urls.items()
         }
+
+    @property
+    def server(self) -> Postgres:
+        """The primary."""
+        return self.pair.primary if self.pair else self._first
+
+    @property
+    def pooler(self) -> PgBouncer:
+        """The primary's pooler."""
+        return self._poolers[self.server.port]
+
+    @property
+    def database(self) -> Database:
+        """The store's database in the primary."""
+        return Database(self.server, self._database.name)
 
 
 class Nemesis:
@@ -73,6 +94,7 @@ class Nemesis:
         self._of_servers = (
             *(self.server_kill, self.server_pause, self.server_restart),
             *(self.sessions_ended, self.pooler_kill, self.pooler_pause),
+            *((self.promotion, self.promotion, self.standby_kill) if site.pair else ()),
         )
         self._of_clients = (
             self.writer_kill,
@@ -126,6 +148,20 @@ class Nemesis:
         await asyncio.to_thread(self._site.server.stop, signal.SIGINT)
         yield
         await asyncio.to_thread(self._site.server.start)
+
+    @contextlib.asynccontextmanager
+    async def promotion(self) -> AsyncIterator[None]:
+        """Half of the time, the standby is cut off first, so that it lacks the latest commits."""
+        assert self._site.pair is not None
+        if self._draw.random() < 0.5:
+            await asyncio.to_thread(self._site.pair.standby.cut_off)
+            await asyncio.sleep(self._draw.choice(LASTS_S[:-1]))
+        await asyncio.to_thread(self._site.pair.fail_over)
+        yield
+
+    def standby_kill(self) -> contextlib.AbstractAsyncContextManager[None]:
+        assert self._site.pair is not None
+        return _killed(self._site.pair.standby)
 
     @contextlib.asynccontextmanager
     async def sessions_ended(self) -> AsyncIterator[None]:
@@ -189,7 +225,10 @@ async def _run(site: Site, directory: Path, seconds: float, seed: int) -> Counte
         sizes=SIZES,
         ballast_bytes=10_000,
     )
-    workload = Workload(setting, directory / "backup", has_folders=True, remote=site.writers)
+    # The checks of locks and leases allow for no grace period. The ledger's holders remain.
+    parts = ("registers", "bank", "backups") if site.pair else PARTS
+    backup = directory / "backup"
+    workload = Workload(setting, backup, has_folders=True, parts=parts, remote=site.writers)
     try:
         async with asyncio.TaskGroup() as tasks:
             faults = tasks.create_task(Nemesis(site, setting, seed).strike(seconds))
@@ -202,10 +241,10 @@ async def _run(site: Site, directory: Path, seconds: float, seed: int) -> Counte
     return setting.counts
 
 
-def run(directory: Path, seconds: float, seed: int) -> Counter[str]:
+def run(directory: Path, seconds: float, seed: int, *, has_standby: bool = False) -> Counter[str]:
     """Run the test on a new server. Returns how often each thing has happened."""
     with logging_to(directory / "clients.log"), contextlib.ExitStack() as stack:
-        site = Site(directory, stack)
+        site = Site(directory, stack, has_standby=has_standby)
         counts = asyncio.run(_run(site, directory, seconds, seed))
         counts["holds of the ledger"] = len(site.ledger.holds())
         counts["most sessions"] = site.footprint.sessions

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import shutil
 import signal
 from pathlib import Path
 from typing import Any, ClassVar, Self
@@ -19,6 +20,8 @@ ROLE = "shop"
 """A role like that of an application on a managed database. It needs a password, is no superuser,
 and owns neither a database nor a schema."""
 PASSWORD = "s3cret-of-the-shop"
+LAZY_WAL = {"wal_writer_delay": "10s", "wal_writer_flush_after": "1GB"}
+"""With these settings, a killed server loses most commits that nobody has waited for."""
 ACCESS = f"""
 host all {ROLE} {HOST}/32 scram-sha-256
 host all all {HOST}/32 trust
@@ -148,6 +151,40 @@ class Standby(Postgres):
         source = f"host={HOST} port={self._wire.port} user={self.user}"
         options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
         self.run([program("pg_basebackup"), "-D", "data", "-d", source, *options])
+
+
+class SynchronousPair:
+    """A primary and its synchronous standby, which can fail over again and again.
+
+    Attributes:
+        primary: The present primary.
+        standby: The present standby.
+        ports: The two ports, at which the servers take turns.
+    """
+
+    def __init__(self, primary: Postgres, stack: contextlib.ExitStack) -> None:
+        self.primary = primary
+        self.standby = stack.enter_context(Standby(primary, synchronous=True))
+        self.ports = primary.port, self.standby.port
+        self._stack = stack
+
+    def fail_over(self) -> None:
+        """Kill the primary, promote the standby, and start a new one in the primary's place."""
+        former, self.primary = self.primary, self.standby
+        former.kill()
+        self.standby.promote()
+        shutil.rmtree(former.directory / "data")
+        self.standby = Standby(self.primary, synchronous=True)
+        self.standby.port = former.port
+        self._stack.enter_context(self.standby)
+
+
+def weaken_flush(database: Database, synchronous_commit: str) -> None:
+    """For a control: let the store's commits that should be durable use this setting instead."""
+    database.sql(
+        "CREATE OR REPLACE FUNCTION quorate.quorate_begin() RETURNS void LANGUAGE plpgsql AS "
+        f"$$ BEGIN PERFORM set_config('synchronous_commit', '{synchronous_commit}', true); END $$"
+    )
 
 
 def role_url(database: Database, *ports: int) -> str:
