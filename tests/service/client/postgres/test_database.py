@@ -20,7 +20,7 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.postgres import admin, connection, schema, sharing, sql_table
 from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.sql_table import open_table
-from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing
+from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing, TablesLocked
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.store.state_machine import StateMachine
 from support.servers.ports import HOST
@@ -346,6 +346,44 @@ def test_a_lock_timeout_costs_no_connection(database: Any, purpose: str) -> None
         blocker.rollback()
         assert writing.result() == first + 1
         assert database.sql(backends) == before
+
+
+@pytest.mark.usefixtures("short_lock_timeout")
+def test_a_new_store_and_a_trial_write_wait_for_the_locks_of_writers(database: Any) -> None:
+    url = PostgresUrl.parse(role_url(database))
+    asyncio.run(admin.install_store(url, StateMachine()))
+    with database.connect() as blocker:
+        for purpose in "flush", "append":
+            blocker.rollback()
+            blocker.execute(f"SELECT quorate.quorate_lock('default', '{purpose}')")
+            with pytest.raises(admin.WritesBlocked):
+                asyncio.run(admin.try_write(url))
+        database.sql("DELETE FROM quorate.quorate_head")
+        with pytest.raises(TablesLocked):
+            asyncio.run(admin.install_store(url, StateMachine()))
+
+
+@pytest.mark.usefixtures("short_lock_timeout")
+@pytest.mark.parametrize("purpose", ["flush", "append"])
+def test_a_connection_can_be_used_after_a_lock_timeout(database: Any, purpose: str) -> None:
+    url = PostgresUrl.parse(role_url(database))
+
+    async def story(blocker: Any) -> None:
+        await admin.install_store(url, StateMachine())
+        with contextlib.closing(await open_table(url, False)) as table:
+            append = Append(b"", (await table.exchange(None)).head.epoch)
+            blocker.execute(f"SELECT quorate.quorate_lock('default', '{purpose}')")
+            with pytest.raises(TablesLocked if purpose == "flush" else HeadBusy):
+                await table.exchange(None, append, frozenset({"all"}))
+            with pytest.raises(TablesLocked):
+                await table.try_write()
+            blocker.rollback()
+            head = (await table.exchange(None, None, frozenset())).head
+            assert head.slot == (purpose == "flush")
+            assert await table.connection.query("SELECT pg_listening_channels()") == []
+
+    with database.connect() as blocker:
+        asyncio.run(story(blocker))
 
 
 @pytest.mark.usefixtures("short_lock_timeout")

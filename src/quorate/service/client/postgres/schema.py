@@ -209,7 +209,7 @@ BEGIN
     SELECT slot INTO awaited FROM {schema}.quorate_log
     WHERE store = _store AND slot > (SELECT slot FROM {schema}.quorate_head WHERE store = _store)
     ORDER BY slot DESC LIMIT 1;
-    IF NOT FOUND OR pg_is_in_recovery() THEN
+    IF NOT FOUND THEN
         RETURN;
     END IF;
     ignored := {schema}.quorate_begin();
