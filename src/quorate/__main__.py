@@ -4,6 +4,7 @@ import os
 import sys
 
 REPRODUCIBLE_COMMANDS = {"grade", "check", "simulate", "replay"}
+SERVER_COMMANDS = {"serve", "up"}
 
 
 def main() -> None:
@@ -12,6 +13,11 @@ def main() -> None:
         _restart_with_fixed_hashes()
     import signal
 
+    if os.getpid() == 1 and SERVER_COMMANDS.intersection(sys.argv[1:3]):
+        # Linux discards a signal for which PID 1 of a container has no handler. A SIGTERM during
+        # the imports or the recovery would be lost, and the server would run on until it is killed.
+        # Exiting at once is as safe as a crash. A server that has started sets its own handler.
+        signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
     # Ctrl-C during the imports ends the process quietly, without a traceback through them.
     handler = signal.getsignal(signal.SIGINT)
     if handler is signal.default_int_handler:

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import signal
+import subprocess
+import sys
 from signal import SIGHUP, SIGINT, SIGTERM
+
+import pytest
 
 from support.cli.runner import Quorate
 
@@ -18,3 +22,17 @@ def test_up_does_not_end_with_its_terminal_under_nohup(quorate: Quorate) -> None
     finally:
         for number, former in before.items():
             signal.signal(number, former)
+
+
+@pytest.mark.parametrize(("pid", "status"), [(1, 0), (2, -SIGTERM)])
+def test_pid_1_handles_sigterm_before_it_imports_the_server(pid: int, status: int) -> None:
+    """Linux would discard the signal. `make nightly-containers` tests that for real."""
+    program = f"""
+import os, signal, sys, types
+import quorate.__main__
+
+os.getpid = lambda: {pid}
+quorate.cli = types.SimpleNamespace(main=lambda: signal.raise_signal(signal.SIGTERM) or sys.exit(9))
+quorate.__main__.main()
+"""
+    assert subprocess.call([sys.executable, "-c", program, "serve"]) == status
