@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import errno
 import os
+import socket
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar
 
-from quorate._platform.servers import new_event_loop
+from quorate._platform.servers import check_can_listen, new_event_loop
 from quorate.errors import UsageError
 
 T = TypeVar("T")
@@ -49,7 +51,27 @@ async def listen(
 ) -> asyncio.Server:
     """Listen for connections. Raises OSError, even where asyncio returns a server that does not
     listen: it skips each address for which it gets no socket, such as when files run out."""
-    server = await asyncio.get_running_loop().create_server(protocol, host, port, backlog=BACKLOG)
+    loop = asyncio.get_running_loop()
+    try:
+        server = await loop.create_server(protocol, host, port, backlog=BACKLOG)
+    except OSError as error:
+        # In a container without IPv6, /etc/hosts still has ::1 for localhost.
+        if error.errno != errno.EADDRNOTAVAIL or not (hosts := await own_addresses(host)):
+            raise
+        server = await loop.create_server(protocol, hosts, port, backlog=BACKLOG)
     if not server.sockets:
         raise OSError(errno.EMFILE, os.strerror(errno.EMFILE))
     return server
+
+
+async def own_addresses(host: str) -> list[str]:
+    """Return those addresses of a host name that this machine has. "" means all interfaces."""
+    found = await asyncio.get_running_loop().getaddrinfo(
+        host or None, 0, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE
+    )
+    addresses = []
+    for address in dict.fromkeys(str(each[4][0]) for each in found):
+        with contextlib.suppress(OSError):
+            check_can_listen(address, 0)
+            addresses.append(address)
+    return addresses
