@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import re
+import socket
 import subprocess
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient, Unauthenticated
+from quorate._util.scheduling import Meter
 from quorate.service.api.messages import EventKind
+from quorate.service.server import monitoring
 from quorate.service.server.monitoring import CONNECTIONS_MAX, serving
 from support.service.monitored import monitored_replica
 from support.waiting import HANG_S
@@ -93,6 +98,37 @@ def test_unauthenticated_connections_can_fill_neither_the_log_nor_the_table_of_f
 
     asyncio.run(body())
     assert "Traceback" not in caplog.text + capsys.readouterr().err
+
+
+def test_a_flood_of_connections_does_not_evict_the_probe_of_another_host(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with monitored_replica(tmp_path) as replica, asyncio.timeout(HANG_S):
+            address = replica.server.config.http_listener()
+            assert address is not None
+            reader, probe = await asyncio.open_connection(*address, local_addr=("127.0.0.2", 0))
+            flood = [await asyncio.open_connection(*address) for _ in range(2 * CONNECTIONS_MAX)]
+            assert await flood[0][0].read() == b""
+            probe.write(b"GET /livez HTTP/1.0\r\n\r\n")
+            assert b" 200 " in await reader.readline()
+            for writer in (probe, *(writer for _, writer in flood)):
+                writer.close()
+
+    asyncio.run(body())
+
+
+def test_a_queue_of_connections_is_dropped_without_being_served(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with monitored_replica(tmp_path) as replica:
+            address = replica.server.config.http_listener()
+            assert address is not None
+            with contextlib.ExitStack() as stack:
+                meters = stack.enter_context(mock.patch.object(monitoring, "Meter", wraps=Meter))
+                for _ in range(3 * CONNECTIONS_MAX):  # while the event loop is blocked
+                    stack.enter_context(socket.create_connection(address))
+                assert (await replica.get("/livez")).status == 200
+            assert meters.call_count <= CONNECTIONS_MAX + 1
+
+    asyncio.run(body())
 
 
 def test_a_port_that_is_taken_is_logged_and_stops_no_replica(

@@ -10,14 +10,18 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-from collections.abc import AsyncIterator
+import socket
+from collections import Counter
+from collections.abc import AsyncIterator, Callable
+from typing import Any
 
 from aiohttp import web
 from aiohttp.typedefs import Handler
 from prometheus_client.exposition import choose_encoder
 
-from quorate._util.scheduling import Meter
-from quorate.runtime.event_loop import listen
+from quorate._util.scheduling import Meter, Scheduler
+from quorate._util.tasks import TaskSet
+from quorate.runtime.event_loop import BACKLOG, own_addresses
 from quorate.service.addresses import Address
 from quorate.service.server.metrics import registry_of
 from quorate.service.server.replica import Server
@@ -25,8 +29,9 @@ from quorate.service.server.replica import Server
 log = logging.getLogger(__name__)
 
 CONNECTIONS_MAX = 32
-"""Beyond this, the oldest connections are closed, to keep file descriptors free for the data."""
+"""Beyond this, connections are closed, to keep file descriptors free for the data."""
 SHUTDOWN_S = 0.1
+RETRY_S = 0.1
 
 
 @web.middleware
@@ -61,6 +66,51 @@ def application(server: Server) -> web.Application:
     return app
 
 
+def _accept_waiting(
+    listener: socket.socket, first: tuple[socket.socket, Any], http: web.Server
+) -> list[socket.socket]:
+    """Accept all connections that are waiting behind the first, and return those to serve.
+
+    The kernel's queue is first in, first out, and uvloop takes one connection from it in each
+    iteration. On a starved machine, a flood would keep that queue full, every probe would time out
+    in it, and the kubelet would kill a healthy replica. So the queue is emptied at once, and the
+    connections of the busiest host are closed before any work has been spent on them.
+    """
+    hosts: dict[Callable[[], None], str] = {  # by the function that closes it, the oldest first
+        transport.abort: (transport.get_extra_info("peername") or [""])[0]
+        for transport in (connection.transport for connection in http.connections)
+        if transport is not None and not transport.is_closing()
+    }
+    accepted = []
+    with contextlib.suppress(OSError):  # the queue is empty
+        for count in range(BACKLOG):
+            connection, peer = listener.accept() if count else first
+            accepted.append(connection)
+            hosts[connection.close] = peer[0]
+            while len(hosts) > CONNECTIONS_MAX:
+                ((busiest, _),) = Counter(hosts.values()).most_common(1)
+                close = next(close for close, host in hosts.items() if host == busiest)
+                del hosts[close]
+                close()
+    return [connection for connection in accepted if connection.close in hosts]
+
+
+async def _keep_accepting(listener: socket.socket, http: web.Server, scheduler: Scheduler) -> None:
+    loop = asyncio.get_running_loop()
+    listener.setblocking(False)
+    while True:
+        try:
+            first = await loop.sock_accept(listener)
+        except OSError:  # no file descriptor is free, or the client has gone
+            await asyncio.sleep(RETRY_S)
+            continue
+        opening = (
+            loop.connect_accepted_socket(lambda: Meter(scheduler).wrap(http()), connection)
+            for connection in _accept_waiting(listener, first, http)
+        )
+        await asyncio.gather(*opening, return_exceptions=True)
+
+
 @contextlib.asynccontextmanager
 async def serving(server: Server, address: Address) -> AsyncIterator[None]:
     """Serve the pages during the block. If the port is in use, log an error and continue."""
@@ -75,18 +125,18 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
         auto_decompress=False,  # a compressed body could expand a thousandfold
     )
     await runner.setup()
-
-    def accept() -> asyncio.BaseProtocol:
-        assert runner.server is not None
-        for oldest in runner.server.connections[:-CONNECTIONS_MAX]:
-            if oldest.transport is not None:
-                oldest.transport.abort()
-        return Meter(server.connections.scheduler).wrap(runner.server())
-
+    assert runner.server is not None
+    host, port = address
+    tasks = TaskSet()
     async with contextlib.AsyncExitStack() as stack:
         stack.push_async_callback(runner.cleanup)
         try:
-            stack.callback((await listen(accept, *address)).close)
+            for each in await own_addresses(host) or [host]:
+                family = socket.AF_INET6 if ":" in each else socket.AF_INET
+                listener = socket.create_server((each, port), family=family, backlog=BACKLOG)
+                stack.enter_context(listener)
+                tasks.spawn(_keep_accepting(listener, runner.server, server.connections.scheduler))
         except OSError as error:
             log.error("cannot serve metrics: %s; change `http` in [listen]", error)
+        stack.push_async_callback(tasks.cancel)
         yield
