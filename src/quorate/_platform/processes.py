@@ -11,6 +11,8 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 FILES_MAX = 65_536
+LARGE_BLOCK_BYTES = 128 << 10
+_M_MMAP_THRESHOLD = -3
 CAN_FORK = sys.platform != "win32"
 DETACHED_VARIABLE = "_QUORATE_DETACHED"
 """On Windows, tells the process that `detach` has started from the one that has called it."""
@@ -161,6 +163,19 @@ def limit_memory(size_bytes: int) -> None:
 
         with contextlib.suppress(ValueError):  # the hard limit is lower already
             resource.setrlimit(resource.RLIMIT_DATA, (size_bytes, size_bytes))
+
+
+def release_large_blocks() -> None:
+    """Make glibc return each large block of memory to the system when it is freed.
+
+    By default, it keeps blocks of up to 32 MiB for reuse, separately for each thread. A replica
+    that copies large values then has about 100 MiB that it does not use, and that count as used.
+    """
+    if sys.platform == "linux":
+        import ctypes
+
+        with contextlib.suppress(AttributeError):  # another C library
+            ctypes.CDLL(None).mallopt(_M_MMAP_THRESHOLD, LARGE_BLOCK_BYTES)
 
 
 def raise_file_limit() -> int:

@@ -28,7 +28,7 @@ from support.service.replication.stores import saved, store_at
 
 def compactor_of(store: StateMachine, snapshots: SnapshotStore, node: Any) -> Compactor:
     return Compactor(
-        "n1", node, store, snapshots, DiskQuota(node, store, snapshots), OperatorEvents()
+        "n1", node, store, snapshots, DiskQuota(node, store, snapshots), OperatorEvents(), 1 << 40
     )
 
 

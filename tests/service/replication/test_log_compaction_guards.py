@@ -15,7 +15,9 @@ from quorate.service.replication.log_compaction import (
     FETCH_FACTOR,
     FULL_DISK_LOG_BYTES_MIN,
     LOG_BYTES_MIN,
+    MEMORY_SHARE,
     SLOT_BYTES,
+    SMALL_WRITE_BYTES,
     Compactor,
 )
 from quorate.service.replication.operator_events import OperatorEvents
@@ -31,7 +33,7 @@ class Replica:
     recently_fetched = False
     free_bytes = 1 << 40
 
-    def __init__(self) -> None:
+    def __init__(self, memory_bytes: int = 1 << 40) -> None:
         self.node = fake_node()
         self.store = StateMachine()
         self.events = OperatorEvents()
@@ -39,7 +41,9 @@ class Replica:
         self.saves: list[Callable[[], bool]] = []  # the test for urgency of each
         self.outcome = mock.Mock(return_value=(1, b"members"))
         snapshots: Any = self
-        self.compactor = Compactor("n2", self.node, self.store, snapshots, self.quota, self.events)
+        self.compactor = Compactor(
+            "n2", self.node, self.store, snapshots, self.quota, self.events, memory_bytes
+        )
 
     def spare_bytes(self, _: StateMachine) -> int:
         return self.free_bytes
@@ -147,3 +151,28 @@ async def test_a_log_that_has_few_entries_for_its_size_is_compacted_at_the_start
     await replica.grow(applied)
     replica.compactor.start()
     assert replica.node.compact.called == is_compacted
+
+
+@pytest.mark.parametrize(("is_fetched", "factor"), [(False, 1), (True, 2)])
+@in_virtual_time
+async def test_little_memory_bounds_the_log_before_and_during_a_snapshot(
+    is_fetched: bool, factor: int
+) -> None:
+    bytes_max = 2 * LOG_BYTES_MIN
+    replica = Replica(MEMORY_SHARE * bytes_max)
+    replica.recently_fetched = is_fetched
+    replica.store.keyspace.history.size_bytes = 1 << 30
+
+    def admitted() -> list[bool]:
+        return [replica.compactor.admits(SMALL_WRITE_BYTES + more) for more in (0, 1)]
+
+    assert await replica.grow(factor * bytes_max) == 0
+    assert admitted() == [True, True]
+    assert await replica.grow(1) == 1
+    await replica.grow(bytes_max)
+    assert replica.saves[0]()
+    assert admitted() == [True, True]
+    await replica.grow(1)
+    assert admitted() == [True, False]
+    await asyncio.sleep(1)
+    assert admitted() == [True, True]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 from msgspec.structs import replace
@@ -15,14 +16,23 @@ from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.protocols.pbft.messages import Tick
 from quorate.protocols.pbft.state import Operation
 from quorate.protocols.reconfigurable_paxos import Member, Members, value_of
-from quorate.service.api.messages import STORE_BYTES_MAX, Put, SetLimits
+from quorate.service.api.errors import Overloaded
+from quorate.service.api.messages import STORE_BYTES_MAX, Put, SetLimits, encode_body
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Limits
 from quorate.service.replication import memory_limit
+from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.pbft.execution import MEMORY_LIMIT_BYTES
 from quorate.testing import World, run_seed, service, start_service
-from support.service.fakes import config_of, decided, paxos_leader, paxos_replicator
+from support.service.fakes import (
+    FakeClient,
+    config_of,
+    decided,
+    first_write,
+    paxos_leader,
+    paxos_replicator,
+)
 from support.service.lone_replica import ROOT, LoneReplica
 from support.virtual_time import in_virtual_time
 
@@ -57,6 +67,7 @@ def test_one_small_replica_lowers_the_quota_until_it_has_more_memory(
             await client.put("colour", "green")
             assert (await client.info()).quota_bytes == STORE_BYTES_MAX
 
+    monkeypatch.setattr(memory_limit, "SCARCE_BYTES", 0)  # the process is that of the tests
     monkeypatch.setattr(service, "serve", serve_with_limit)
     run_seed(scenario, 0)
 
@@ -135,3 +146,19 @@ def test_the_buffers_of_clients_shrink_with_the_memory() -> None:
     limits = [Limits().within(memory << 20) for memory in (32, 1024, 65_536)]
     sizes = [(it.buffered_bytes >> 20, it.queued_write_bytes >> 20) for it in limits]
     assert sizes == [(16, 1), (64, 16), (256, 64)]
+
+
+@in_virtual_time
+async def test_the_leader_rejects_a_write_for_which_its_log_has_no_room(tmp_path: Path) -> None:
+    replicator, _ = paxos_leader(tmp_path)
+    write = first_write(Put(b"k", b""))
+    with mock.patch.object(Compactor, "admits", return_value=False), pytest.raises(Overloaded):
+        replicator.write(FakeClient(), write, encode_body(write))
+
+
+@pytest.mark.parametrize(("memory", "calls"), [(SMALL, 1), (LARGE, 0)])
+def test_only_a_replica_with_little_memory_tunes_the_allocator(memory: int, calls: int) -> None:
+    replicator, _ = paxos_replicator(replace(config_of(), limits=Limits(memory_bytes=memory)))
+    with mock.patch.object(memory_limit, "release_large_blocks") as release:
+        replicator.memory_limit.tune_allocator()
+    assert release.call_count == calls

@@ -4,6 +4,9 @@ A replica writes a snapshot when its log has grown by half the size of the store
 the threshold is an eighth, because the log is also held in memory. If the log grows by a quarter of
 the threshold in the meantime, the snapshot is written faster. Replicas use staggered thresholds, so
 that a majority is not busy with snapshots at once and can acknowledge writes without delay.
+
+A replica with little memory writes snapshots more often. If its log still grows faster than it can
+write them, the leader rejects large writes until its snapshot is complete.
 """
 
 from __future__ import annotations
@@ -32,6 +35,11 @@ SLOT_BYTES = 200
 FETCH_FACTOR = 4
 """How many times longer the log may grow while another replica fetches a snapshot. That replica
 also needs the entries after the snapshot, or it would have to start over."""
+MEMORY_SHARE = 32
+"""The log may grow by this fraction of the replica's memory before a snapshot, and as much again
+while that is written. A rewrite of the log holds several copies of the latter part."""
+SMALL_WRITE_BYTES = 4 << 10
+"""Writes up to this size, such as those of locks, are never held back for a snapshot."""
 
 
 class Compactor:
@@ -45,7 +53,9 @@ class Compactor:
         snapshots: SnapshotStore,
         quota: DiskQuota,
         events: OperatorEvents,
+        memory_bytes: int,
     ) -> None:
+        self._log_bytes_max = max(memory_bytes // MEMORY_SHARE, LOG_BYTES_MIN)
         self._me = me
         self._node = node
         self._machine = machine
@@ -74,6 +84,14 @@ class Compactor:
         if not self._saving and self._is_due():
             self._begin_saving()
 
+    def admits(self, size: int) -> bool:
+        """Whether the log has room in memory for a write of `size` bytes."""
+        # Nothing else ties writes to the speed of snapshots. Clients that replace large values
+        # would make the log outgrow the memory, however small the store is. The kernel would kill
+        # the replicas, and again at each start, when they read that log.
+        is_behind = self._saving and self._logged_bytes > self._log_bytes_max
+        return size <= SMALL_WRITE_BYTES or not is_behind
+
     def repair(self) -> None:
         """Replace a damaged snapshot now, since an idle store may not apply a slot for a while."""
         if not self._saving and self._is_due():
@@ -95,11 +113,13 @@ class Compactor:
         if self._node.disk_is_full or scarce:  # deleted data takes space until the log is cut
             return self._snapshot_fits()
         enough = max(LOG_BYTES_MIN, self._usual_log_bytes())
+        bytes_max = self._log_bytes_max
         if self._snapshots.recently_fetched:
             enough *= FETCH_FACTOR
+            bytes_max *= 2
         # In the order of their names, each replica waits a quarter longer than the one before it.
         rank = sum(peer < self._me for peer in self._node.transport.peers)
-        return logged > enough * (1 + rank / 4)
+        return logged > min(enough * (1 + rank / 4), bytes_max)
 
     def _usual_log_bytes(self) -> int:
         store_bytes = snapshot_bytes(self._machine)
@@ -109,7 +129,8 @@ class Compactor:
         return self._snapshots.spare_bytes(self._machine) > 0
 
     def _is_urgent(self) -> bool:
-        return self._logged_bytes > max(LOG_BYTES_MIN, self._usual_log_bytes() // 4)
+        usual_bytes = max(LOG_BYTES_MIN, self._usual_log_bytes() // 4)
+        return self._logged_bytes > min(usual_bytes, self._log_bytes_max // 4)
 
     async def _save(self) -> None:
         """Write a snapshot, then truncate the log up to it."""

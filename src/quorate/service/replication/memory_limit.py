@@ -10,6 +10,7 @@ from __future__ import annotations
 import time
 
 from quorate._platform.process_info import memory_limit
+from quorate._platform.processes import release_large_blocks
 from quorate.kernel import Message
 from quorate.service.config import Config
 from quorate.service.store.capacity import Capacity, capacity_of
@@ -17,6 +18,8 @@ from quorate.service.store.state_machine import StateMachine
 
 RESEND_S = 0.1
 """The minimum time between two announcements."""
+SCARCE_BYTES = 2 << 30
+"""With no more memory than this, saving it matters more than the speed of large writes."""
 
 
 class MemoryAnnouncement(Message, frozen=True):
@@ -37,6 +40,11 @@ class MemoryLimit:
         self._me = config.node
         self._machine = machine
         self._announced_s = -RESEND_S
+
+    def tune_allocator(self) -> None:
+        """Make the whole process thrifty if memory is scarce. Call this if it is the replica's."""
+        if self.size_bytes <= SCARCE_BYTES:
+            release_large_blocks()
 
     def capacity(self) -> Capacity:
         """What this replica has room for."""

@@ -15,7 +15,7 @@ import os
 import secrets
 import time
 from collections.abc import Awaitable, Callable, Iterator
-from itertools import islice
+from itertools import chain, islice
 from pathlib import Path
 from typing import TypeVar
 
@@ -53,6 +53,8 @@ CATCH_UP_S = 10.0
 URGENT_CHUNKS = 16
 """How many chunks of an urgent snapshot are written per iteration of the event loop. This must be
 more than the log can grow in one iteration, or the log would outgrow the store in the meantime."""
+URGENT_BYTES = 4 << 20
+"""Fewer chunks are written at once if they have large values, because they are copied twice."""
 PAUSE_FACTOR = 7
 """The delay after writing a chunk, as a multiple of the time that the chunk took. It keeps
 snapshots from slowing down requests."""
@@ -289,9 +291,13 @@ class SnapshotStore:
             began = time.monotonic()
             keys_written = 0
             for chunk in chunks:
-                batch = [chunk, *islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)]
-                await asyncio.to_thread(writer.write, *map(encode, batch))
-                keys_written += sum(len(each.items) for each in batch)
+                bodies: list[bytes] = []
+                for each in chain([chunk], islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)):
+                    bodies.append(encode(each))
+                    keys_written += len(each.items)
+                    if sum(map(len, bodies)) >= URGENT_BYTES:
+                        break
+                await asyncio.to_thread(writer.write, *bodies)
                 on_keys(keys_written)
                 if not urgent():
                     await asyncio.sleep(min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX))

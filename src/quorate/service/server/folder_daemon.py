@@ -192,6 +192,7 @@ async def serve(folder: Path, lock: int) -> None:
     config = folder_config(folder.absolute())
     config = replace(config, directory=str(folder / config.directory))
     server = Server(config, ended.set_result, make_way=make_way)
+    server.replicator.memory_limit.tune_allocator()
     await server.start()
     _redirect_output(folder)
     used_at = time.monotonic()

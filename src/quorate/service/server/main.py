@@ -94,6 +94,7 @@ async def serve(
     server = Server(
         config, on_stop, record, wrap_actor, check_invariants=check_invariants, file=file
     )
+    server.replicator.memory_limit.tune_allocator()
     http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
     for number in signals.STOP_SIGNALS:

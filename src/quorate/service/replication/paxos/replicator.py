@@ -78,7 +78,9 @@ class PaxosReplicator(Replicator, RequestServer):
         # Every replica needs these parts.
         self._snapshots = SnapshotStore(Path(config.directory))
         self._quota = DiskQuota(node, machine, self._snapshots)
-        self._compactor = Compactor(me, node, machine, self._snapshots, self._quota, events)
+        self._compactor = Compactor(
+            me, node, machine, self._snapshots, self._quota, events, self.memory_limit.size_bytes
+        )
         self._scrubber = Scrubber(node, self._snapshots, self._compactor)
         self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install, events)
         self._streams = BackupStreams(machine)
@@ -259,6 +261,8 @@ class PaxosReplicator(Replicator, RequestServer):
             self._format_gate.admit(format)
         if not self._quota.admits(write, len(encoded)):
             raise self._handle_full_disk()
+        if not self._compactor.admits(len(encoded)):
+            raise Overloaded("the leader is writing a snapshot, to make room in its log")
         is_release = type(write.commands[0]) is messages.Release
         is_ordered = is_release and caller is None and self._may_order(write)
         self._proposals.add(requester, write, encoded, caller, is_ordered=is_ordered)
