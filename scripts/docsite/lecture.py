@@ -53,7 +53,7 @@ def _labs(chapter: str) -> str:
     return (
         f"## {'Labs' if len(labs) > 1 else 'Lab'}\n\n"
         "Now write it yourself. [Quorate grades your solution](../guides/solve-a-lab.md), and "
-        "[explains each failure](../guides/read-a-failure.md).\n\n"
+        "[explains each failure](../guides/use-the-playground.md#read-a-failure).\n\n"
         + table(("task", "to begin"), rows)
     )
 

@@ -161,7 +161,7 @@ def test_a_hook_that_could_not_work_is_rejected(hook: Any, tmp_path: Path) -> No
 
 @pytest.mark.slow
 def test_the_recipe_for_sentry_checks_in_for_each_attempt(tmp_path: Path) -> None:
-    guide = (ROOT / "docs/guides/tracing.md").read_text()
+    guide = (ROOT / "docs/guides/worker-health.md").read_text()
     recipe = next(text for _, name, text in BLOCK.findall(guide) if "monitored.py" in name)
     sentry = """
         import logging, queue, sentry_sdk

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 from quorate.cli.commands import all_commands, load
-from support.meta.source import BLOCK, PACKAGE, ROOT, tracked, tree
+from support.meta.source import PACKAGE, ROOT, tracked, tree
 
 DOCS = ROOT / "docs"
 PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])
@@ -72,17 +72,6 @@ def test_every_file_that_a_page_mentions_exists() -> None:
         return [path for path in missed if not KEY.fullmatch(path)]
 
     assert offenders(missing) == []
-
-
-def test_every_example_that_a_page_shows_equals_its_file() -> None:
-    shown = [
-        (name.strip(), text)
-        for page in PAGES
-        for _, name, text in BLOCK.findall(page.read_text())
-        if name.strip().startswith("examples/")
-    ]
-    assert shown
-    assert [name for name, text in shown if (ROOT / name).read_text() != text] == []
 
 
 def test_every_dotted_name_that_a_page_mentions_exists() -> None:

@@ -83,6 +83,16 @@ def test_both_clients_are_created_alike() -> None:
     assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
 
 
+def test_the_blocking_client_works_in_a_thread_of_trio(tmp_path: Path) -> None:
+    with quorate.Client(tmp_path) as client:
+
+        @client.lock("invoices")
+        def is_locked() -> bool:
+            return client.lock("invoices").locked()
+
+        assert trio.run(trio.to_thread.run_sync, is_locked)
+
+
 def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
     client = quorate.AsyncClient("127.0.0.1:1")
     changes: AsyncIterator[object] = client.watch()

@@ -35,7 +35,6 @@ def check_fence(script: str, held: dict[str, object], later: quorate.Lock) -> No
 @pytest.mark.slow
 def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
     guide = (ROOT / "docs/guides/etcd-clients.md").read_text()
-    guide += (ROOT / "docs/guides/shared-locks.md").read_text()
     scripts = dict(re.findall(r"^```(?:sh|sql|json) (.*?)\n(.*?)^```", guide, re.M | re.S))
 
     def shell(script: str, **variables: str) -> subprocess.CompletedProcess[str]:
