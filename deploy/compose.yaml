@@ -15,8 +15,6 @@ x-container: &container
 x-replica: &replica
   <<: *container
   restart: unless-stopped
-  ulimits:
-    nofile: 65536
   healthcheck:
     test:
       - CMD

@@ -4,6 +4,9 @@
 #     kubectl -n quorate create secret generic quorate --from-file=cluster/quorate-{0,1,2}.{toml,pem}
 #     kubectl -n quorate apply -f deploy/kubernetes.yaml
 # First set `image` below. See docs/guides/deploy.md.
+#
+# This is for Multi-Paxos, whose replicas trust each other. Do not run PBFT with it: the pods of a
+# StatefulSet share their Secret, so one faulty replica could sign for all.
 apiVersion: v1
 kind: Service
 metadata:
@@ -82,6 +85,7 @@ spec:
             timeoutSeconds: 5
           resources: # see docs/measurements/sizing.md; a CPU limit would delay heartbeats
             requests: { cpu: 500m, memory: 1Gi }
+            limits: { memory: 1Gi } # the replicas keep the store within this
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -114,7 +118,7 @@ spec:
         - podSelector:
             matchLabels: { app.kubernetes.io/name: quorate }
       ports: [{ port: 7001 }, { port: 7101 }]
-    - from: # programs: label their pods. Add the port 7101 for PBFT, and 7301 for etcd's API.
+    - from: # programs: label their pods. Add the port 7301 for etcd's API.
         - namespaceSelector: {}
           podSelector:
             matchLabels: { quorate-client: "true" }
