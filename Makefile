@@ -61,7 +61,7 @@ NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service n
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
 	nightly-ablation nightly-walks nightly-labs nightly-upgrades nightly-package nightly-windows \
-	first-hour
+	nightly-containers nightly-power-loss first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -104,6 +104,12 @@ nightly-package: $(READY)
 nightly-windows: $(READY) # ARGS=tests/platforms/test_commands.py runs only those tests
 	bash scripts/wine install
 	QUORATE_SEEDS=1 PYTHONPATH=tests $(PY) -m campaigns.windows $(or $(ARGS),tests/platforms)
+# These two need root. They change nothing outside build/ and namespaces of their own.
+nightly-containers: $(READY)
+	bash scripts/containers
+	$(call record,containers,$(PY) -m campaigns.containers)
+nightly-power-loss: $(READY) # 20 cuts for each of three stores on two file systems
+	$(call record,power-loss,bash scripts/power-loss 20 $(SEED))
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors
 nightly-labs: $(READY) # ARGS=paxos grades only the solutions of that lab

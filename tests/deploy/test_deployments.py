@@ -1,6 +1,7 @@
 """The command lines, variables and probes of deploy/, run as plain processes.
 
-Temporary directories stand in for volumes, and free ports on loopback for the hosts.
+Temporary directories stand in for volumes, and free ports on loopback for the hosts. The Compose
+file is only read here, because `make nightly-containers` runs it with Docker.
 """
 
 from __future__ import annotations
@@ -34,6 +35,7 @@ PROGRAMS = {"quorate": [sys.executable, "-m", "quorate"], "python": [sys.executa
 each_deployment = pytest.mark.parametrize(
     "describe", [files.compose, files.kubernetes, files.systemd]
 )
+each_imitated = pytest.mark.parametrize("describe", [files.kubernetes, files.systemd])
 
 
 class Host:
@@ -84,9 +86,9 @@ def test_replicas_listen_on_the_exposed_ports_and_write_to_their_own_volumes(
         assert listeners == [("", int(port)) for port in files.instruction("EXPOSE").split()]
 
 
-@pytest.mark.nightly(except_for=["compose"])
+@pytest.mark.nightly(except_for=["kubernetes"])
 @pytest.mark.slow
-@each_deployment
+@each_imitated
 def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
     describe: Describe, tmp_path: Path
 ) -> None:
@@ -133,7 +135,7 @@ def test_no_replica_can_read_roots_token_or_the_key_of_the_ca(
 
 @pytest.mark.nightly
 @pytest.mark.slow
-@each_deployment
+@each_imitated
 def test_a_backup_is_restored_into_the_volumes(describe: Describe, tmp_path: Path) -> None:
     """One volume survives. The replicas start before the data arrives, as Kubernetes needs it."""
     deployment = describe(tmp_path)

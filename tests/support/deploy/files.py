@@ -94,7 +94,6 @@ def compose(root: Path) -> Deployment:
             *in_image(service.get("command"), service["environment"]),
             {path: root if volume == "admin" else root / volume for volume, path, *_ in mounts},
             writable,
-            [service["healthcheck"]["test"][1:]],
         )
     return Deployment(hosts, replicas, lambda: subprocess.check_call(script, shell=True, cwd=root))
 
