@@ -15,7 +15,7 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from docsite import DOCS, ROOT, catalogue, lecture, measurements, playground, reference
+from docsite import DOCS, ROOT, catalogue, decisions, lecture, measurements, playground, reference
 from docsite.staging import PROJECT_PAGES, stage
 
 QUICK_CLAIM = "safety-and-liveness"
@@ -26,6 +26,7 @@ def build(folder: Path, *, quick: bool = False) -> Path:
     """Build the site below `folder`, and return the directory that holds it."""
     pages = {
         **catalogue.pages(),
+        **decisions.pages(),
         **reference.pages(),
         **measurements.pages(),
         **lecture.pages(lambda claim: not quick or claim.name == QUICK_CLAIM),

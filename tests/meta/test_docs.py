@@ -8,12 +8,13 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
+from docsite import decisions
 from quorate.cli.commands import all_commands, load
 from support.meta.source import PACKAGE, ROOT, tracked, tree
 
 DOCS = ROOT / "docs"
 PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])
-HISTORY = sorted([ROOT / "CHANGELOG.md", *DOCS.glob("adr/0024-*.md")])
+HISTORY = [ROOT / "CHANGELOG.md"]
 """Pages that list names which no longer exist."""
 CREATED = {
     "NODE.toml",
@@ -114,6 +115,13 @@ def test_every_test_that_the_threat_model_names_exists() -> None:
     named = set(re.findall(r"`([a-z0-9]+(?:_[a-z0-9]+){3,})`", evidence))
     assert named
     assert named - defined == set()
+
+
+def test_the_index_of_decisions_lists_each_with_its_status() -> None:
+    (index,) = decisions.pages().values()
+    rows = re.findall(r"^\| \d+ \| \[.*?\]\((\S+)\) \| (\w+)", index, re.MULTILINE)
+    assert [file for file, _ in rows] == sorted(path.name for path in DOCS.glob("adr/0*.md"))
+    assert dict(rows)["0020-one-folder-for-each-kind-of-code.md"] == "Superseded"
 
 
 def test_every_quorate_command_that_a_page_shows_exists() -> None:
