@@ -1,9 +1,9 @@
 """A newcomer's first hour: `make first-hour`.
 
-The tests follow the README from top to bottom, in a copy of the repository and a new virtual
-environment. Programs and commands come from its code blocks; only the ports and the address of
-PostgreSQL are replaced. They need the package index. `make test` only runs the first program, in
-its own environment.
+The tests follow the README from top to bottom, and then the guides to a cluster, in a copy of the
+repository and a new virtual environment. Programs and commands come from those pages; only the
+ports and the addresses of stores are replaced. They need the package index. `make test` only runs
+the first program, in its own environment, and looks up the names in the lecture's table.
 """
 
 from __future__ import annotations
@@ -20,10 +20,12 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Browser, expect
 
+from quorate.workbench.studies.lecture import find_claim
 from support.meta.source import BLOCK, ROOT, tracked
 from support.servers.ports import free_port
 from support.servers.postgres import PASSWORD, Postgres, role_url
@@ -34,18 +36,33 @@ from support.workbench.playground.player import Player
 pytestmark = pytest.mark.slow
 
 README = (ROOT / "README.md").read_text()
-PROGRAM, DJANGO_JOBS = [block[3] for block in BLOCK.finditer(README) if block[1] == "python"]
 # If the README gains a command that no test runs, this fails, already in `make test`.
+PROGRAM, DJANGO_SETTINGS, DJANGO_JOBS = [
+    it[3] for it in BLOCK.finditer(README) if it[1] == "python"
+]
 (
     (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, WORKER),
-    (MIGRATE, DJANGO_WORKER, TRIGGER, SHOW),
-    (INSTALL_POSTGRES, RETIRE_FOLDER, RESTORE_TO_POSTGRES, EXPORT_POSTGRES),
-    (INSTALL_SERVER, RETIRE_POSTGRES, RESTORE_TO_CLUSTER, UP, EXPORT_CLUSTER, RAISE_QUOTA, UI),
+    (INSTALL_POSTGRES, MIGRATE, DJANGO_WORKER, TRIGGER, SHOW, SIGN_UP),
     (INSTALL_LAB, CHECK),
 ) = [block[3].splitlines() for block in BLOCK.finditer(README) if block[1] != "python"]
-(DJANGO_APP,) = re.findall(r'`("[\w.]+")` to `INSTALLED_APPS`', README)
-POSTGRES_URL = EXPORT_POSTGRES.split()[1].removeprefix("QUORATE=")
-(PLAY,) = re.findall(r"`(quorate play [^`]+)`", README)
+DOCTOR, UI, *SYSTEM_COMMANDS, LIST_PROTOCOLS, LIST_CLAIMS, PLAY = re.findall(
+    r"`(quorate [^`]+)`", README
+)
+SYSTEMS = {
+    command: re.findall(r"\(src/quorate/protocols/(\w+)", links)
+    for command, links in re.findall(r"^\|.*\| `(quorate .*)` \|(.*)\|$", README, re.MULTILINE)
+}
+"""The table of the lecture's systems: each command, with the protocols whose source it links."""
+
+MOVE_GUIDE = (ROOT / "docs/guides/move-a-store.md").read_text()
+RETIRE_FOLDER, RESTORE_TO_POSTGRES, RETIRE_POSTGRES, RESTORE_TO_CLUSTER = re.findall(
+    r"^\$ (quorate .*)", MOVE_GUIDE, re.MULTILINE
+)
+POSTGRES_URL = RESTORE_TO_POSTGRES.split()[-1]
+CLUSTER_GUIDE = (ROOT / "docs/guides/run-a-cluster.md").read_text()
+(REHEARSAL,) = [it for it in CLUSTER_GUIDE.split("\n\n") if it.startswith("To rehearse")]
+LOCAL_HOSTS, UP, EXPORT_CLUSTER = re.findall(r"`([^`]+)`", REHEARSAL)
+INSTALL_SERVER = "pip install '.[server]'"
 
 ENVIRONMENT = {
     **{name: value for name, value in os.environ.items() if not name.startswith("QUORATE")},
@@ -122,8 +139,7 @@ def terminal(tmp_path_factory: pytest.TempPathFactory) -> Terminal:
 def with_cluster(terminal: Terminal) -> Iterator[Terminal]:
     """Another terminal, with the credentials of a cluster that runs in the first."""
     terminal.run(INSTALL_SERVER)
-    addresses = re.findall(r"localhost:\d+", with_free_ports(RESTORE_TO_CLUSTER))
-    terminal.run(f"quorate init {' '.join(addresses)}")
+    terminal.run(f"quorate init {with_free_ports(LOCAL_HOSTS)}")
     with terminal.start(UP) as up:
         wait_until(lambda: "3 replicas are up" in up.output)
         yield terminal.after(EXPORT_CLUSTER)
@@ -158,45 +174,77 @@ def kill_the_active_worker(terminal: Terminal) -> None:
 
 
 @pytest.mark.nightly
+def test_a_django_project_coordinates_through_its_database(
+    terminal: Terminal, postgres_server: Postgres
+) -> None:
+    url = urlsplit(role_url(postgres_server.create_role_database()))
+    database = {
+        "ENGINE": "django.db.backends.postgresql",
+        "NAME": url.path.lstrip("/"),
+        "USER": url.username,
+        "PASSWORD": url.password,
+        "HOST": url.hostname,
+        "PORT": url.port,
+    }
+    settings = f"DATABASES = {{'default': {database}}}\n{DJANGO_SETTINGS}"
+    project = create_django_project(terminal, "on_postgres", settings)
+    terminal.run(INSTALL_POSTGRES)
+    project.run(MIGRATE)
+    assert run_the_nightly_job(project) == 1
+    welcome_a_new_user(project)
+    assert not (terminal.folder.parent / "on_postgres" / ".quorate").exists()
+
+
+@pytest.mark.nightly
 def test_a_django_project_moves_from_a_folder_to_postgresql_and_to_a_cluster(
     terminal: Terminal, postgres_server: Postgres
 ) -> None:
-    on_folder = create_django_project(terminal)
+    on_folder = create_django_project(terminal, "shop", DJANGO_SETTINGS.splitlines()[0])
     on_folder.run(MIGRATE)
     assert run_the_nightly_job(on_folder) == 1
+    welcome_a_new_user(on_folder)
 
     url = role_url(postgres_server.create_role_database()).replace(f":{PASSWORD}", "")
     on_folder = on_folder.after(f"export PGPASSWORD={PASSWORD}")
     terminal.run(INSTALL_POSTGRES)
-    on_folder.run(RETIRE_FOLDER)
+    on_folder.run(RETIRE_FOLDER.replace("./shared", "./.quorate"))
     on_folder.run(RESTORE_TO_POSTGRES.replace(POSTGRES_URL, url))
-    on_postgres = on_folder.after(EXPORT_POSTGRES.replace(POSTGRES_URL, url))
+    on_postgres = on_folder.after(f"export QUORATE={url}")
     assert run_the_nightly_job(on_postgres) == 2
 
     terminal.run(INSTALL_SERVER)
-    on_postgres.run(RETIRE_POSTGRES)
-    on_postgres.run(with_free_ports(RESTORE_TO_CLUSTER))
+    on_postgres.run(RETIRE_POSTGRES.replace(POSTGRES_URL, url))
+    hosts = with_free_ports(LOCAL_HOSTS)
+    printed = on_postgres.run(RESTORE_TO_CLUSTER.replace("host1 host2 host3", hosts))
+    (export,) = re.findall(r"export QUORATE=.*", printed)
     with on_postgres.start(UP) as up:
         wait_until(lambda: "3 replicas are up" in up.output)
-        on_cluster = on_postgres.after(EXPORT_CLUSTER)
-        on_cluster.run(RAISE_QUOTA)
+        on_cluster = on_postgres.after(export)
+        assert "100,000 changes" in on_cluster.run("quorate limits")
         assert run_the_nightly_job(on_cluster) == 3
 
     for overlooked in on_folder, on_postgres:
         assert "retired" in overlooked.run(TRIGGER, exit_code=3)
 
 
-def create_django_project(terminal: Terminal) -> Terminal:
-    """Return a terminal in a new project outside the clone, set up as the README says."""
+def create_django_project(terminal: Terminal, name: str, settings: str) -> Terminal:
+    """Return a terminal in a new project outside the clone, with the README's `jobs.py`."""
     terminal.run("pip install django")
-    terminal.run("env -C .. django-admin startproject shop")
-    project = terminal.after("cd ../shop")
+    terminal.run(f"env -C .. django-admin startproject {name}")
+    project = terminal.after(f"cd ../{name}")
     project.run("python manage.py startapp billing")
-    folder = terminal.folder.parent / "shop"
-    with (folder / "shop" / "settings.py").open("a") as settings:
-        settings.write(f'INSTALLED_APPS += [{DJANGO_APP}, "billing"]\n')
+    folder = terminal.folder.parent / name
+    with (folder / name / "settings.py").open("a") as file:
+        file.write(f'INSTALLED_APPS += ["billing"]\n{settings}\n')
     (folder / "billing" / "jobs.py").write_text(DJANGO_JOBS)
     return project
+
+
+def welcome_a_new_user(project: Terminal) -> None:
+    with project.start(DJANGO_WORKER) as worker:
+        project.run(SIGN_UP)
+        wait_until(lambda: "Welcome, ada" in worker.output)
+        assert "nothing is wrong" in project.run(f"python manage.py {DOCTOR}")
 
 
 def run_the_nightly_job(project: Terminal) -> int:
@@ -206,8 +254,9 @@ def run_the_nightly_job(project: Terminal) -> int:
         return json.loads(project.run(SHOW.partition("#")[0] + "--json"))["runs"]
 
     with project.start(DJANGO_WORKER):
-        # Until the worker has created the folder, the command fails.
-        wait_until(lambda: '"workers": 1' in project.run("sh -c 'quorate jobs --json; true'"))
+        # Until the worker has created the store, the command fails.
+        jobs = "sh -c 'python manage.py quorate jobs show nightly --json; true'"
+        wait_until(lambda: '"workers": 1' in project.run(jobs))
         before = len(runs())
         project.run(TRIGGER)
         wait_until(lambda: len(runs()) > before)
@@ -253,6 +302,28 @@ def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
     counterexample = terminal.run(CHECK, exit_code=1)
     assert "Decided(v1)" in counterexample
     assert "Decided(v2)" in counterexample
+
+
+def test_each_system_of_the_lecture_links_the_protocol_that_its_command_runs() -> None:
+    assert list(SYSTEMS) == SYSTEM_COMMANDS
+    for command, linked in SYSTEMS.items():
+        _, verb, subject, *_ = command.split()
+        assert linked[0] in (find_claim(subject).protocols if verb == "lecture" else [subject])
+
+
+@pytest.mark.nightly
+def test_each_command_of_the_lecture_shows_its_system(terminal: Terminal) -> None:
+    terminal.run(INSTALL_LAB)
+    expected = {
+        "lecture": (0, "Verdict    holds"),
+        "show": (0, "A failure-free run"),
+        "check": (1, "What went wrong"),
+    }
+    for command in SYSTEMS:
+        exit_code, text = expected[command.split()[1]]
+        assert text in terminal.run(command, exit_code)
+    assert len(re.findall(r"^  \w", terminal.run(LIST_PROTOCOLS), re.MULTILINE)) > 40
+    assert "2pc-blocks" in terminal.run(LIST_CLAIMS)
 
 
 @pytest.mark.nightly
