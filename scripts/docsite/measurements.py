@@ -592,7 +592,7 @@ def _faults() -> Parts:
 
 def _postgres_faults() -> Parts:
     live, phases = load_result("postgres-faults"), load_result("postgres-soak")["result"]["phases"]
-    counts = live["result"]
+    counts, with_standby = live["result"], load_result("postgres-promotions")["result"]
     faults = [name for name in counts if name.endswith(("kill", "pause", "restart", "ended"))]
     headings = ("", "writes", "rows", "largest size (MB)", "final size (MB)")
     times = {"median (ms)": "median_ms", "99 % (ms)": "p99_ms", "database (ms)": "database_ms"}
@@ -610,6 +610,8 @@ def _postgres_faults() -> Parts:
         "postgres_faults": sum(counts[name] for name in faults),
         "postgres_revisions": counts["watched revisions"],
         "postgres_holds": counts["holds of the ledger"] + counts["locks"],
+        "postgres_promotions": with_standby["promotion"],
+        "postgres_crashes": with_standby["server kill"],
         "postgres_soak": table((*headings, *times), soak),
     }
 
