@@ -56,7 +56,7 @@ def count_while(client: Client, command: str) -> int:
 def main() -> None:
     create_hosts()
     init = from_guide("run-a-cluster", "init .*")
-    rotate = from_guide("rotation", "rotate .*")
+    rotate = from_guide("tls", "rotate .*")
     if sys.argv[2] == "pbft":
         init += " host3:7011 --protocol pbft"
         rotate = rotate.replace(" secret", "")

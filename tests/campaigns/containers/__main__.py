@@ -181,7 +181,7 @@ def upgrade(deployment: Deployment) -> None:
 def rotate_credentials(deployment: Deployment) -> None:
     """Replace the CA and the secret."""
     before = deployment.read("ca.pem")
-    deployment.run(from_guide("rotation", "`(docker compose run .*)`"))
+    deployment.run(from_guide("tls", "`(docker compose run .*)`"))
     assert before not in deployment.read("ca.pem")
 
 
