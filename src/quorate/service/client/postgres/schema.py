@@ -152,9 +152,10 @@ BEGIN
     END IF;
     ignored := {schema}.quorate_lock(_store, 'append');
     SELECT head.xmin, format, epoch, txid, instance, timeline,
-        coalesce(last.slot, head.slot) slot, coalesce(last.chain, head.chain) chain,
-        coalesce(last.log_bytes, head.log_bytes) log_bytes,
-        coalesce(last.now_ms, head.now_ms) now_ms, coalesce(last.clock_ms, head.clock_ms) clock_ms
+        coalesce(last.slot, head.slot) AS slot, coalesce(last.chain, head.chain) AS chain,
+        coalesce(last.log_bytes, head.log_bytes) AS log_bytes,
+        coalesce(last.now_ms, head.now_ms) AS now_ms,
+        coalesce(last.clock_ms, head.clock_ms) AS clock_ms
     INTO tail FROM {schema}.quorate_head head LEFT JOIN LATERAL (
         SELECT * FROM {schema}.quorate_log
         WHERE store = _store AND slot > head.slot ORDER BY slot DESC LIMIT 1
