@@ -18,6 +18,8 @@ FOLDER = ROOT / "build" / "containers"
 CGROUPS = Path("/sys/fs/cgroup")
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/work"}
 COMMAND_MAX_S = 900
+CPU_SHARES = 4 * 1024
+"""The weight of three replicas and a program. By default, a whole group counts as one process."""
 
 
 class Machine:
@@ -79,6 +81,8 @@ def docker_machine(work: Path) -> Iterator[Machine]:
             for name in ("cpuset.cpus", "cpuset.mems"):  # a new group has none, and could not run
                 if (group / name).exists():
                     (group / name).write_text((group.parent / name).read_text())
+            if (group / "cpu.shares").exists():
+                (group / "cpu.shares").write_text(str(CPU_SHARES))
 
         def join_groups() -> None:
             for group in groups.values():

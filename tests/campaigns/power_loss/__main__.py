@@ -36,6 +36,10 @@ EVENTS_MAX = 800
 CONTROL_RUNS_MAX = 10
 
 
+class ProcessExited(Exception):
+    """A replica or the program has exited by itself."""
+
+
 class Store:
     """A store with one disk for each replica, and the program that uses it."""
 
@@ -90,7 +94,7 @@ class Store:
 
     def _check_running(self) -> None:
         if any(process.poll() is not None for process in self._processes):
-            raise RuntimeError(f"a process has exited:\n{(self._root / 'errors').read_text()}")
+            raise ProcessExited((self._root / "errors").read_text())
 
     def cut_power(self) -> list[Event]:
         """Cut the power of all disks and processes at once. Return what the program has done."""
@@ -155,7 +159,10 @@ def run_cuts(
 def run_control(kind: Kind, file_system: str) -> int:
     """How many keys lose an acknowledged write in one cut if fsync does nothing."""
     for _ in range(CONTROL_RUNS_MAX):  # some runs have no writers
-        violations = run_cuts(kind, file_system, 1, Counter(), is_control=True)
+        try:
+            violations = run_cuts(kind, file_system, 1, Counter(), is_control=True)
+        except ProcessExited:  # a replica has noticed that its log is shorter than it should be
+            continue
         if lost := sum(violation.startswith("key/") for violation in violations):
             return lost
     sys.exit(f"{kind} on {file_system} lost nothing without fsync, so the cuts test nothing")
