@@ -128,6 +128,7 @@ $(MUTATION): nightly-mutation-%: $(READY) # ARGS=lease.py continues the last run
 	PYTHONPATH=tests $(PY) -m campaigns.mutation $* $(or $(ARGS),--fresh)
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m campaigns.live_faults 1800 $(SEED)
+	PYTHONPATH=tests $(PY) -m campaigns.live_jobs 180 $(SEED)
 nightly-commit: $(READY) mysql
 	PYTHONPATH=tests $(PY) -m campaigns.two_phase
 nightly-floods: $(READY)
@@ -159,7 +160,7 @@ first-hour: $(READY) # follows the README in a new virtual environment
 # `make bench` measures the figures of the README and the site again, which takes about an hour on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-lock-costs \
-	bench-etcd-watch bench-jobs bench-floods bench-outbox bench-commit
+	bench-etcd-watch bench-jobs bench-workers bench-floods bench-outbox bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed
 ETCD := --etcd benchmarks/peers/bin
@@ -199,6 +200,9 @@ bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/campaigns/ledger.py 2)
 	$(call record,website,$(PY) tests/campaigns/website.py 10)
 	$(call record,hand-over,$(PY) -m support.frameworks.servers 5)
+bench-workers: $(READY)
+	$(PY) -m pip install -q --upgrade --target benchmarks/peers/dbos dbos
+	$(call record,workers,$(PY) -m benchmarks.workers)
 bench-floods: $(READY)
 	$(call record,floods,$(PY) -m campaigns.hostile.flood)
 bench-outbox: $(READY)

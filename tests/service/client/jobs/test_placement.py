@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import math
 import time
 from collections import Counter
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, RunOutcome
+from quorate import AsyncClient, JobKind, RunOutcome
+from quorate.service.client.jobs.placement import Placement
 from quorate.service.client.jobs.registration import STEP_IN_S
+from quorate.service.client.jobs.spec import JobSpec
+from quorate.service.client.jobs.state import Definition, JobState
 from quorate.testing import World, simulate
 from support.service.client.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
@@ -146,3 +151,41 @@ async def test_a_singleton_that_fails_moves_on_and_nobody_queues_during_its_back
     await eventually(lambda: len(starts) == 4)
     await asyncio.sleep(3 * STEP_IN_S)
     assert (len(set(starts[1:])), len(starts), len(await workers.operator.locks())) == (3, 4, 1)
+
+
+def placement_among(peers: set[str], owners: list[str]) -> tuple[Any, JobState]:
+    """The placement of the worker "me", beside jobs with these owners, and the state of its job."""
+    definition = Definition(JobKind.SCHEDULE, interval_s=1)
+    states = [JobState("report", definition, 1, 0, 0, owner=owner) for owner in owners]
+    singleton = JobState("mailer", Definition(JobKind.SINGLETON), 1, 0, 0, owner="me")
+    views = [mock.Mock(state=each) for each in (*states, singleton, None)]
+    views[0].configure_mock(changed=asyncio.Event(), peers=lambda: peers)
+    registration = mock.Mock(id="me", workers_changed=asyncio.Event(), rejoined_at=-math.inf)
+    registration.jobs = dict(zip(["report", *JOBS], views, strict=False))
+    spec = JobSpec.checked(mock.Mock(), "report", definition, lambda: None, 10, None, False)
+    return Placement(spec, registration), states[0]
+
+
+def test_an_owner_gives_a_job_away_only_above_its_share() -> None:
+    peer = next(it for it in JOBS if placement_among({it}, ["me"])[0]._order()[0] == it)
+    for owners, expected in (["me", "me", peer], "me"), (["me", "me", "me"], peer):
+        placement, state = placement_among({peer}, owners)
+        placement.share(state)
+        assert state.owner == expected
+
+
+@simulate(seeds=1)
+async def test_a_worker_waits_while_a_live_owner_holds_the_lock_and_no_longer(world: World) -> None:
+    peers = {"other"}
+    placement, state = placement_among(peers, ["other"])
+    assert await placement.wait_for_turn(state)
+    assert world.now == pytest.approx(STEP_IN_S, abs=0.01)
+    state.is_held = True
+    waiting = asyncio.create_task(placement.wait_for_turn(state))
+    await asyncio.sleep(100)
+    assert not waiting.done()
+    peers.clear()
+    placement._registration.workers_changed.set()
+    assert await asyncio.wait_for(waiting, 0.01)
+    placement.pass_on(state)
+    assert (state.owner, state.is_held) == ("me", False)

@@ -3,18 +3,30 @@
 from __future__ import annotations
 
 import asyncio
+import math
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from typing import Any
 from unittest import mock
 
 import msgspec
 import pytest
 
-from quorate import AsyncClient, HealthReason, JobKind, PermissionDenied, UsageError
+from quorate import (
+    AsyncClient,
+    HealthReason,
+    Item,
+    JobKind,
+    PermissionDenied,
+    Unavailable,
+    UsageError,
+)
 from quorate.service.admin.doctor.jobs import diagnose_jobs
+from quorate.service.api.items import Change, KeyEvent
 from quorate.service.client.async_client import core_of
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import registration
+from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.worker import Worker
 from quorate.testing import World, simulate
@@ -206,3 +218,71 @@ async def test_a_record_that_is_newer_than_the_state_is_not_listed_as_an_old_one
     assert oldest is not None
     await workers.operator.put(oldest.key, oldest.value)  # as when the ring wraps between two reads
     assert len(await workers.operator.jobs.runs("report")) == 1
+
+
+class Followed:
+    """A registration of the jobs "a" and "b", to which a test applies changes."""
+
+    def __init__(self) -> None:
+        self.store = mock.MagicMock(namespace="", timeout=5.0)
+        definition = Definition(JobKind.SINGLETON)
+        specs = [
+            JobSpec.checked(self.store, it, definition, lambda: None, 5, None, False) for it in "ab"
+        ]
+        self.it: Any = registration.Registration(self.store, specs, mock.Mock())
+        self.workers = self.it._roster.prefix_of(self.it._version)
+        self.states = {
+            job.repository.state: msgspec.json.encode(job.repository.new_state(definition, 1, 0))
+            for job in self.it.jobs.values()
+        }
+        self.apply(self.states | {self.workers + b"one/1": b""}, is_snapshot=True)
+
+    def apply(
+        self, values: dict[bytes, bytes], prefix: bytes = b"quorate/jobs/", *, is_snapshot: bool
+    ) -> list[str]:
+        """Returns who is woken: jobs, and those that wait for the "workers"."""
+        events = {name: job.changed for name, job in self.it.jobs.items()}
+        events["workers"] = self.it.workers_changed
+        items = tuple(KeyEvent(key, Item(key, value, 1, 1, 1)) for key, value in values.items())
+        self.it._apply(prefix, [Change(1, items, is_snapshot)])
+        return [name for name, event in events.items() if event.is_set()]
+
+    @property
+    def known(self) -> tuple[list[str], set[str]]:
+        """The jobs that have a state, and the workers."""
+        jobs = self.it.jobs
+        return [name for name in jobs if jobs[name].state], jobs["a"].peers()
+
+
+def test_a_change_wakes_only_those_whom_it_concerns() -> None:
+    followed = Followed()
+    state = dict([followed.states.popitem()])
+    assert followed.apply(state, is_snapshot=False) == ["b"]
+    assert followed.apply({followed.workers + b"two/2": b""}, is_snapshot=False) == ["workers"]
+    other_version = {b"quorate/jobs/a/workers/other/three/3": b""}
+    assert followed.apply(other_version, is_snapshot=False) == ["a", "b", "workers"]
+
+
+def test_a_new_snapshot_replaces_what_was_known_of_its_prefix() -> None:
+    """A watch that has fallen behind the history is not told of the deletions."""
+    followed = Followed()
+    assert followed.apply({}, b"quorate/jobs/b", is_snapshot=True) == ["a", "b", "workers"]
+    assert followed.known == (["a"], {"one"})
+    followed.apply({}, b"quorate/jobs/a", is_snapshot=True)
+    assert followed.known == ([], set())
+
+
+@simulate(seeds=1)
+async def test_no_job_starts_from_the_view_of_a_watch_that_has_failed(world: World) -> None:
+    followed = Followed()
+    followed.store.watching.side_effect = Unavailable("no leader")
+    with pytest.raises(Unavailable):
+        await followed.it.follow()
+    assert (followed.known, followed.it.rejoined_at) == (([], set()), -math.inf)
+
+
+@simulate(seeds=1)
+async def test_a_role_needs_one_watch_for_all_jobs_below_its_prefix(world: World) -> None:
+    followed = Followed()
+    followed.store.readable_below = mock.AsyncMock(return_value=[b"quorate/jobs/a"])
+    assert await followed.it._permitted_prefixes() == [b"quorate/jobs/a", b"quorate/jobs/b/"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import itertools
+import os
 import random
 import time
 from datetime import UTC, datetime
@@ -98,7 +99,7 @@ async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: Wor
     ("ttl_s", "busy_s", "outage_s", "known_s"),
     [(1, 0, 3, session.SESSION_IDLE_S), (1, 0, 3, 1), (6, 3.5, 9.7, session.SESSION_IDLE_S)],
 )
-@simulate(seeds=1)
+@simulate(seeds=100 if "QUORATE_SEEDS" in os.environ else (0, 5))
 async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
     world: World,
     monkeypatch: pytest.MonkeyPatch,

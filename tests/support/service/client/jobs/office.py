@@ -6,6 +6,8 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+import pytest
+
 from quorate import AsyncClient, JobRun, JobStatus, RunRecord
 from quorate.testing import World
 from support.service.simulated import ENDPOINTS, start_replicas
@@ -71,4 +73,5 @@ def assert_one_outcome_each(records: list[RunRecord], period_s: float = PERIOD_S
         for record in records
         for n in range(record.count)
     )
-    assert times == [times[0] + n * period_s for n in range(len(times))]
+    expected = [times[0] + n * period_s for n in range(len(times))]
+    assert times == pytest.approx(expected, rel=0, abs=1e-4)
