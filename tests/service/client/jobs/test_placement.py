@@ -122,12 +122,36 @@ async def test_the_standby_workers_of_a_singleton_hold_no_lease_for_it(
 ) -> None:
     workers = Workers(world)
     async with workers.operator.lock("mailer"):
-        starts = singletons(workers, *HOSTS[:3], does=does)
-        await asyncio.sleep(4 * STEP_IN_S)
-        assert len(await workers.operator.locks()) == 4  # each has found the first one late
+        starts = singletons(workers, *HOSTS[:2], does=does)
+        await asyncio.sleep(3 * STEP_IN_S)
+        assert len(await workers.operator.locks()) == 1 + 2
     await asyncio.sleep(1)
     assert await workers.writes_during(20) == 0
     assert (len(await workers.operator.locks()), len(starts)) == (1, 1)
+
+
+@simulate(seeds=1)
+async def test_only_two_workers_queue_however_late_a_run_is(world: World) -> None:
+    workers = Workers(world)
+    workers.start(*HOSTS)
+    await eventually(lambda: workers.hosts["report"])
+    async with workers.operator.lock("report"):
+        await asyncio.sleep(3 * PERIOD_S)
+        assert len(await workers.operator.locks()) == 1 + 2
+
+
+@simulate(seeds=2)
+async def test_the_last_worker_steps_in_if_all_others_are_dead(world: World) -> None:
+    workers = Workers(world)
+    workers.start(*HOSTS[:4], ttl=600)
+    hosts = workers.hosts["report"]
+    await eventually(lambda: hosts)
+    await asyncio.sleep(1)
+    last = next(host for host in HOSTS if host != hosts[0])
+    for host in sorted(set(HOSTS[:4]) - {last}):
+        world.host(host).crash()
+    await asyncio.sleep(2 * PERIOD_S)
+    assert hosts[1] == last
 
 
 @simulate(seeds=1)

@@ -25,6 +25,7 @@ from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import JobState
 from quorate.service.client.jobs.status import JobKind
 from quorate.service.client.jobs.supervisor import RETRY_S
+from quorate.service.client.recipes.lock_queue import is_locked
 
 HEAD_START_S = 2 * RETRY_S
 """How long other workers leave a job to its owner after an outage. The owner can then record the
@@ -41,6 +42,7 @@ class Placement:
     def __init__(self, spec: JobSpec, registration: Registration) -> None:
         self.versions = registration.jobs[spec.name]
         self._registration = registration
+        self._lock = spec.lock
         self._me = registration.id
         self._seed = zlib.crc32(spec.name.encode())
         # The first workers behind a dead owner get their turn before the run would be skipped.
@@ -68,9 +70,14 @@ class Placement:
             start = max(since, self._registration.rejoined_at + HEAD_START_S)
             if rank := self._rank(state):
                 start += backoff_s + rank * self._step_in_s
-            if (delay_s := start - clock.now()) <= 0:
+            if (delay_s := start - clock.now()) > 0:
+                await first_of(*(wait() for wait in waits), asyncio.sleep(delay_s))
+            # When the store is overloaded, every worker is late. If each of them then queued, their
+            # writes would keep the store overloaded. So only the first two queue behind a holder.
+            elif rank > 1 and await is_locked(self._lock):
+                since = math.inf
+            else:
                 return True
-            await first_of(*(wait() for wait in waits), asyncio.sleep(delay_s))
         return False
 
     def is_held_by_another(self, state: JobState) -> bool:
