@@ -273,7 +273,22 @@ def _locks() -> Parts:
         (row["how"], website["strikes"], f"{row['median_s']:.2f}", f"{row['longest_s']:.2f}")
         for row in website["rows"]
     ]
+    fleets = load_result("workers")["rows"]
+    columns = {
+        "": "store",
+        "workers": "workers",
+        "jobs": "jobs",
+        "idle: processor (%)": "idle_percent",
+        "writes a second": "idle_writes_per_s",
+        "busy: processor (%)": "busy_percent",
+        "writes for a run": "writes_per_run",
+        "late (s): median": "late_median_s",
+        "longest": "late_max_s",
+        "a new worker serves (s)": "start_s",
+    }
     return {
+        "fleets": table(list(columns), [[row[key] for key in columns.values()] for row in fleets]),
+        "fleets_load": max(row["load"] for row in fleets),
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
         "ledger": table(("", *kinds), fences),
