@@ -43,8 +43,9 @@ def job(run):
     time.sleep(0.3)
     os.write(1, f"end {{run.id}} {{run.token}}\\n".encode())
 
+attempts = int(sys.argv[2])
 for name in {JOBS}:
-    client.every({PERIOD_S}, name=name, ttl={TTL_S}, jitter={PERIOD_S}, attempts=int(sys.argv[2]))(job)
+    client.every({PERIOD_S}, name=name, ttl={TTL_S}, jitter={PERIOD_S}, attempts=attempts)(job)
 client.run(grace=0.1)
 """
 
