@@ -54,7 +54,7 @@ SYSTEMS = {
 }
 """The table of the lecture's systems: each command, with the protocols whose source it links."""
 
-MOVE_GUIDE = (ROOT / "docs/guides/move-a-store.md").read_text()
+MOVE_GUIDE = (ROOT / "docs/guides/without-a-server.md").read_text()
 RETIRE_FOLDER, RESTORE_TO_POSTGRES, RETIRE_POSTGRES, RESTORE_TO_CLUSTER = re.findall(
     r"^\$ (quorate .*)", MOVE_GUIDE, re.MULTILINE
 )

@@ -100,7 +100,7 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         urls[ETCD_URL] = etcd.__enter__().url
         request.addfinalizer(etcd.__exit__)
         monkeypatch.setenv("QUORATE", urls[ETCD_URL])
-    if guide.stem in ("run-on-postgresql", "move-a-store"):
+    if guide.stem in ("run-on-postgresql", "without-a-server"):
         database = request.getfixturevalue("postgres")
         urls[POSTGRES_URL] = database.url().replace(f"{database.server.user}@", "")
         monkeypatch.setenv("PGUSER", database.server.user)
