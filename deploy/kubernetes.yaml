@@ -83,7 +83,7 @@ spec:
             httpGet: { path: /readyz, port: http }
             periodSeconds: 5
             timeoutSeconds: 5
-          resources: # see docs/measurements/sizing.md; a CPU limit would delay heartbeats
+          resources: # see docs/measurements/speed.md; a CPU limit would delay heartbeats
             requests: { cpu: 500m, memory: 1Gi }
             limits: { memory: 1Gi } # the replicas keep the store within this
           securityContext:

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable
 from importlib import import_module
 from itertools import product
+from types import SimpleNamespace
 from typing import Any
 
 import msgspec
@@ -34,27 +35,30 @@ Parts = dict[str, object]
 
 def pages() -> dict[str, str]:
     """The pages, by their paths in the site."""
+    byzantine = _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures")
+    catch_up = _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures")
+    studies = _sections(
+        checkers=_checkers(),
+        cost=_cost(),
+        cap=_study("cap", f"{STUDIES}.cap.command", "CapFigures"),
+        detectors=_study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
+        uniformity=_study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
+    )
     parts = {
-        "speed": _speed(),
-        "sizing": _sizing(),
-        "etcd-api": _etcd_api(),
-        "locks": _locks() | _lock_costs(),
-        "hand-over": _hand_over(),
-        "outbox": _outbox(),
-        "floods": _floods(),
-        "service-under-faults": _faults(),
-        "atomic-commit": _atomic_commit(),
-        "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
-        "catch-up": _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures"),
-        "checkers": _checkers(),
-        "what-seeds-find": _campaigns(),
-        "cost": _cost(),
-        "cap": _study("cap", f"{STUDIES}.cap.command", "CapFigures"),
-        "detectors": _study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
-        "uniformity": _study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
+        "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
+        "locks": _locks() | _lock_costs() | _sections(hand_over=_hand_over()),
+        "service-under-faults": _faults() | _sections(floods=_floods()),
+        "databases": _atomic_commit() | _sections(outbox=_outbox()),
+        "byzantine": byzantine | _sections(catch_up=catch_up),
+        "workbench": _campaigns() | studies,
     }
     paths = {f"measurements/{name}.md": values for name, values in parts.items()}
     return {path: fill(path, **values) for path, values in paths.items()}
+
+
+def _sections(**sections: Parts) -> Parts:
+    """Placeholders such as `floods.machine`, so that each section of a page has its own names."""
+    return {name: SimpleNamespace(**parts) for name, parts in sections.items()}
 
 
 def load_result(name: str) -> dict[str, Any]:
@@ -64,7 +68,7 @@ def load_result(name: str) -> dict[str, Any]:
 
 
 def _study(name: str, study: str, kind: str) -> Parts:
-    """The page of a study: its recorded results, as its command prints them."""
+    """The figures of a study: its recorded results, as its command prints them."""
     module = import_module(study)
     report = msgspec.json.decode(
         (RESULTS / f"{name}.json").read_bytes(), type=getattr(module, kind)
