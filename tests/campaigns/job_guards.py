@@ -67,46 +67,46 @@ GUARDS = {
         (JobState, "_start_from", nothing), "outcome"
     ),
     "the old schedule counts until the change": by_seed(
-        (JobState, "redefine", forgets_the_old_schedule), "outcome", seed=5
+        (JobState, "redefine", forgets_the_old_schedule), "outcome"
     ),
     "an old worker that restarts beside its peers takes nothing back": by_seed(
-        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=16
+        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=4
     ),
     "the old version carries on after a rollback": by_seed(
-        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=34
+        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=16
     ),
     "a time that is skipped gets a record": by_seed(
-        (JobState, "_skip", nothing), "outcome", seed=8
+        (JobState, "_skip", nothing), "outcome", seed=1
     ),
     "a call that completes in the grace period is not repeated": by_seed(
-        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=32
+        (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=26
     ),
     "all attempts have one id": by_seed(
         (Run, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
-        (LockHold, "interruption", always(lambda hold: None)), "done", seed=43
+        (LockHold, "interruption", always(lambda hold: None)), "done", seed=27
     ),
     "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3
     ),
     "a run that has started is never skipped": by_seed(
-        (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=4
+        (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=1
     ),
     "as many times are made up for as `catch_up` says": by_seed(
-        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=38
+        (JobState, "_limit_backlog", only_the_latest), "skipped", seed=13
     ),
     "a run that is too late is skipped": by_seed(
-        (JobState, "skip_late_runs", nothing), "punctual", seed=10
+        (JobState, "skip_late_runs", nothing), "punctual", seed=1
     ),
     "all workers use one lock": by_seed(
-        (spec, "LockSpec", locks_its_host), "exclusion", seed=21
+        (spec, "LockSpec", locks_its_host), "exclusion", seed=43
     ),
     "a worker that stops releases the lock": by_seed(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
     ),
     "a paused job starts no scheduled run": by_seed(
-        (JobState, "set_paused", nothing), "pause", seed=8
+        (JobState, "set_paused", nothing), "pause", seed=3
     ),
     "a trigger queues a run": by_seed(
         (JobState, "trigger", nothing), "trigger"
