@@ -192,9 +192,10 @@ bench-byzantine: $(READY)
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(call record,locks,$(PY) benchmarks/locks.py)
-bench-lock-costs: $(READY)
+bench-lock-costs: $(READY) # BEFORE=CHECKOUT compares with another version, in the same run
 	bash scripts/lock-peers
-	$(call record,lock-costs,$(PY) benchmarks/locks.py costs)
+	$(call record,lock-costs$(if $(BEFORE),-before),$(PY) benchmarks/locks.py costs)
+	$(call record,lock-calls,$(PY) benchmarks/locks.py calls)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
 bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/campaigns/ledger.py 2)

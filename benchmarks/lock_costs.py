@@ -13,6 +13,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Awaitable, Callable, Iterator
+from functools import partial
 from typing import Any
 
 import psutil
@@ -21,11 +22,18 @@ from lock_services import Service
 
 import quorate
 
-FREE_S = 2.0
+FREE_ROUNDS = 9
+FREE_S = 0.12
+APART_S = 0.004
+"""The pause between two holds, in which the processes fall asleep and their caches go cold."""
 ROUNDS = 21
 CALLS_PER_ROUND = 48
-CONTENDED_S = 4.0
+CONTENDED_ROUNDS = 3
+CONTENDED_S = 0.8
 PROCESSES = (4, 16)
+HELD_LOCKS = 10_000
+HELD_S = 20 / 3
+"""Two periods of the renewals, with the default ttl."""
 IDLE_WORKERS = 100
 START_S = 1.0
 """The time between the starts of two groups of ten workers."""
@@ -43,8 +51,8 @@ with quorate.Client(sys.argv[1]) as client:
 """
 
 FORK = multiprocessing.get_context("fork")
-NewLock = Callable[[], Callable[[], Any]]
-"""Connects, and returns a function that gives a lock for `with`."""
+NewLock = Callable[[int], Callable[[], Any]]
+"""Connects the process with a number, and returns a function that gives a lock for `with`."""
 
 
 @contextlib.contextmanager
@@ -61,42 +69,115 @@ def processes(count: int, function: Callable[[int], None]) -> Iterator[list[Any]
             process.join()
 
 
-def of_lock(new_lock: NewLock) -> dict[str, Any]:
+class Contenders:
+    """Processes that take a lock again and again when they are told to. See `contenders`."""
+
+    def __init__(self) -> None:
+        self._pipes = [FORK.Pipe() for _ in range(max(PROCESSES))]
+        self._holder = FORK.RawValue("i")  # both are guarded by the lock under test
+        self._hand_overs = FORK.RawValue("i")
+
+    def serve(self, new_lock: NewLock, me: int) -> None:
+        """Be the process with this number."""
+        lock, (_, pipe) = new_lock(me), self._pipes[me]
+        while True:
+            end, pause_s = pipe.recv()
+            took: list[float] = []
+            while (began := time.monotonic()) < end or not took:
+                with lock():
+                    self._hand_overs.value += self._holder.value != me
+                    self._holder.value = me
+                took.append(time.monotonic() - began)
+                if pause_s:
+                    time.sleep(pause_s)
+            pipe.send(took)
+
+    def run(self, count: int, seconds: float, pause_s: float = 0.0) -> dict[str, float]:
+        """Let so many processes take the lock, with a pause after each hold."""
+        self._hand_overs.value = 0
+        began = time.monotonic()
+        for pipe, _ in self._pipes[:count]:
+            pipe.send((began + seconds, pause_s))
+        took = [each for pipe, _ in self._pipes[:count] for each in pipe.recv()]
+        elapsed_s = time.monotonic() - began
+        return {
+            "median_ms": 1000 * statistics.median(took),
+            "mean_ms": 1000 * statistics.mean(took),
+            "longest_ms": 1000 * max(took),
+            "holds_per_s": len(took) / elapsed_s,
+            "hand_overs_per_s": self._hand_overs.value / elapsed_s,
+        }
+
+
+@contextlib.contextmanager
+def contenders(new_lock: NewLock) -> Iterator[Contenders]:
+    """Start the processes, and let each connect."""
+    pool = Contenders()
+    with processes(max(PROCESSES), partial(pool.serve, new_lock)):
+        pool.run(1, 0)  # the first may have to create the store
+        pool.run(max(PROCESSES), 0)
+        yield pool
+
+
+def _in_turns(
+    pools: dict[str, Contenders], rounds: int, *arguments: Any
+) -> dict[str, dict[str, float]]:
+    """For each system, the medians of what `Contenders.run` returns. The systems take turns,
+    because the speed of many machines changes from minute to minute."""
+    runs = [{name: pool.run(*arguments) for name, pool in pools.items()} for _ in range(rounds)]
+    return {
+        name: {key: round(statistics.median(it[name][key] for it in runs), 2) for key in first}
+        for name, first in runs[0].items()
+    }
+
+
+def of_locks(locks: dict[str, NewLock]) -> dict[str, dict[str, float]]:
     """The time to acquire and release a free lock, and the hand-overs of a contended one."""
-    (took,), _ = _contend(new_lock, 1, FREE_S)
-    row: dict[str, Any] = {"free_ms": round(1000 * statistics.median(took), 2)}
-    for count in PROCESSES:
-        times, hand_overs = _contend(new_lock, count, CONTENDED_S)
-        row[f"holds_per_s_{count}"] = round(sum(map(len, times)) / CONTENDED_S)
-        row[f"hand_overs_per_s_{count}"] = round(hand_overs / CONTENDED_S)
-        row[f"longest_ms_{count}"] = round(1000 * max(map(max, times)))
-    return row
+    with contextlib.ExitStack() as stack:
+        pools = {name: stack.enter_context(contenders(lock)) for name, lock in locks.items()}
+        looped = _in_turns(pools, FREE_ROUNDS, 1, FREE_S)
+        spaced = _in_turns(pools, FREE_ROUNDS, 1, FREE_S, APART_S)
+        rows = {
+            name: {"free_ms": looped[name]["mean_ms"], "spaced_ms": spaced[name]["median_ms"]}
+            for name in locks
+        }
+        for count in PROCESSES:
+            for name, found in _in_turns(pools, CONTENDED_ROUNDS, count, CONTENDED_S).items():
+                for key in "holds_per_s", "hand_overs_per_s", "longest_ms":
+                    rows[name][f"{key}_{count}"] = round(found[key])
+    return rows
 
 
-def _contend(new_lock: NewLock, count: int, seconds: float) -> tuple[list[list[float]], int]:
-    """How long each hold took in each process, and how often the lock changed its process."""
-    start, results = FORK.Barrier(count), FORK.Queue()
-    holder, hand_overs = FORK.RawValue("i"), FORK.RawValue("i")  # guarded by the lock under test
+def of_own_locks(locks: dict[str, NewLock]) -> dict[str, int]:
+    """The holds per second of processes that each have a lock of their own."""
+    with contextlib.ExitStack() as stack:
+        pools = {name: stack.enter_context(contenders(lock)) for name, lock in locks.items()}
+        found = _in_turns(pools, CONTENDED_ROUNDS, max(PROCESSES), CONTENDED_S)
+    return {name: round(row["holds_per_s"]) for name, row in found.items()}
 
-    def contend(me: int) -> None:
-        lock, took = new_lock(), []
-        with lock():  # connects
-            pass
-        start.wait()
-        end = time.monotonic() + seconds
-        while (began := time.monotonic()) < end:
-            with lock():
-                hand_overs.value += holder.value != me
-                holder.value = me
-            took.append(time.monotonic() - began)
-        results.put(took)
 
-    with processes(count, contend):
-        return [results.get(timeout=60) for _ in range(count)], hand_overs.value
+def of_held_locks(new_client: Callable[[], quorate.AsyncClient]) -> dict[str, float]:
+    """The percent of one core that a client needs for HELD_LOCKS locks, and how many it kept."""
+
+    async def hold() -> dict[str, float]:
+        client = new_client()
+        locks = [client.lock(f"held/{number}") for number in range(HELD_LOCKS)]
+        for first in range(0, HELD_LOCKS, 500):
+            await asyncio.gather(*(lock.acquire() for lock in locks[first : first + 500]))
+        await asyncio.sleep(1)  # until each holder watches its key
+        began, used_s = time.monotonic(), time.process_time()
+        await asyncio.sleep(HELD_S)
+        percent = 100 * (time.process_time() - used_s) / (time.monotonic() - began)
+        return {"held_percent": round(percent, 1), "held": sum(lock.held for lock in locks)}
+
+    results = FORK.Queue()
+    with processes(1, lambda _: results.put(asyncio.new_event_loop().run_until_complete(hold()))):
+        found: dict[str, float] = results.get(timeout=300)
+    return found
 
 
 def of_calls(place: str) -> dict[str, Any]:
-    """The times of single calls through both clients and of hand-overs, and where a blocking call
+    """The times of single calls through both clients, and where a blocking call
     spends its time. All take turns, and ratios are taken within a round, because the speed of many
     machines changes from minute to minute."""
     results = FORK.Queue()
@@ -122,15 +203,13 @@ def _time_calls(place: str) -> dict[str, dict[str, float]]:
         "lock": (lock, async_lock),
     }
     rounds = []
-    with _contenders(lock) as time_hand_over, asyncio.Runner() as runner:
+    with asyncio.Runner() as runner:
         for _ in range(ROUNDS):
             times = {}
             for name, (call, async_call) in calls.items():
                 async_ms = runner.run(_time_async_call(async_call))
                 own = times[name] = _time_call(call) | {"asyncio_ms": async_ms}
                 own["to_asyncio"] = own["blocking_ms"] / async_ms
-            for count in PROCESSES:
-                times[f"hand_over_{count}"] = {"blocking_ms": time_hand_over(count)}
             for own in times.values():
                 own["in_puts"] = own["blocking_ms"] / times["put"]["blocking_ms"]
             rounds.append(times)
@@ -139,32 +218,6 @@ def _time_calls(place: str) -> dict[str, dict[str, float]]:
         name: {key: round(statistics.median(it[name][key] for it in rounds), 3) for key in own}
         for name, own in rounds[0].items()
     }
-
-
-@contextlib.contextmanager
-def _contenders(hold: Callable[[], None]) -> Iterator[Callable[[int], float]]:
-    """A function that lets so many processes contend, and returns the milliseconds for one hold."""
-    pipes = [FORK.Pipe() for _ in range(max(PROCESSES))]
-
-    def contend(number: int) -> None:
-        _, pipe = pipes[number]
-        while True:
-            for _ in range(pipe.recv()):
-                hold()
-            pipe.send(None)
-
-    def time_hold(count: int) -> float:
-        holds = 2 * CALLS_PER_ROUND // count
-        began = time.perf_counter()
-        for pipe, _ in pipes[:count]:
-            pipe.send(holds)
-        for pipe, _ in pipes[:count]:
-            pipe.recv()
-        return 1000 * (time.perf_counter() - began) / (holds * count)
-
-    with processes(len(pipes), contend):
-        time_hold(len(pipes))  # connects
-        yield time_hold
 
 
 def _time_call(call: Callable[[], object]) -> dict[str, float]:

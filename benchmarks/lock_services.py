@@ -29,6 +29,7 @@ maxClientCnxns=200
 LOCK_TABLE = """
 CREATE TABLE locks (name text PRIMARY KEY, holder uuid, until timestamptz);
 INSERT INTO locks VALUES ('ledger', NULL, now());
+INSERT INTO locks SELECT number::text, NULL, now() FROM generate_series(0, 99) AS number;
 GRANT ALL ON locks TO PUBLIC
 """
 
@@ -90,13 +91,15 @@ def redis(directory: Path) -> AbstractContextManager[Service]:
 
 
 @contextlib.contextmanager
-def postgresql(_: Path, *, pooled: bool = False) -> Iterator[Service]:
-    """PostgreSQL with its own defaults, but for more connections; perhaps behind PgBouncer."""
+def postgresql(_: Path, *, pooled: bool = False, **settings: int) -> Iterator[Service]:
+    """PostgreSQL with more connections, and otherwise the defaults; perhaps behind PgBouncer."""
     from support.servers.pgbouncer import PgBouncer
     from support.servers.postgres import Postgres, role_url
 
     with contextlib.ExitStack() as stack:
-        database = stack.enter_context(Postgres(shared_buffers="128MB", max_connections=200))
+        database = stack.enter_context(
+            Postgres(shared_buffers="128MB", max_connections=200, **settings)
+        )
         port = database.port
         if pooled:
             pooler = PgBouncer(database, default_pool_size=20, server_round_robin=0)
@@ -142,7 +145,7 @@ def pysyncobj(_: Path) -> Iterator[Service]:
     yield Service([",".join([me, *(node for node in nodes if node != me)]) for me in nodes], None)
 
 
-SERVICES: dict[str, Callable[[Path], AbstractContextManager[Service]]] = {
+SERVICES: dict[str, Callable[..., AbstractContextManager[Service]]] = {
     "quorate": quorate, "redis_py": redis, "pottery": redis, "postgresql": postgresql,
     "kazoo": zookeeper, "pysyncobj": pysyncobj, "lock_table": postgresql,
     "quorate_postgres": postgresql, "quorate_pgbouncer": partial(postgresql, pooled=True),

@@ -4,9 +4,10 @@ Shows who holds the lock when the holder pauses, dies or works for longer than i
 the service restarts. Also measures how long it takes to acquire and release the lock.
 
 With the argument `costs`, it measures instead what a lock costs through the blocking client, on
-each kind of store, beside the other locks that a Python program would use. See lock_costs.py.
+each kind of store, beside the other locks that a Python program would use. With `calls`, it
+measures single calls and idle workers on Quorate's stores. See lock_costs.py for both.
 
-Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [costs] [SYSTEM…]
+Usage, after scripts/lock-peers: PYTHONPATH=.:tests python benchmarks/locks.py [PART] [SYSTEM…]
 """
 
 from __future__ import annotations
@@ -40,6 +41,10 @@ PAUSE_S = 3 * TTL_S
 AFTER_S = 2.0
 SPEED_S = 4.0
 CONTENDERS = 64
+BEFORE = "_before"
+"""The suffix of a system that runs the code of another checkout."""
+SLOW_FLUSH = {"commit_delay": 2000, "commit_siblings": 0}
+"""Settings with which each flush of PostgreSQL takes 2 ms more, as on a network disk."""
 
 
 # What a user writes: a client, and a lock for `with`. A dead holder keeps the lock for TTL_S.
@@ -52,11 +57,11 @@ def quorate(place: str) -> Callable[[], Any]:
     return lambda: q.lock("ledger", ttl=TTL_S)
 
 
-def quorate_blocking(place: str) -> Callable[[], Any]:
+def quorate_blocking(place: str, name: str = "ledger") -> Callable[[], Any]:
     from quorate import Client
 
     q = Client(place)
-    return lambda: q.lock("ledger", ttl=TTL_S)
+    return lambda: q.lock(name, ttl=TTL_S)
 
 
 def filelock(place: str) -> Callable[[], Any]:
@@ -97,24 +102,24 @@ def postgresql(place: str) -> Callable[[], Any]:
     return lock
 
 
-def lock_table(place: str) -> Callable[[], Any]:
+def lock_table(place: str, name: str = "ledger") -> Callable[[], Any]:
     import uuid
 
     import psycopg
 
     db, me = psycopg.connect(place, autocommit=True), uuid.uuid4()
     take = "UPDATE locks SET holder = %s, until = now() + %s * interval '1 s' "
-    take += "WHERE name = 'ledger' AND until <= now()"
-    free = "UPDATE locks SET until = now() WHERE name = 'ledger' AND holder = %s"
+    take += "WHERE name = %s AND until <= now()"
+    free = "UPDATE locks SET until = now() WHERE name = %s AND holder = %s"
 
     @contextlib.contextmanager
     def lock() -> Iterator[None]:
-        while not db.execute(take, (me, TTL_S)).rowcount:
+        while not db.execute(take, (me, TTL_S, name)).rowcount:
             time.sleep(0.01)
         try:
             yield
         finally:
-            db.execute(free, (me,))
+            db.execute(free, (name, me))
 
     return lock
 
@@ -154,7 +159,7 @@ def pysyncobj(place: str) -> Callable[[], Any]:
 SYSTEMS = {"quorate": quorate, "quorate_postgres": quorate} | {
     each.__name__: each for each in (redis_py, pottery, postgresql, lock_table, kazoo, pysyncobj)
 }
-BLOCKING = {
+BLOCKING: dict[str, Callable[..., Callable[[], Any]]] = {
     **{each.__name__: each for each in (filelock, redis_py, postgresql, lock_table)},
     **dict.fromkeys(
         ("quorate_folder", "quorate_postgres", "quorate_pgbouncer", "quorate"), quorate_blocking
@@ -364,14 +369,71 @@ def measured(system: str) -> dict[str, Any]:
     return row | {"lines": lines(SYSTEMS[system])}
 
 
-def costs(system: str) -> dict[str, Any]:
-    """What the lock of one system costs in blocking programs."""
+@contextlib.contextmanager
+def service_of(system: str, **settings: int) -> Iterator[Service]:
+    """Run the service of a system in a temporary directory."""
+    with (
+        tempfile.TemporaryDirectory() as directory,
+        SERVICES[system.removesuffix(BEFORE)](Path(directory), **settings) as service,
+    ):
+        yield service
+
+
+def costs(systems: list[str]) -> Iterator[dict[str, Any]]:
+    """What the locks of these systems cost in blocking programs.
+
+    If $BEFORE is another checkout, its stores on a folder and on PostgreSQL take part, too.
+    """
     import lock_costs
 
-    with tempfile.TemporaryDirectory() as directory, SERVICES[system](Path(directory)) as service:
-        row = lock_costs.of_lock(partial(BLOCKING[system], service.places[0]))
-        if BLOCKING[system] is quorate_blocking:
-            row |= lock_costs.of_calls(service.places[0]) | lock_costs.of_store(service)
+    if os.environ.get("BEFORE"):  # a cluster would run the replicas of this checkout
+        systems = systems + [each + BEFORE for each in systems if each.startswith("quorate_")]
+
+    def locks(stack: contextlib.ExitStack, among: list[str], **settings: int) -> dict[str, Any]:
+        places = {it: stack.enter_context(service_of(it, **settings)).places[0] for it in among}
+        return {it: partial(connect, it, place, bool(settings)) for it, place in places.items()}
+
+    def connect(system: str, place: str, has_own_lock: bool, number: int) -> Callable[[], Any]:
+        choose_checkout(system)
+        return BLOCKING[system.removesuffix(BEFORE)](place, *[str(number)] * has_own_lock)
+
+    with contextlib.ExitStack() as stack:
+        rows = lock_costs.of_locks(locks(stack, systems))
+    with contextlib.ExitStack() as stack:
+        durable = [it for it in systems if it.startswith(("lock_table", "quorate_postgres"))]
+        for system, rate in lock_costs.of_own_locks(locks(stack, durable, **SLOW_FLUSH)).items():
+            rows[system]["slow_flush_per_s"] = rate
+    for system in systems:
+        if system.startswith("quorate") and "pgbouncer" not in system:
+            with service_of(system) as service:
+                rows[system] |= lock_costs.of_held_locks(
+                    partial(async_client, system, service.places[0])
+                )
+        yield {"system": system, **rows[system]}
+
+
+def async_client(system: str, place: str) -> Any:
+    """In a forked process: an asyncio client from the checkout of a system."""
+    choose_checkout(system)
+    from quorate import AsyncClient
+
+    return AsyncClient(place, timeout=60)
+
+
+def choose_checkout(system: str) -> None:
+    """In a forked process: import Quorate from $BEFORE from now on, if the system needs that."""
+    if system.endswith(BEFORE):
+        sys.path.insert(0, str(Path(os.environ["BEFORE"], "src").absolute()))
+        for name in [name for name in sys.modules if name.partition(".")[0] == "quorate"]:
+            del sys.modules[name]
+
+
+def calls(system: str) -> dict[str, Any]:
+    """What single calls, idle workers and a new process cost on one of Quorate's stores."""
+    import lock_costs
+
+    with service_of(system) as service:
+        row = lock_costs.of_calls(service.places[0]) | lock_costs.of_store(service)
     return {"system": system, **row}
 
 
@@ -379,13 +441,15 @@ def main(words: list[str]) -> None:
     """Measure the systems that are named, or else all."""
     from benchmarks.machine import describe_machine
 
-    measure, names = measured, words or list(SYSTEMS)
+    found: Iterator[dict[str, Any]] = map(measured, words or SYSTEMS)
     if words[:1] == ["costs"]:
-        measure, names = costs, words[1:] or list(BLOCKING)
+        found = costs(words[1:] or list(BLOCKING))
+    elif words[:1] == ["calls"]:
+        found = map(calls, words[1:] or (it for it in BLOCKING if it.startswith("quorate")))
     rows, load = [], round(os.getloadavg()[0], 1)
-    for name in names:
-        rows.append(measure(name))
-        print(rows[-1], file=sys.stderr, flush=True)
+    for row in found:
+        rows.append(row)
+        print(row, file=sys.stderr, flush=True)
     result = {"machine": describe_machine(), "load": load, "ttl_s": TTL_S, "rows": rows}
     print(json.dumps(result, indent=1))
 

@@ -28,6 +28,12 @@ LOCK_SYSTEMS = {
     "quorate_postgres": "**Quorate on PostgreSQL**",
     "quorate_pgbouncer": "**Quorate behind PgBouncer**",
 }
+LOCK_STORES = {
+    "quorate_folder": "folder",
+    "quorate_postgres": "PostgreSQL",
+    "quorate_pgbouncer": "PgBouncer",
+    "quorate": "cluster",
+}
 
 Parts = dict[str, object]
 """The values of the placeholders of a page."""
@@ -46,7 +52,7 @@ def pages() -> dict[str, str]:
     )
     parts = {
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
-        "locks": _locks() | _lock_costs() | _sections(hand_over=_hand_over()),
+        "locks": _locks() | _lock_costs() | _lock_changes() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults() | _sections(floods=_floods()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": byzantine | _sections(catch_up=catch_up),
@@ -331,6 +337,8 @@ def _outbox() -> Parts:
 def _lock_costs() -> Parts:
     found = load_result("lock-costs")
     rows = {row["system"]: row for row in found["rows"]}
+    for row in load_result("lock-calls")["rows"]:
+        rows[row["system"]] |= row
     ours, cluster = rows["quorate_postgres"], rows["quorate"]
 
     def of_systems(columns: dict[str, str]) -> str:
@@ -355,12 +363,10 @@ def _lock_costs() -> Parts:
         f"new process, {ours['keys']:,} keys: memory (MB)": "memory_mb",
         "first read (ms)": "first_read_ms",
     }
-    free = ours["free_ms"] / rows["lock_table"]["free_ms"]
     kept = ours["hand_overs_per_s_16"] / ours["hand_overs_per_s_4"]
     idle, workers = ours["idle_database_percent"], ours["idle_workers"]
     added_mb = ours["memory_mb"] - cluster["memory_mb"]
     aims = [
-        ("a free lock, relative to two updates of a row", "at most 2.5", free, free <= 2.5),
         ("hand-overs with 16 processes, relative to 4", "at least 0.5", kept, kept >= 0.5),
         (
             f"{workers} idle workers, % of a core of the database",
@@ -379,30 +385,57 @@ def _lock_costs() -> Parts:
     }
 
 
-def _blocking_calls(rows: dict[str, Any]) -> Parts:
-    before = {row["system"]: row for row in load_result("lock-costs-before")["rows"]}
-    stores = {
-        "quorate_folder": "folder",
-        "quorate_postgres": "PostgreSQL",
-        "quorate": "cluster",
+def _lock_changes() -> Parts:
+    """The aims for locks, from a run in which an earlier version has taken part."""
+    found = load_result("lock-costs-before")
+    rows = {row["system"]: row for row in found["rows"]}
+    peer = rows["lock_table"]
+
+    def aim(title: str, store: str, key: str, limit: float, unit: float = 1.0) -> tuple[str, ...]:
+        old, new = (rows[f"quorate_{store}{suffix}"][key] / unit for suffix in ("_before", ""))
+        is_rate = "per_s" in key
+        is_met = new >= limit if is_rate else new <= limit
+        figures = (
+            f"{it:,.0f}" if is_rate else f"{it:.2f}" if it < 4 else f"{it:.1f}" for it in (old, new)
+        )
+        bound = f"at {'least' if is_rate else 'most'} {limit:,g}"
+        return (
+            f"{title}, {LOCK_STORES[f'quorate_{store}']}",
+            *figures,
+            bound,
+            "yes" if is_met else "**no**",
+        )
+
+    free = {"back to back": "free_ms", "4 ms apart": "spaced_ms"}
+    hand_overs = "hand_overs_per_s_16"
+    aims = [
+        *(
+            aim(f"a free lock ÷ the lock table, {when}", store, key, limit, peer[key])
+            for store, limit in (("folder", 1.2), ("postgres", 2))
+            for when, key in free.items()
+        ),
+        aim("locks/s with a slow flush", "postgres", "slow_flush_per_s", 600),
+        *(
+            aim(
+                "hand-overs/s among 16",
+                it,
+                hand_overs,
+                2 * rows[f"quorate_{it}_before"][hand_overs],
+            )
+            for it in ("folder", "postgres", "pgbouncer")
+        ),
+        *(
+            aim("% of a core to keep 10,000 locks", it, "held_percent", 10)
+            for it in ("folder", "postgres")
+        ),
+    ]
+    return {
+        "lock_aims": table(("", "before", "after", "aim", "met"), aims),
+        "changes": {**rows, "load": found["load"], "machine": found["machine"]},
     }
 
-    singles = "put", "get", "lock"
-    aims = [
-        ("a free lock, in puts", 2.2, "lock", "in_puts"),
-        ("a hand-over among 4, in puts", 1.5, "hand_over_4", "in_puts"),
-        ("a hand-over among 16, in puts", 1.5, "hand_over_16", "in_puts"),
-        *((f"blocking ÷ asyncio: {call}", 1.3, call, "to_asyncio") for call in singles),
-    ]
 
-    def change(system: str, call: str, ratio: str) -> str:
-        old, new = (found[system]["calls"][call][ratio] for found in (before, rows))
-        return f"{old:.2f} → **{new:.2f}**"
-
-    changes = [
-        (title, aim, *(change(system, call, ratio) for system in stores))
-        for title, aim, call, ratio in aims
-    ]
+def _blocking_calls(rows: dict[str, Any]) -> Parts:
     profile = [
         (
             f"{store}, {name}",
@@ -410,15 +443,11 @@ def _blocking_calls(rows: dict[str, Any]) -> Parts:
             f"{call['background_ms']:.2f}",
             f"{call['blocking_ms'] - call['caller_ms'] - call['background_ms']:.2f}",
         )
-        for system, store in stores.items()
+        for system, store in LOCK_STORES.items()
         for name, call in rows[system]["calls"].items()
-        if name in singles
     ]
     parts = ("asyncio", "blocking", "calling thread", "background threads", "the rest")
-    return {
-        "lock_aims": table(("", "aim", *stores.values()), changes),
-        "lock_profile": table(("ms", *parts), profile),
-    }
+    return {"lock_profile": table(("ms", *parts), profile)}
 
 
 def _floods() -> Parts:
