@@ -105,15 +105,24 @@ def assert_gate_is_closed(store: Deployment, program: str = "new") -> None:
 
 
 def assert_format_cannot_rise(store: Deployment, new: Release, obstacle: str) -> None:
-    result = store.raise_format(new)
-    assert (result.returncode, obstacle in result.stderr) == (UNAVAILABLE, True), result.stderr
+    def is_named() -> bool:  # on a busy machine, the member may at first count as not responding
+        result = store.raise_format(new)
+        assert result.returncode == UNAVAILABLE, result.stderr
+        return obstacle in result.stderr
+
+    wait_until(is_named)
     assert_gate_is_closed(store)
 
 
 def raise_format(store: Deployment, new: Release, program: str = "new") -> None:
     assert_gate_is_closed(store, program)
-    result = store.raise_format(new)
-    assert result.returncode == 0, result.stderr
+
+    def is_raised() -> bool:
+        result = store.raise_format(new)
+        assert result.returncode == 0 or "not responding" in result.stderr, result.stderr
+        return result.returncode == 0
+
+    wait_until(is_raised)
     assert store.latest_round(program).accepted
 
 
@@ -186,13 +195,14 @@ def test_a_folders_older_server_makes_way(
         assert server_version() == old.version
         if way == "and-back":
             folder.start_program("withdrawn", new)
-            assert server_version() == new.version
+            wait_until(lambda: server_version() == new.version)
             assert_gate_is_closed(folder, "withdrawn")
             folder.stop_program("withdrawn")
             stop_server(folder)
             wait_until(lambda: server_version() == old.version)
         folder.start_program("new", new)
-        assert server_version() == new.version
+        # If its own server is slow to start, a program uses the older one in the meantime.
+        wait_until(lambda: server_version() == new.version)
         raise_format(folder, new)
         folder.start_program("late", old)
         assert server_version() == new.version

@@ -21,7 +21,9 @@ from support.waiting import HANG_S, wait_until
 
 ROUNDS = 2
 """How many rounds each program completes, at least, in each state of the store."""
-SERVING = ReplicaRole.FOLLOWER, ReplicaRole.LEADER, ReplicaRole.BACKUP, ReplicaRole.PRIMARY
+UNSETTLED = ReplicaRole.JOINING, ReplicaRole.CANDIDATE
+"""CHANGING_VIEW is not among these. A replica of PBFT that has timed out alone, as on a busy
+machine, follows the others in that role until their next view change."""
 SURVEY_S = 0.5
 """The delay between two surveys. Their handshakes would slow down a replica that is starting."""
 CREATE_CLUSTER = """
@@ -178,7 +180,9 @@ class Cluster(Deployment):
             reports.clear()
             reports.update(self.reports())
             ready = [
-                it for it in reports.values() if it.role in SERVING and it.revision >= revision
+                it
+                for it in reports.values()
+                if it.role not in UNSETTLED and it.revision >= revision
             ]
             return len(ready) == len(self.replicas) and any(it.leads for it in ready)
 

@@ -56,7 +56,7 @@ class Program:
 
     async def count_round(self) -> None:
         """Increment a counter that all programs share. Only the lock makes that safe."""
-        async with self.client.lock("shared", ttl=WAIT_MAX_S / 4):
+        async with self.client.lock("shared", ttl=WAIT_MAX_S):
             await self.client.put("rounds", str(await self.number("rounds") + 1))
 
     async def number(self, key: str) -> int:
@@ -70,7 +70,7 @@ async def main(name: str, writers: int) -> None:
     prefix = f"programs/{name}/"
     async with (
         quorate.AsyncClient(timeout=WAIT_MAX_S) as client,
-        client.lock(name, ttl=WAIT_MAX_S / 4) as lock,
+        client.lock(name, ttl=WAIT_MAX_S) as lock,
     ):
         program = Program(client, name)
         changes = client.watch(prefix, since=await client.put(f"started/{name}", ""))
