@@ -85,8 +85,9 @@ class Store:
         return contents
 
     def wait_for_events(self, count: int) -> None:
-        """Wait until the program has taken at least this many steps."""
-        wait_until(lambda: len(self._lines()) > count)
+        """Wait until the program has taken at least this many steps, however slowly."""
+        while (seen := len(self._lines())) <= count:
+            wait_until(lambda seen=seen: len(self._lines()) > seen)  # type: ignore[misc]
 
     def _lines(self) -> list[bytes]:
         self._check_running()
