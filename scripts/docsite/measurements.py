@@ -635,7 +635,34 @@ def _faults() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
         ),
         "machine": found["machine"],
-    } | (_liars() | _jobs() | _postgres_faults())
+    } | (_liars() | _jobs() | _postgres_faults() | _containers() | _power_loss())
+
+
+def _containers() -> Parts:
+    found = load_result("containers")
+    pauses = found.pop("pauses_s")
+    peaks = found.pop("peaks_mib")
+    return {
+        "containers": found,
+        "container_pauses": table(("step", "longest pause (s)"), pauses.items()),
+        "container_peak_mib": max(peaks.values()),
+    }
+
+
+def _power_loss() -> Parts:
+    rows = load_result("power-loss")["rows"]
+    columns = {
+        "store": "store",
+        "file system": "file_system",
+        "cuts": "cuts",
+        "writes": "writes",
+        "locks": "locks",
+        "releases lost": "lost_releases",
+        "keys lost in the control": "lost_in_control",
+    }
+    return {
+        "power_loss": table(tuple(columns), [tuple(map(it.get, columns.values())) for it in rows])
+    }
 
 
 def _postgres_faults() -> Parts:
