@@ -128,8 +128,7 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
     assert runner.server is not None
     host, port = address
     tasks = TaskSet()
-    async with contextlib.AsyncExitStack() as stack:
-        stack.push_async_callback(runner.cleanup)
+    with contextlib.ExitStack() as stack:
         try:
             for each in await own_addresses(host) or [host]:
                 family = socket.AF_INET6 if ":" in each else socket.AF_INET
@@ -138,5 +137,8 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
                 tasks.spawn(_keep_accepting(listener, runner.server, server.connections.scheduler))
         except OSError as error:
             log.error("cannot serve metrics: %s; change `http` in [listen]", error)
-        stack.push_async_callback(tasks.cancel)
-        yield
+        try:
+            yield
+        finally:
+            await tasks.cancel()
+            await runner.cleanup()
