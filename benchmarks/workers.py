@@ -153,7 +153,7 @@ def fleet(worker: Callable[[Plan], None], plan: Plan, count: int) -> Iterator[No
         yield
     finally:
         for process in processes:
-            process.terminate()
+            process.kill()
         for process in processes:
             process.join()
 
