@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+import gc
+import socket
+import warnings
 from collections.abc import Awaitable, Callable
+
+import pytest
 
 from quorate.runtime import run
 from quorate.runtime.fault_proxy import HOST, FaultProxy
@@ -76,3 +81,22 @@ def test_closing_one_end_closes_the_other() -> None:
         assert await a[0].read() == b""
 
     linked(scenario)
+
+
+@pytest.mark.parametrize("turns", range(7))
+def test_a_stop_closes_a_connection_that_is_being_accepted(turns: int) -> None:
+    async def connect_and_stop(client: socket.socket) -> None:
+        proxy = FaultProxy(("a", "b"))
+        await proxy.start()
+        client.connect(proxy.peers("a")["b"])
+        for _ in range(turns):
+            await asyncio.sleep(0)
+        await proxy.stop()
+
+    with socket.socket() as client, warnings.catch_warnings(record=True) as unclosed:
+        warnings.simplefilter("always", ResourceWarning)
+        loop = asyncio.new_event_loop()  # as in FaultyCluster, nothing runs after the stop
+        loop.run_until_complete(connect_and_stop(client))
+        loop.close()
+        gc.collect(1)
+    assert [str(each.message) for each in unclosed] == []
