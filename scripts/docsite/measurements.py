@@ -297,7 +297,7 @@ def _locks() -> Parts:
         "a new worker serves (s)": "start_s",
     }
     return {
-        "fleets": table(list(columns), [[row[key] for key in columns.values()] for row in fleets]),
+        "fleets": _table_of(fleets, columns),
         "fleets_load": max(row["load"] for row in fleets),
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
@@ -660,9 +660,12 @@ def _power_loss() -> Parts:
         "releases lost": "lost_releases",
         "keys lost in the control": "lost_in_control",
     }
-    return {
-        "power_loss": table(tuple(columns), [tuple(map(it.get, columns.values())) for it in rows])
-    }
+    return {"power_loss": _table_of(rows, columns)}
+
+
+def _table_of(rows: list[dict[str, object]], columns: dict[str, str]) -> str:
+    """A table of recorded rows. `columns` has the key for each heading."""
+    return table(list(columns), [[row[key] for key in columns.values()] for row in rows])
 
 
 def _postgres_faults() -> Parts:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import os
 import socket
 from collections.abc import AsyncIterator
 from functools import partial
@@ -156,3 +157,8 @@ async def _look_up(address: Address) -> list[str]:
         found = await loop.getaddrinfo(*address, type=socket.SOCK_STREAM)
     # A link-local IPv6 address needs its scope, as in fe80::1%2.
     return ["%".join(str(part) for part in (to[0], *to[3:]) if part) for *_, to in found]
+
+
+def process_name() -> str:
+    """This process as "host:pid", by which operators find it among those of all machines."""
+    return f"{socket.gethostname()}:{os.getpid()}"

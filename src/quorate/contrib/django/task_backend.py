@@ -6,8 +6,6 @@ The module is not named `tasks`, because Celery imports that module of every ins
 from __future__ import annotations
 
 import dataclasses
-import os
-import socket
 import traceback
 from datetime import datetime
 from typing import Any
@@ -21,6 +19,7 @@ from django.tasks.base import Task, TaskContext, TaskError, TaskResult, TaskResu
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from quorate._util.net import process_name
 from quorate.service.client.sync_client import Client
 from quorate.service.sql.outbox.message import OutboxMessage
 from quorate.service.sql.outbox.outbox import Outbox
@@ -89,7 +88,7 @@ class TaskBackend(BaseTaskBackend):
             started_at=timezone.now(),
             last_attempted_at=timezone.now(),
             # Django counts the attempts by this list. The workers of earlier ones are not known.
-            worker_ids=[*[""] * message.failures, f"{socket.gethostname()}:{os.getpid()}"],
+            worker_ids=[*[""] * message.failures, process_name()],
         )
         signals.task_started.send(type(self), task_result=result)
         context = [TaskContext(task_result=result)] if task.takes_context else []

@@ -79,8 +79,7 @@ class JobControl:
     async def records(self, job: str) -> list[RunRecord]:
         """The latest records of a job, newest first."""
         keys = JobRepository(self._store, job)
-        if (state := await self._store.get(keys.state, self._timeout)) is None:
-            raise _unknown(job)
+        state = await self._state_of(job)
         records = _items(await snapshot(self._store, keys.runs, self._timeout))
         return keys.records_in(state, records, HISTORY_MAX)
 
@@ -103,8 +102,7 @@ class JobControl:
         """Delete the state and the records of a job that has no worker."""
         keys = JobRepository(self._store, job)
         while True:
-            if (state := await self._store.get(keys.state, self._timeout)) is None:
-                raise _unknown(job)
+            state = await self._state_of(job)
             store_id = self._store.store_id
             items, roster = await self._read_jobs()
             stored = {key: it.value for key, it in items.items() if key.startswith(keys.versions)}
@@ -119,10 +117,16 @@ class JobControl:
             if await keys.delete(state.mod_revision, stored, store_id):
                 return
 
+    async def _state_of(self, job: str) -> Item:
+        """The key with a job's state. Raises UsageError if there is no such job."""
+        state = await self._store.get(JobRepository(self._store, job).state, self._timeout)
+        if state is None:
+            raise UsageError(f"no such job: {job!r}; run `quorate jobs` to list the jobs")
+        return state
+
     async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
         keys = JobRepository(self._store, job)
-        if await self._store.get(keys.state, self._timeout) is None:
-            raise _unknown(job)
+        await self._state_of(job)
         clock = WallClock(self._store)
         await clock.synchronize()
         try:
@@ -140,10 +144,6 @@ def _count_workers(versions: list[Version], roster: Roster) -> int | None:
     """The number of a job's workers; None if the user sees none, but may not see all."""
     is_complete = all(roster.workers_of(each) is not None for each in versions)
     return len(roster.all_workers_of(versions)) or (0 if is_complete else None)
-
-
-def _unknown(job: str) -> UsageError:
-    return UsageError(f"no such job: {job!r}; run `quorate jobs` to list the jobs")
 
 
 def _status(

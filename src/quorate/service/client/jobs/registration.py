@@ -10,13 +10,12 @@ import asyncio
 import contextlib
 import hashlib
 import math
-import os
 import secrets
-import socket
 from collections.abc import Collection, Iterable
 
 import msgspec
 
+from quorate._util.net import process_name
 from quorate._util.tasks import first_of
 from quorate.service.api.errors import PermissionDenied, ServiceError
 from quorate.service.api.items import Change
@@ -95,8 +94,7 @@ class Registration:
                 for job in self.jobs.values():
                     job.choose_generation()
                 prefix = b"%s%s/" % (self._roster.prefix_of(self._version), self.id.encode())
-                process = f"{socket.gethostname()}:{os.getpid()}"
-                joined = presence(self._store, prefix, process, self._ttl_s, self.subject)
+                joined = presence(self._store, prefix, process_name(), self._ttl_s, self.subject)
                 async with joined as self._presence:
                     await first_of(*map(self._keep_reading, self._watches))
         finally:

@@ -10,12 +10,11 @@ import asyncio
 import contextlib
 import functools
 import logging
-import os
-import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from typing import Any
 
 from quorate._util import clock as boot_clock
+from quorate._util.net import process_name
 from quorate._util.tasks import TaskSet
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
@@ -233,8 +232,7 @@ class Worker:
 
     def begin(self, state: JobState, run: Run, hold: LockHold) -> None:
         """Record an attempt by this process, starting now."""
-        process = f"{socket.gethostname()}:{os.getpid()}"
-        state.begin(run, Attempt(hold.token, process, self.clock.now()))
+        state.begin(run, Attempt(hold.token, process_name(), self.clock.now()))
         self.placement.take(state)
 
     def may_start(self, state: JobState, hold: LockHold) -> bool:
