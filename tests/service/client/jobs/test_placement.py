@@ -213,3 +213,18 @@ async def test_a_worker_waits_while_a_live_owner_holds_the_lock_and_no_longer(wo
     assert await asyncio.wait_for(waiting, 0.01)
     placement.pass_on(state)
     assert (state.owner, state.is_held) == ("me", False)
+
+
+@simulate(seeds=1)
+async def test_a_worker_whose_returned_singleton_was_taken_over_becomes_a_standby(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    starts = singletons(workers, "w1", "w2", does="return")
+    await eventually(lambda: starts)
+    await asyncio.sleep(1)
+    world.host(starts[0]).pause()
+    await eventually(lambda: len(starts) == 2)
+    world.host(starts[0]).resume()
+    await asyncio.sleep(5)
+    assert (await workers.writes_during(5), len(starts)) == (0, 2)

@@ -40,7 +40,9 @@ class Singleton:
             await self._wait_for_turn()
         async with self._worker.hold_lock() as hold:
             if hold is None:
-                self._has_returned = False  # another worker has started the function again
+                # Another worker has started the function again. If this one still tried to get its
+                # lock back, it would join the queue and leave it in an endless loop.
+                self._has_returned = False
                 return
             if not self._has_returned:
                 await self._back_off(hold)
