@@ -209,7 +209,7 @@ async def test_a_worker_waits_while_a_live_owner_holds_the_lock_and_no_longer(wo
     await asyncio.sleep(100)
     assert not waiting.done()
     peers.clear()
-    placement._registration.workers_changed.set()
+    placement.versions.changed.set()
     assert await asyncio.wait_for(waiting, 0.01)
     placement.pass_on(state)
     assert (state.owner, state.is_held) == ("me", False)

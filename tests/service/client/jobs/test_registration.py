@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from typing import Any
 from unittest import mock
@@ -238,12 +238,19 @@ class Followed:
         self.apply(self.states | {self.workers + b"one/1": b""}, is_snapshot=True)
 
     def apply(
-        self, values: dict[bytes, bytes], prefix: bytes = b"quorate/jobs/", *, is_snapshot: bool
+        self,
+        values: Mapping[bytes, bytes | None],
+        prefix: bytes = b"quorate/jobs/",
+        *,
+        is_snapshot: bool,
     ) -> list[str]:
         """Returns who is woken: jobs, and those that wait for the "workers"."""
         events = {name: job.changed for name, job in self.it.jobs.items()}
         events["workers"] = self.it.workers_changed
-        items = tuple(KeyEvent(key, Item(key, value, 1, 1, 1)) for key, value in values.items())
+        items = tuple(
+            KeyEvent(key, None if value is None else Item(key, value, 1, 1, 1))
+            for key, value in values.items()
+        )
         self.it._apply(prefix, [Change(1, items, is_snapshot)])
         return [name for name, event in events.items() if event.is_set()]
 
@@ -261,6 +268,14 @@ def test_a_change_wakes_only_those_whom_it_concerns() -> None:
     assert followed.apply({followed.workers + b"two/2": b""}, is_snapshot=False) == ["workers"]
     other_version = {b"quorate/jobs/a/workers/other/three/3": b""}
     assert followed.apply(other_version, is_snapshot=False) == ["a", "b", "workers"]
+
+
+def test_a_worker_that_leaves_wakes_only_the_jobs_that_it_owns() -> None:
+    followed = Followed()
+    followed.it.jobs["b"].state.owner = "two"
+    key = followed.workers + b"two/2"
+    assert followed.apply({key: b""}, is_snapshot=False) == ["workers"]
+    assert followed.apply({key: None}, is_snapshot=False) == ["b", "workers"]
 
 
 def test_a_new_snapshot_replaces_what_was_known_of_its_prefix() -> None:

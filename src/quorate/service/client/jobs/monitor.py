@@ -8,6 +8,7 @@ that may have a problem.
 from __future__ import annotations
 
 import asyncio
+import functools
 import os
 from collections.abc import Sequence
 from pathlib import Path
@@ -38,6 +39,10 @@ class JobMonitor:
     def __init__(self, store: ClientCore, workers: Sequence[Worker]) -> None:
         self._store = store
         self._workers = workers
+        self._to_check = dict.fromkeys(workers)  # an ordered set, so that idle jobs cost nothing
+        for worker in workers:
+            check_soon = functools.partial(self._to_check.setdefault, worker)
+            worker.on_queued = worker.versions.on_change = check_soon
         self._connection = store.health.indicator("worker")
         self._progress = store.health.indicator("worker")
         self._heartbeat = store.health.indicator("heartbeat")
@@ -69,9 +74,10 @@ class JobMonitor:
                 "move blocking calls out of `async def` functions",
             )
             may_recover = bool(self._store.health.snapshot().problems)
-            for worker in self._workers:
-                if may_recover or not worker.is_quiet:
-                    worker.check_health()
+            for worker in list(self._workers if may_recover else self._to_check):
+                worker.check_health()
+                if worker.is_quiet:
+                    self._to_check.pop(worker, None)
             self._write_heartbeat()
             await asyncio.sleep(INTERVAL_S)
 

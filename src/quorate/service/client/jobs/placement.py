@@ -59,19 +59,19 @@ class Placement:
         """
         since = math.inf
         while self.versions.state is state:
-            waits = [self.versions.changed.wait, self._registration.workers_changed.wait]
             if state.owner == self._me:
                 return True
             if self.is_held_by_another(state):
                 since = math.inf
-                await first_of(*(wait() for wait in waits))
+                await self.versions.changed.wait()  # which includes that the owner leaves
                 continue
             since = min(since, clock.now())
             start = max(since, self._registration.rejoined_at + HEAD_START_S)
             if rank := self._rank(state):
                 start += backoff_s + rank * self._step_in_s
             if (delay_s := start - clock.now()) > 0:
-                await first_of(*(wait() for wait in waits), asyncio.sleep(delay_s))
+                changes = self.versions.changed, self._registration.workers_changed
+                await first_of(*(each.wait() for each in changes), asyncio.sleep(delay_s))
             # When the store is overloaded, every worker is late. If each of them then queued, their
             # writes would keep the store overloaded. So only the first two queue behind a holder.
             elif rank > 1 and await is_locked(self._lock):

@@ -146,12 +146,15 @@ class Registration:
                 has_snapshot = True
                 self._forget(prefix)
             for key, item, _ in change.events:
-                if self._roster.apply(key, item is not None):
+                if worker := self._roster.apply(key, item is not None):
                     has_moved = True
+                    if item is None:
+                        changed.update(dict.fromkeys(self._jobs_owned_by(worker)))
                 elif job := self._by_prefix.get(key[: key.find(b"/", len(JOBS_PREFIX)) + 1]):
                     job.apply(key, item)
                     changed[job] = None
-        # A worker that joins others of its version concerns no job that is idle.
+        # A worker that joins others of its version concerns no job that is idle or has a holder.
+        # If each arrival woke each standby, a deployment would cost singletons × workers².
         concerns_all = has_snapshot or programs != self._roster.programs
         for job in self.jobs.values() if concerns_all else changed:
             job.notify()
@@ -163,6 +166,9 @@ class Registration:
             self.workers_changed.set()
             self.workers_changed = asyncio.Event()
         self._review()
+
+    def _jobs_owned_by(self, worker: str) -> list[JobVersions]:
+        return [job for job in self.jobs.values() if job.state and job.state.owner == worker]
 
     def _review(self) -> None:
         if self._outdated:

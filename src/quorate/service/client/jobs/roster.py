@@ -74,20 +74,21 @@ class Roster:
         """The ids of the live workers of several versions that the user may see."""
         return {worker for version in versions for worker in self.workers_of(version) or ()}
 
-    def apply(self, key: bytes, exists: bool) -> bool:
-        """Note that a key was written or deleted. Returns whether the key is a registration."""
+    def apply(self, key: bytes, exists: bool) -> str | None:
+        """Note that a key was written or deleted. For a registration, returns the worker's id."""
         parts = key.split(b"/")
         if len(parts) != 7 or parts[3] != b"workers":
-            return False
+            return None
         prefix = b"/".join(parts[:5]) + b"/"
         workers = self._workers.setdefault(prefix, {})
+        worker = parts[5].decode(errors="replace")
         if exists:
-            workers[key] = parts[5].decode(errors="replace")
+            workers[key] = worker
         else:
             workers.pop(key, None)
         if not workers:
             del self._workers[prefix]
-        return True
+        return worker
 
     def clear(self, prefix: bytes) -> None:
         """Forget the registrations with a prefix."""

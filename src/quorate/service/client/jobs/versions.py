@@ -42,6 +42,7 @@ class JobVersions:
     Attributes:
         repository: The job's keys.
         changed: An event that is set at the next change, and then replaced by a new event.
+        on_change: Called at each change.
         stored_state: The latest known state, whichever version is active.
         error: Why the stored state cannot be used, until that state changes.
     """
@@ -49,6 +50,7 @@ class JobVersions:
     def __init__(self, repository: JobRepository, mine: Version, roster: Roster) -> None:
         self.repository = repository
         self.changed = asyncio.Event()
+        self.on_change: Callable[[], object] = lambda: None
         self.stored_state: JobState | None = None
         self.error: Exception | None = None
         self._mine = mine
@@ -117,6 +119,7 @@ class JobVersions:
         """Wake the tasks that wait for a change."""
         self.changed.set()
         self.changed = asyncio.Event()
+        self.on_change()
 
     # What this worker writes.
 

@@ -86,6 +86,7 @@ class Worker:
         versions: The latest known state, and whether this worker's definition is active.
         health: Why the job is not running, if it should be.
         stopping: Set when `stop` begins.
+        on_queued: Called when this worker queues for the job's lock.
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks, placement: Placement) -> None:
@@ -99,11 +100,11 @@ class Worker:
             store.health, spec.name, spec.definition, spec.lock.ttl_s, store.namespace
         )
         self.stopping = asyncio.Event()
+        self.on_queued: Callable[[], object] = lambda: None
         self._hooks = hooks
         self._hold: LockHold | None = None
         self._queued_at: float | None = None
         self._leader_check: asyncio.Task[None] | None = None
-        self._checked: asyncio.Event | None = None  # `versions.changed` at the last health check
         self._tasks = TaskSet()
 
     def start(self, run_once: Callable[[], Awaitable[None]], supervisor: JobSupervisor) -> None:
@@ -122,14 +123,12 @@ class Worker:
 
     @property
     def is_quiet(self) -> bool:
-        """Whether nothing has happened since the last health check, and no suspicion is pending."""
-        is_unchanged = self._checked is self.versions.changed
-        return is_unchanged and self._queued_at is None and not self.health.has_suspicion
+        """Whether no problem can arise until the job changes or this worker queues for its lock."""
+        return self._queued_at is None and not self.health.has_suspicion
 
     def check_health(self) -> None:
         """Report what keeps the job from running, or that nothing does any more."""
         if not self.stopping.is_set():
-            self._checked = self.versions.changed
             self.health.check_requests(self.spec.lock.store.renewed_at)
             self.health.check_state(self.versions.error)
             self.health.check_name(self.versions.modules, self.versions.has_mixed_code)
@@ -192,6 +191,7 @@ class Worker:
         """
         contender = Contender(self.spec.lock)
         self._queued_at = boot_clock.now()
+        self.on_queued()
         try:
             await self._acquire(contender)
         finally:
