@@ -192,9 +192,9 @@ bench-byzantine: $(READY)
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(call record,locks,$(PY) benchmarks/locks.py)
-bench-lock-costs: $(READY) # BEFORE=CHECKOUT compares with another version, in the same run
+bench-lock-costs: $(READY) # BEFORE=REVISION chooses the earlier version that takes part
 	bash scripts/lock-peers
-	$(call record,lock-costs$(if $(BEFORE),-before),$(PY) benchmarks/locks.py costs)
+	$(call record,lock-costs,$(PY) benchmarks/locks.py costs)
 	$(call record,lock-calls,$(PY) benchmarks/locks.py calls)
 	PYTHONPATH=. $(PY) scripts/figures.py benchmark
 bench-jobs: $(READY)
@@ -204,6 +204,7 @@ bench-jobs: $(READY)
 bench-workers: $(READY)
 	$(PY) -m pip install -q --upgrade --target benchmarks/peers/dbos dbos
 	$(call record,workers,$(PY) -m benchmarks.workers)
+	$(call record,workers-before,$(PY) -m benchmarks.workers before)
 bench-floods: $(READY)
 	$(call record,floods,$(PY) -m campaigns.hostile.flood)
 bench-outbox: $(READY)

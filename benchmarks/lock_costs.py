@@ -110,12 +110,12 @@ class Contenders:
 
 
 @contextlib.contextmanager
-def contenders(new_lock: NewLock) -> Iterator[Contenders]:
+def contenders(new_lock: NewLock, count: int = max(PROCESSES)) -> Iterator[Contenders]:
     """Start the processes, and let each connect."""
     pool = Contenders()
-    with processes(max(PROCESSES), partial(pool.serve, new_lock)):
+    with processes(count, partial(pool.serve, new_lock)):
         pool.run(1, 0)  # the first may have to create the store
-        pool.run(max(PROCESSES), 0)
+        pool.run(count, 0)
         yield pool
 
 
@@ -146,6 +146,14 @@ def of_locks(locks: dict[str, NewLock]) -> dict[str, dict[str, float]]:
                 for key in "holds_per_s", "hand_overs_per_s", "longest_ms":
                     rows[name][f"{key}_{count}"] = round(found[key])
     return rows
+
+
+def of_spaced_calls(calls: dict[str, NewLock]) -> dict[str, float]:
+    """The median milliseconds of a call by a single process, with a pause after each."""
+    with contextlib.ExitStack() as stack:
+        pools = {name: stack.enter_context(contenders(call, 1)) for name, call in calls.items()}
+        found = _in_turns(pools, ROUNDS, 1, FREE_S, APART_S)
+    return {name: row["median_ms"] for name, row in found.items()}
 
 
 def of_own_locks(locks: dict[str, NewLock]) -> dict[str, int]:

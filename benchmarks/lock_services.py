@@ -5,7 +5,8 @@ from __future__ import annotations
 import contextlib
 import socket
 import subprocess
-from collections.abc import Callable, Iterator
+import sys
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
 from functools import partial
 from pathlib import Path
@@ -31,6 +32,12 @@ CREATE TABLE locks (name text PRIMARY KEY, holder uuid, until timestamptz);
 INSERT INTO locks VALUES ('ledger', NULL, now());
 INSERT INTO locks SELECT number::text, NULL, now() FROM generate_series(0, 99) AS number;
 GRANT ALL ON locks TO PUBLIC
+"""
+SECURE_CLUSTER = """
+import sys, tempfile, quorate
+with tempfile.TemporaryDirectory() as folder, quorate.LocalCluster(folder, 3, 0, secure=True) as it:
+    print(it.connection_string, flush=True)
+    sys.stdin.read()
 """
 
 
@@ -136,6 +143,17 @@ def quorate(directory: Path) -> Iterator[Service]:
             cluster.start()
 
         yield Service([",".join(cluster.endpoints)] * 2, restart)
+
+
+@contextlib.contextmanager
+def secure_cluster(environment: Mapping[str, str]) -> Iterator[str]:
+    """The connection string of three replicas with TLS, of the version in an environment."""
+    command, pipe = [sys.executable, "-c", SECURE_CLUSTER], subprocess.PIPE
+    with subprocess.Popen(command, env=environment, stdin=pipe, stdout=pipe, text=True) as process:
+        assert process.stdout is not None
+        connection_string = process.stdout.readline().strip()
+        assert connection_string, "the cluster did not start"
+        yield connection_string
 
 
 @contextlib.contextmanager

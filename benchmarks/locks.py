@@ -33,7 +33,9 @@ from typing import Any
 ROOT = Path(__file__).parents[1]
 sys.path.append(str(ROOT / "benchmarks" / "peers" / "python"))
 
-from lock_services import SERVICES, Service  # noqa: E402
+from lock_services import SERVICES, Service, secure_cluster  # noqa: E402
+
+from benchmarks import baseline  # noqa: E402
 
 TTL_S = 2.0
 HOLD_S = 2.5 * TTL_S
@@ -42,7 +44,7 @@ AFTER_S = 2.0
 SPEED_S = 4.0
 CONTENDERS = 64
 BEFORE = "_before"
-"""The suffix of a system that runs the code of another checkout."""
+"""The suffix of a system that runs the earlier version; see baseline.py."""
 SLOW_FLUSH = {"commit_delay": 2000, "commit_siblings": 0}
 """Settings with which each flush of PostgreSQL takes 2 ms more, as on a network disk."""
 
@@ -382,12 +384,12 @@ def service_of(system: str, **settings: int) -> Iterator[Service]:
 def costs(systems: list[str]) -> Iterator[dict[str, Any]]:
     """What the locks of these systems cost in blocking programs.
 
-    If $BEFORE is another checkout, its stores on a folder and on PostgreSQL take part, too.
+    The earlier version takes part, too: on a folder, on PostgreSQL and on a cluster with TLS.
     """
     import lock_costs
 
-    if os.environ.get("BEFORE"):  # a cluster would run the replicas of this checkout
-        systems = systems + [each + BEFORE for each in systems if each.startswith("quorate_")]
+    baseline.source()  # once, and not in each forked process
+    systems = systems + [each + BEFORE for each in systems if each.startswith("quorate_")]
 
     def locks(stack: contextlib.ExitStack, among: list[str], **settings: int) -> dict[str, Any]:
         places = {it: stack.enter_context(service_of(it, **settings)).places[0] for it in among}
@@ -410,6 +412,35 @@ def costs(systems: list[str]) -> Iterator[dict[str, Any]]:
                     partial(async_client, system, service.places[0])
                 )
         yield {"system": system, **rows[system]}
+    if "quorate" in systems:
+        yield from secure_calls()
+
+
+def secure_calls() -> Iterator[dict[str, Any]]:
+    """The times of a put, a get and a lock of one caller, on three replicas with TLS."""
+    import lock_costs
+
+    def connect(system: str, place: str, call: str, _: int) -> Callable[[], Any]:
+        choose_checkout(system)
+        from quorate import Client
+
+        client = Client(place, timeout=60)
+        return {
+            "put": lambda: contextlib.nullcontext(client.put("a", bytes(lock_costs.VALUE_BYTES))),
+            "get": lambda: contextlib.nullcontext(client.get("a")),
+            "lock": lambda: client.lock("ledger"),
+        }[call]
+
+    with secure_cluster(os.environ) as new, secure_cluster(baseline.environment()) as old:
+        places = {"quorate_tls": new, "quorate_tls" + BEFORE: old}
+        times = {
+            f"{call}_ms": lock_costs.of_spaced_calls(
+                {system: partial(connect, system, place, call) for system, place in places.items()}
+            )
+            for call in ("put", "get", "lock")
+        }
+    for system in places:
+        yield {"system": system, **{key: each[system] for key, each in times.items()}}
 
 
 def async_client(system: str, place: str) -> Any:
@@ -421,11 +452,9 @@ def async_client(system: str, place: str) -> Any:
 
 
 def choose_checkout(system: str) -> None:
-    """In a forked process: import Quorate from $BEFORE from now on, if the system needs that."""
+    """In a forked process: import the earlier version from now on, if the system needs that."""
     if system.endswith(BEFORE):
-        sys.path.insert(0, str(Path(os.environ["BEFORE"], "src").absolute()))
-        for name in [name for name in sys.modules if name.partition(".")[0] == "quorate"]:
-            del sys.modules[name]
+        baseline.activate()
 
 
 def calls(system: str) -> dict[str, Any]:
