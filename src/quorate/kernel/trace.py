@@ -57,16 +57,11 @@ class Record(msgspec.Struct, frozen=True, gc=False):
     cause: int | None = None
 
 
-class Note(msgspec.Struct, frozen=True, gc=False, omit_defaults=True):
-    """Something that happened to the network or to nodes, in words, but was not a step.
-
-    If nodes failed, `fault` says how, and `nodes` which ones.
-    """
+class Note(msgspec.Struct, frozen=True, gc=False):
+    """Something that happened to the network or to nodes, in words, but was not a step."""
 
     at_us: int
     note: str
-    fault: str = ""
-    nodes: tuple[NodeId, ...] = ()
 
 
 class Trace(msgspec.Struct, frozen=True):

@@ -71,7 +71,7 @@ def history_command(
         float | None, time_option("How long to search.", show_default="no limit")
     ] = None,
     everything: Annotated[
-        bool, Option("--all", help="Print all findings, not only the first ones.")
+        bool, Option("--all", help="Print the whole longest valid order, not only its end.")
     ] = False,
     sequential: Annotated[
         bool,

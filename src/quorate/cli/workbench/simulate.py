@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from concurrent.futures import Executor
-from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -143,7 +141,10 @@ def simulate_command(
             "--mutant, --world, --seed, --scenario or --adversary"
         )
     if mutants:
-        return _mutants(protocol, seeds, executor_for(jobs, dask, watch), json)
+        some = names() if protocol is None else (with_mutants(protocol),)
+        work = searches(some, seeds or MUTANT_SEEDS)
+        with executor_for(jobs, dask, watch) as running:
+            return find_all(work, running, json)
     if scenario == LIST and protocol is not None:
         return list_scenarios(protocol, json)
     some = names() if protocol is None else (protocol,)
@@ -178,18 +179,6 @@ def _walks(
         {"--mutant": target.mutant, "--trace": trace}, "cannot be combined with --mutants"
     )
     return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)
-
-
-def _mutants(
-    protocol: str | None,
-    seeds: int | None,
-    executor: AbstractContextManager[Executor | None],
-    json: bool,
-) -> int:
-    some = names() if protocol is None else (with_mutants(protocol),)
-    work = searches(some, seeds or MUTANT_SEEDS)
-    with executor as running:
-        return find_all(work, running, json)
 
 
 def _task(

@@ -6,7 +6,7 @@ import random
 from collections.abc import Callable
 from functools import partial
 
-from quorate.kernel import NodeId, Note
+from quorate.kernel import Note
 from quorate.workbench.sim.engine_interface import Engine
 from quorate.workbench.sim.node import SimNode
 from quorate.workbench.sim.partitions import Cut, Shape, describe_cut, draw_cut
@@ -191,8 +191,7 @@ class Nemesis:
             return
         node.awake = False
         pause_us = self._draw.randint(*self._faults.pause_ms) * 1000
-        text = f"{node.me} pauses for {pause_us // 1000} ms, or until all is healed"
-        self._note(text, "pause", node.me)
+        self._note(f"{node.me} pauses for {pause_us // 1000} ms, or until all is healed")
         incarnation = node.incarnation
 
         def resume() -> None:
@@ -218,14 +217,11 @@ class Nemesis:
         """Cut exactly these links; all others work."""
         if cut != self._simulation.cut:
             names = [node.me for node in self._simulation.nodes]
-            ends = sorted({end for link in cut for end in link})
-            self._note(
-                describe_cut(names, cut), "cut off" if cut else "", *(names[end] for end in ends)
-            )
+            self._note(describe_cut(names, cut))
         self._simulation.cut = cut
 
-    def _note(self, text: str, fault: str = "", *nodes: NodeId) -> None:
-        self.notes.append(Note(self._queue.now_us, text, fault, nodes))
+    def _note(self, text: str) -> None:
+        self.notes.append(Note(self._queue.now_us, text))
 
     def _heal_partition(self, cut: Cut) -> None:
         if self._simulation.cut is cut:  # not the cut of a later partition

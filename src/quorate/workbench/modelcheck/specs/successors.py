@@ -217,7 +217,7 @@ class ActionGroup:
 class Successors:
     """The successors of many packed rows: each outcome is a mask and the bits that it sets.
 
-    `within`: results 1 for states to explore.
+    `within`: returns 1 for states to explore.
     """
 
     def __init__(self, actions: Actions, within: MemoTable | None) -> None:
