@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import gc
+
 import msgspec
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -230,3 +233,9 @@ def test_an_idle_node_that_crashed_gets_the_full_time_to_recover() -> None:
     of = World(processes=(Late("a"),), properties=(lit,))
     faults = Faults(crash_points=1, unsafe_ms=20_000, heal_ms=10_000)
     assert {simulate(of, seed=seed, faults=faults).verdict for seed in range(5)} == {"holds"}
+
+
+def test_garbage_collection_resumes_after_a_rejected_run() -> None:
+    with pytest.raises(UsageError, match="nobody"):
+        simulate(world(Counter("c")), seed=0, faults=Faults(topology="c-nobody"))
+    assert gc.isenabled()

@@ -8,6 +8,7 @@ from importlib.util import find_spec
 
 import msgspec
 
+from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World, forget, messages_of, noted
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
@@ -25,7 +26,6 @@ from quorate.workbench.modelcheck.search import (
     Progress,
     Search,
     SearchStats,
-    gc_disabled,
 )
 from quorate.workbench.modelcheck.state_bound import StateBound
 from quorate.workbench.modelcheck.state_vector import Views

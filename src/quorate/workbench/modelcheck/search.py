@@ -9,8 +9,6 @@ initial states are the first.
 
 from __future__ import annotations
 
-import contextlib
-import gc
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
 from itertools import pairwise
@@ -300,15 +298,3 @@ class Search(ABC):
 STATES_MAX = 20_000_000
 
 GRAPH_MAX = 10_000_000
-
-
-@contextlib.contextmanager
-def gc_disabled() -> Iterator[None]:
-    """Turn off garbage collection: a search makes millions of objects, but no cycles."""
-    collecting = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        if collecting:
-            gc.enable()

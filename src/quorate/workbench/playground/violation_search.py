@@ -6,6 +6,7 @@ from importlib.util import find_spec
 
 import msgspec
 
+from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel import Crash, Effect, Kind, Observer, Record, Timeout, TraceEvent, World, core
 from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
@@ -13,7 +14,7 @@ from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded
 from quorate.workbench.modelcheck.local_state import Clock, Envelope, LocalState, Move
 from quorate.workbench.modelcheck.python_engine import PythonSearch
-from quorate.workbench.modelcheck.search import Limits, Search, SearchStats, gc_disabled
+from quorate.workbench.modelcheck.search import Limits, Search, SearchStats
 from quorate.workbench.modelcheck.state_vector import Views
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.playground.moves import Heal, StartNode

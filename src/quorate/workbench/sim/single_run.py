@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import gc
-
 import msgspec
 
+from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Header, Trace, World
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
@@ -85,42 +84,39 @@ def simulate(
     """
     hidden = [(process.me, "anonymous") for process in world.processes if faults.anonymous]
     world = with_adversaries(with_traitors(world), hidden)
-    collecting = gc.isenabled()
-    gc.disable()  # a run makes few cycles; collecting takes a third of its time
-    simulation = Simulation(world, seed, faults, tracing=header is not None)
-    simulation.steps_max = steps_max
-    try:
-        broken = _run(simulation, faults, steps_max, acts)
-        trace = None
-        if header is not None and simulation.recorder.enabled:
-            named = msgspec.structs.replace(
-                header, seed=seed, violated=broken, adversaries=(*header.adversaries, *hidden)
+    with gc_disabled():  # a run makes few cycles; collecting takes a third of its time
+        simulation = Simulation(world, seed, faults, tracing=header is not None)
+        simulation.steps_max = steps_max
+        try:
+            broken = _run(simulation, faults, steps_max, acts)
+            trace = None
+            if header is not None and simulation.recorder.enabled:
+                named = msgspec.structs.replace(
+                    header, seed=seed, violated=broken, adversaries=(*header.adversaries, *hidden)
+                )
+                trace = Trace(
+                    named, tuple(simulation.recorder.records), tuple(simulation.nemesis.notes)
+                )
+            monitor = simulation.monitor
+            unknown = simulation.steps >= steps_max and monitor.violated is None
+            return Run(
+                seed=seed,
+                violated=None if unknown else broken,
+                bounded=unknown,
+                reached=tuple(sorted(monitor.reached)),
+                steps=simulation.steps,
+                deliveries=simulation.deliveries,
+                virtual_ms=simulation.now_us // 1000,
+                trace_hash=trace.hash() if trace else None,
+                trace=trace,
             )
-            trace = Trace(
-                named, tuple(simulation.recorder.records), tuple(simulation.nemesis.notes)
-            )
-        monitor = simulation.monitor
-        unknown = simulation.steps >= steps_max and monitor.violated is None
-        return Run(
-            seed=seed,
-            violated=None if unknown else broken,
-            bounded=unknown,
-            reached=tuple(sorted(monitor.reached)),
-            steps=simulation.steps,
-            deliveries=simulation.deliveries,
-            virtual_ms=simulation.now_us // 1000,
-            trace_hash=trace.hash() if trace else None,
-            trace=trace,
-        )
-    except BaseException as error:  # such as the interruption of a handler that hangs
-        error.add_note(f"in step {simulation.steps} of seed {seed}")
-        raise
-    finally:
-        # Break the reference cycles, which only gc could free.
-        simulation.queue.heap.clear()
-        vars(simulation).clear()
-        if collecting:
-            gc.enable()
+        except BaseException as error:  # such as the interruption of a handler that hangs
+            error.add_note(f"in step {simulation.steps} of seed {seed}")
+            raise
+        finally:
+            # Break the reference cycles, which only gc could free.
+            simulation.queue.heap.clear()
+            vars(simulation).clear()
 
 
 def _run(

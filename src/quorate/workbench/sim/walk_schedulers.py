@@ -6,12 +6,12 @@ Source: Groce et al., Swarm Testing, ISSTA 2012.
 
 from __future__ import annotations
 
-import gc
 import random
 from collections.abc import Callable, Collection, Hashable
 from operator import attrgetter
 from typing import Any, NamedTuple
 
+from quorate._util.garbage_collection import gc_disabled
 from quorate.kernel import Network, NodeId, World
 from quorate.workbench.sim.walk import Allowance, Armed, Link, Progress, Walk
 
@@ -256,12 +256,7 @@ def take_walk(
     scheduler, lengths = schedulers[seed % len(schedulers)]
     if world.network is Network.ROUNDS:
         scheduler, lengths = lockstep, (ROUNDS_STEPS_MAX,)
-    collecting = gc.isenabled()
-    gc.disable()  # a walk makes few cycles; collecting takes a sixth of its time
-    try:
+    with gc_disabled():  # a walk makes few cycles; collecting takes a sixth of its time
         walk = Walk(world, draw, allowance, draw.choice(lengths))
         scheduler(walk)
-    finally:
-        if collecting:
-            gc.enable()
     return walk

@@ -8,9 +8,10 @@ from typing import Any, cast
 
 from msgspec.structs import replace
 
+from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.kernel import truth
-from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress, gc_disabled
+from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
 from quorate.workbench.modelcheck.specs.result import Result
