@@ -36,6 +36,7 @@ from quorate.kernel.process import (
     instance,
     messages_of,
     placed,
+    reads_clock,
     roles_of,
     runner_of,
     unwrapped,
@@ -94,5 +95,6 @@ __all__ = [
     "TraceEvent", "View", "VoteStatus", "Weighted", "World", "WorldMaker", "address", "always",
     "at_rest", "brief", "by_role", "core", "decode_hook", "digest", "encode_hook", "eventually",
     "forces", "forget", "grouped", "hints_of", "instance", "messages_of", "noted", "placed",
-    "plan_of", "roles_of", "runner_of", "sometimes", "truth", "until_send", "unwrapped",
+    "plan_of", "reads_clock", "roles_of", "runner_of", "sometimes", "truth", "until_send",
+    "unwrapped",
 ]  # fmt: skip

@@ -135,6 +135,11 @@ def roles_of(actor: Actor) -> tuple[Actor, ...]:
     return actor.actors if isinstance(actor, Process) else (actor,)
 
 
+def reads_clock(actor: Actor) -> bool:
+    """Whether a role on a node is `Timed`, so that the events of the node need a time."""
+    return any(isinstance(role, Timed) for role in roles_of(actor))
+
+
 def address(actor: Actor, role: NodeId, event: Event) -> Event:
     """`event`, wrapped as needed to reach `role` on `actor`."""
     return For(role, event) if isinstance(actor, Process) else event

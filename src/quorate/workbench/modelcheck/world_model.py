@@ -43,7 +43,6 @@ from quorate.kernel import (
     Receive,
     Send,
     Start,
-    Timed,
     Timeout,
     TraceEvent,
     World,
@@ -52,7 +51,7 @@ from quorate.kernel import (
     by_role,
     core,
     forces,
-    roles_of,
+    reads_clock,
     until_send,
     unwrapped,
 )
@@ -94,9 +93,7 @@ class Model:
         self.reliable = network is not Network.SET
         self.stops = any(prop.kind is Kind.AT_REST for prop in world.properties)
         self.timed = tuple(
-            index
-            for index, initial in enumerate(self.initials)
-            if any(isinstance(role, Timed) for role in roles_of(initial))
+            index for index, initial in enumerate(self.initials) if reads_clock(initial)
         )
         if self.timed and world.clocks is None:
             timed = self.initials[self.timed[0]].me

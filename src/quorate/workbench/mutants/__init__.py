@@ -206,6 +206,14 @@ def with_mutants(protocol: str) -> str:
     return protocol
 
 
+def find_mutant(protocol: str, name: str) -> Mutant:
+    """One mutant of a protocol. Raises UsageError, with the known names, for any other name."""
+    mutants = {each.name: each for each in find_mutants(with_mutants(protocol))}
+    if name not in mutants:
+        raise protocols.unknown("mutant", name, mutants)
+    return mutants[name]
+
+
 def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -> WorldMaker:
     """The function that builds a world of a protocol, or that in which a mutant is caught."""
     if mutant is None:
@@ -214,10 +222,7 @@ def world_maker(protocol: str, world: str = "main", mutant: str | None = None) -
         raise UsageError(
             f"mutant {mutant} defines its own world, and cannot be combined with world {world!r}"
         )
-    mutants = {each.name: each.world for each in find_mutants(with_mutants(protocol))}
-    if mutant not in mutants:
-        raise protocols.unknown("mutant", mutant, mutants)
-    return mutants[mutant]
+    return find_mutant(protocol, mutant).world
 
 
 def build_world(

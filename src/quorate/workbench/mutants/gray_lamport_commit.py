@@ -76,7 +76,7 @@ class AlwaysAborts(Coordinator):
 
 
 @mutant(breaks="AC5 termination", found_by="seeds", world=gray_lamport_commit.world, participants=2)
-class DoesNotAnswer(Coordinator):
+class DoesNotRespond(Coordinator):
     """The coordinator announces its decision only once."""
 
     def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:

@@ -28,7 +28,6 @@ from quorate.kernel import (
     Send,
     SetTimer,
     Start,
-    Timed,
     Timeout,
     Timer,
     TraceEvent,
@@ -36,6 +35,7 @@ from quorate.kernel import (
     address,
     brief,
     by_role,
+    reads_clock,
     roles_of,
 )
 from quorate.workbench.adversary.strategy import is_faithful, with_strategy
@@ -253,7 +253,7 @@ class Session:
 
     def _step(self, move: StepMove, node: ExecutedNode, event: Event, due_ms: int) -> Step:
         self.now_ms = max(self.now_ms, due_ms if move.at_ms is None else move.at_ms)
-        if any(isinstance(role, Timed) for role in roles_of(node.initial)):
+        if reads_clock(node.initial):
             event = At(self.now_ms if move.at_ms is None else move.at_ms, event)
         happening = event if move.crash is None else _crash(event, move.crash)
         return self._happen(node, happening, move.heard)

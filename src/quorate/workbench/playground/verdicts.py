@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Kind, Property, Timed, View, roles_of
+from quorate.kernel import Kind, Property, View, reads_clock
 from quorate.kernel.ballot_cycles import repeats
 from quorate.workbench.playground.moves import Deliver, Fire, Pick
 from quorate.workbench.playground.session import Session
@@ -97,8 +97,7 @@ def _cycle_start(session: Session) -> int | None:
     They must lead back to the same state, apart from higher ballots. They must also be fair: they
     contain no fault, and leave no message or timer waiting that is older than they are.
     """
-    roles = (role for node in session.nodes for role in roles_of(node.initial))
-    if any(isinstance(role, Timed) for role in roles):
+    if any(reads_clock(node.initial) for node in session.nodes):
         return None  # their state includes the time, which never repeats
     timers = (pending for node in session.nodes for pending in session.timers(node).values())
     waiting = [pending.move for pending in (*session.in_flight.values(), *timers)]

@@ -21,14 +21,13 @@ from quorate.kernel import (
     Record,
     Send,
     Start,
-    Timed,
     Trace,
     TraceEvent,
     World,
     by_role,
     core,
     forces,
-    roles_of,
+    reads_clock,
 )
 from quorate.kernel.events import At, For
 from quorate.workbench.sim.trace_executor import (
@@ -245,7 +244,7 @@ def recorded(performed: CausalRun, timed: bool) -> tuple[Record, ...]:
 
 def is_timed(world: World) -> bool:
     """Whether any actor of a world reads a clock."""
-    return any(isinstance(role, Timed) for each in world.processes for role in roles_of(each))
+    return any(map(reads_clock, world.processes))
 
 
 def _losable(node: NodeState, undone: int, during: Event | None) -> int:

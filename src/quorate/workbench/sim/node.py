@@ -6,7 +6,16 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from quorate.kernel import Actor, Event, NodeId, NodeState, Timed, Timer, plan_of, roles_of
+from quorate.kernel import (
+    Actor,
+    Event,
+    NodeId,
+    NodeState,
+    Timer,
+    plan_of,
+    reads_clock,
+    roles_of,
+)
 from quorate.workbench.sim.disk import SimDisk
 
 ENDLESS = "it sends to itself without end"
@@ -51,12 +60,11 @@ class SimNode(NodeState):
 
     def __init__(self, index: int, initial: Actor, may_fail: bool) -> None:
         super().__init__(initial)
-        roles = roles_of(initial)
         self.index = index
         self.me = initial.me
         self.may_fail = may_fail
-        self.plain = roles == (initial,)
-        self.timed = any(isinstance(role, Timed) for role in roles)
+        self.plain = roles_of(initial) == (initial,)
+        self.timed = reads_clock(initial)
         self.handle: Callable[[Any, Event], tuple[Any, Any]] = type(initial).step
         self.clock_rate = 1.0
         self.skew_us = 0

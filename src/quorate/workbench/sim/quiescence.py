@@ -19,13 +19,12 @@ from quorate.kernel import (
     Receive,
     Send,
     SetTimer,
-    Timed,
     Timeout,
     Timer,
     address,
     by_role,
     core,
-    roles_of,
+    reads_clock,
 )
 from quorate.workbench.traces.step_descriptions import role_of
 
@@ -82,7 +81,7 @@ def _repeats(
     emitted: Collection[tuple[NodeId, Output]],
 ) -> set[Envelope] | None:
     """The messages that a node would send; None if `event` changed anything else."""
-    if any(isinstance(role, Timed) for role in roles_of(node.actor)):
+    if reads_clock(node.actor):
         return None
     try:
         after, effects = node.actor.step(event)

@@ -42,7 +42,6 @@ from quorate.kernel import (
     Send,
     SetTimer,
     Start,
-    Timed,
     Timeout,
     Timer,
     Trace,
@@ -50,6 +49,7 @@ from quorate.kernel import (
     address,
     by_role,
     core,
+    reads_clock,
     roles_of,
 )
 from quorate.workbench.adversary.arbitrary_sender import Traitor
@@ -317,7 +317,7 @@ class _Clocks:
         self._readers = {
             each.me
             for each in world.processes
-            if any(isinstance(role, Timed) for role in roles_of(each))
+            if reads_clock(each)
             and world.byzantine.keys().isdisjoint(role.me for role in roles_of(each))
         }
 

@@ -18,7 +18,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.kernel import Kind, World
-from quorate.workbench.mutants import Mutant, find_mutants
+from quorate.workbench.mutants import find_mutant, find_mutants
 from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.shrinker import shrink
@@ -64,21 +64,17 @@ def searches(protocols: Iterable[str], seeds: int) -> list[Search]:
 
 def trial_of(protocol: str, name: str) -> tuple[Task, World]:
     """The task of a mutant, and its world with only the property that the mutant must break."""
-    mutant = _mutant(protocol, name)
+    mutant = find_mutant(protocol, name)
     task = Task(protocol=protocol, mutant=name, settings=dict(mutant.at_large))
     world = task.build()
     broken = tuple(prop for prop in world.properties if prop.name == mutant.breaks)
     return task, msgspec.structs.replace(world, properties=broken)
 
 
-def _mutant(protocol: str, name: str) -> Mutant:
-    return next(mutant for mutant in find_mutants(protocol) if mutant.name == name)
-
-
 def search(wanted: Search) -> SearchResult:
     """Simulate a mutant until a seed finds it, and shrink that run if asked to."""
     began = time.process_time()
-    mutant = _mutant(wanted.protocol, wanted.mutant)
+    mutant = find_mutant(wanted.protocol, wanted.mutant)
     task, world = trial_of(wanted.protocol, wanted.mutant)
     (prop,) = world.properties
     seed = _first(task, world, wanted.seeds)

@@ -109,11 +109,10 @@ def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
             return f"{role} timeout {show(timer)}"
         case Choice(key, value):
             return f"{role} chose {key}={show(value)}"
-        case Crash(None, _, forgets, undone):
+        case Crash(during, sent, forgets, undone):
             lost = f", {forgets + undone} writes lost" if forgets + undone else ""
-            return f"{role} crash{lost}"
-        case Crash(during, sent, forgets, undone) if during is not None:
-            lost = f", {forgets + undone} writes lost" if forgets + undone else ""
+            if during is None:
+                return f"{role} crash{lost}"
             return f"{headline(during, node, show)}, crash in mid-step after {sent} sends{lost}"
         case _:
             return f"{role} {'restart' if inner.recovered else 'start'}"

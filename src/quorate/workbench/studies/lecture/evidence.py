@@ -13,7 +13,7 @@ from quorate.kernel import Header, Network, NodeId, Trace, World
 from quorate.properties.commit import ending
 from quorate.protocols import configured
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants import build_world, find_mutants
+from quorate.workbench.mutants import build_world, find_mutant
 from quorate.workbench.sim import Task, campaign
 from quorate.workbench.sim.campaigns import CHUNK
 from quorate.workbench.sim.editable_trace import violation_kind
@@ -90,7 +90,7 @@ def _with_only(world: World, judged: str) -> World:
 
 def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: World) -> World | None:
     """The real protocol in the configuration of a mutant; None if only that is wrong with it."""
-    maker = next(each.control for each in find_mutants(protocol) if each.name == mutant)
+    maker = find_mutant(protocol, mutant).control
     control = configured(maker, settings)
     return None if control.processes == built.processes else control
 
