@@ -6,14 +6,14 @@ import random
 
 import msgspec
 
-from quorate.kernel import Header, Message, Network, NodeId, Receive, View, World, core
+from quorate.kernel import Message, Network, NodeId, View, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import no_faults
-from quorate.workbench.labs.harness import Stopped, with_inputs
+from quorate.workbench.labs.harness import observed_messages, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
-from quorate.workbench.sim import Faults, Timing, simulate
+from quorate.workbench.sim import Faults, Timing
 
 HANDOUT = """
     A commander orders three lieutenants to attack or to retreat. One of the four
@@ -136,23 +136,13 @@ def _world(roles: Roles, order: str, faulty: str, round_ms: int = ROUND_MS) -> W
 
 
 def _vocabulary(roles: Roles) -> tuple[Message, ...]:
-    """Return the messages that the student's generals send without a traitor, for either order.
-
-    The lab does not know the student's messages, so these are the ones that a traitor lies with.
-    """
-    messages: dict[Message, None] = {}
-    for order in ORDERS:
-        run = simulate(
-            _world(roles, order, ""),
-            seed=0,
-            faults=Faults(unsafe_ms=0),
-            header=Header(protocol="", executor="sim"),
-            steps_max=OBSERVED_STEPS_MAX,
-        )
-        assert run.trace is not None  # because it has a header
-        events = (core(record.event) for record in run.trace.records)
-        messages |= {event.msg: None for event in events if isinstance(event, Receive)}
-    return tuple(messages)
+    """Return the messages that the student's generals send without a traitor, for either order."""
+    worlds = (_world(roles, order, "") for order in ORDERS)
+    runs = (
+        observed_messages(each, seed=0, unsafe_ms=0, steps_max=OBSERVED_STEPS_MAX)
+        for each in worlds
+    )
+    return tuple(dict.fromkeys(message for run in runs for _, _, message in run))
 
 
 def world(roles: Roles, order: str = "attack", traitor: str = "p3") -> World:
@@ -168,8 +158,7 @@ def world(roles: Roles, order: str = "attack", traitor: str = "p3") -> World:
 def silent(roles: Roles, order: str = "attack", traitor: str = "p3", real: bool = False) -> World:
     """The traitor sends nothing. `real`: rounds are long enough for real sockets."""
     base = _world(roles, order, traitor, REAL_ROUND_MS if real else ROUND_MS)
-    actors = tuple(Stopped(traitor) if actor.me == traitor else actor for actor in base.processes)
-    return msgspec.structs.replace(base, processes=actors)
+    return with_stopped(base, traitor)
 
 
 def _synchronous(draw: random.Random) -> Faults:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 import msgspec
@@ -14,6 +14,7 @@ from quorate.kernel import (
     CancelTimer,
     Effect,
     Event,
+    Header,
     Ignore,
     Map,
     NodeId,
@@ -25,10 +26,14 @@ from quorate.kernel import (
     Timeout,
     Timer,
     View,
+    World,
     core,
     plan_of,
 )
 from quorate.workbench.explanation.statement import documentation_of
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.quiescence import Envelope
+from quorate.workbench.traces.step_descriptions import arrival_of
 
 
 class Stopped(Actor):
@@ -56,6 +61,25 @@ def stopping(actor: Actor, steps: int) -> Actor:
         return Stopped(actor.me)
     made: Actor = _stopping_class(type(actor))(**msgspec.structs.asdict(actor), steps_left=steps)
     return made
+
+
+def with_stopped(world: World, *nodes: NodeId, after: int = 0) -> World:
+    """Return a world in which some nodes crash for good `after` some steps; see `stopping`."""
+    actors = (stopping(each, after) if each.me in nodes else each for each in world.processes)
+    return msgspec.structs.replace(world, processes=tuple(actors))
+
+
+def observed_messages(
+    world: World, seed: int, unsafe_ms: int, steps_max: int
+) -> Iterator[Envelope]:
+    """Return the messages that arrive in a run without faults, with their senders and receivers.
+
+    A lab does not know the student's messages, so these are the ones that a traitor lies with.
+    """
+    faults, header = Faults(unsafe_ms=unsafe_ms), Header(protocol="", executor="sim")
+    run = simulate(world, seed=seed, faults=faults, header=header, steps_max=steps_max)
+    assert run.trace is not None  # because it has a header
+    return filter(None, (arrival_of(record.event, record.node) for record in run.trace.records))
 
 
 def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Property:
@@ -134,13 +158,7 @@ def _stopping_class(base: type[Actor]) -> Any:
         stepped: tuple[Actor, tuple[Effect, ...]] = plan_of(type(self)).step(self, event)
         return stepped
 
-    return msgspec.defstruct(
-        base.__name__,
-        [("steps_left", Stable[int], 0)],
-        bases=(base,),
-        module=base.__module__,
-        namespace={"step": step},
-    )
+    return _subclass(base, step, ("steps_left", Stable[int], 0))
 
 
 @functools.cache
@@ -160,13 +178,7 @@ def _never_early_class(base: type[Actor]) -> Any:
                 due_ms = due_ms.drop([effect.timer])
         return msgspec.structs.replace(after, timers_due_ms=due_ms), effects
 
-    return msgspec.defstruct(
-        base.__name__,
-        [("timers_due_ms", Map[Timer, int], Map())],
-        bases=(base,),
-        module=base.__module__,
-        namespace={"step": step},
-    )
+    return _subclass(base, step, ("timers_due_ms", Map[Timer, int], Map()))
 
 
 @functools.cache
@@ -184,10 +196,11 @@ def _limited_class(base: type[Actor], unreachable: frozenset[NodeId]) -> Any:
             and not (type(effect) is SetTimer and after.timeouts_left == 0)
         )
 
+    return _subclass(base, step, ("timeouts_left", int | None, None))
+
+
+def _subclass(base: type[Actor], step: Callable[..., Any], field: tuple[str, Any, Any]) -> Any:
+    """Return a subclass of the same name, with another `step` and one more field."""
     return msgspec.defstruct(
-        base.__name__,
-        [("timeouts_left", int | None, None)],
-        bases=(base,),
-        module=base.__module__,
-        namespace={"step": step},
+        base.__name__, [field], bases=(base,), module=base.__module__, namespace={"step": step}
     )

@@ -9,7 +9,11 @@ import msgspec
 from quorate.kernel import Clocks, NodeId, View, World, always, eventually
 from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
-from quorate.workbench.labs.harness import limited, never_early, stopping
+from quorate.workbench.labs.harness import (
+    limited,
+    never_early,
+    with_stopped,
+)
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
@@ -188,9 +192,8 @@ def world(
     begin with this may crash or pause. `long_terms`: a grant lasts 3 s instead of 200 ms.
     """
     base = _world(roles, clients, ACCEPTORS, LONG_TERM_MS if long_terms else TERM_MS, down)
-    actors = tuple(stopping(each, after) if each.me == down else each for each in base.processes)
-    crashable = frozenset(actor.me for actor in actors if actor.me.startswith(crashing))
-    return msgspec.structs.replace(base, processes=actors, crashable=crashable)
+    crashable = frozenset(actor.me for actor in base.processes if actor.me.startswith(crashing))
+    return msgspec.structs.replace(with_stopped(base, down, after=after), crashable=crashable)
 
 
 def ticking(roles: Roles) -> World:
@@ -211,13 +214,8 @@ def minority(roles: Roles, up: str = "a1") -> World:
         """No client acts as the holder without the grants of a majority of the acceptors."""
         return not view.outputs(lease.Used)
 
-    base = world(roles)
-    down = set(ACCEPTORS) - {up}
-    return msgspec.structs.replace(
-        base,
-        processes=tuple(stopping(each, 0) if each.me in down else each for each in base.processes),
-        properties=(always("a majority grants", is_unused),),
-    )
+    base = with_stopped(world(roles), *(set(ACCEPTORS) - {up}))
+    return msgspec.structs.replace(base, properties=(always("a majority grants", is_unused),))
 
 
 def without_resource(roles: Roles) -> World:

@@ -7,7 +7,11 @@ import msgspec
 from quorate.kernel import Actor, NodeId, Send, Start, View, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import limited, stopping, with_inputs
+from quorate.workbench.labs.harness import (
+    limited,
+    with_inputs,
+    with_stopped,
+)
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
@@ -107,8 +111,8 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
         *(roles.create("proposer", me, acceptors=ACCEPTORS, value=values[me]) for me in values),
         *(roles.create("acceptor", me, acceptors=ACCEPTORS) for me in ACCEPTORS),
     )
-    return World(
-        processes=tuple(stopping(actor, after) if actor.me == down else actor for actor in actors),
+    base = World(
+        processes=actors,
         properties=(
             consensus.agreement,
             with_inputs(consensus.validity, proposals),
@@ -116,6 +120,7 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
         ),
         crashes=1,
     )
+    return with_stopped(base, down, after=after)
 
 
 SCENES: dict[str, dict[NodeId, tuple[int, tuple[NodeId, ...]]]] = {

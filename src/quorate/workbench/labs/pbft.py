@@ -8,25 +8,16 @@ from functools import lru_cache, partial
 
 from msgspec.structs import replace
 
-from quorate.kernel import (
-    Authenticated,
-    Header,
-    Message,
-    Network,
-    NodeId,
-    Receive,
-    Signed,
-    World,
-    core,
-)
+from quorate.kernel import Authenticated, Message, Network, NodeId, Signed, World
 from quorate.properties import ordering
 from quorate.properties.replication import Proof
 from quorate.runtime.signing import rewritten
 from quorate.workbench.labs.fault_models import no_faults
-from quorate.workbench.labs.harness import Stopped, with_inputs
+from quorate.workbench.labs.harness import Stopped, observed_messages, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks
-from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim import Faults
+from quorate.workbench.sim.quiescence import Envelope
 
 HANDOUT = """
     Four replicas execute the operations of their clients in one order, which the
@@ -136,8 +127,6 @@ OBSERVED_SEEDS = 8
 
 OBSERVED_STEPS_MAX = 500
 
-Envelope = tuple[NodeId, NodeId, Message]
-
 
 def _world(roles: Roles, operations: dict[NodeId, str]) -> World:
     """All replicas run the student's code, as do the clients that have an operation."""
@@ -163,25 +152,13 @@ def _world(roles: Roles, operations: dict[NodeId, str]) -> World:
 
 @lru_cache(maxsize=4)
 def _observed(roles: Roles, *requests: tuple[NodeId, str]) -> tuple[Envelope, ...]:
-    """Return the messages of runs without a traitor, with their senders and receivers.
-
-    The lab does not know the student's messages, so these are the ones that a traitor lies with.
-    """
-    found: dict[Envelope, None] = {}
+    """Return the messages of runs without a traitor, with their senders and receivers."""
     unjudged = replace(_world(roles, dict(requests)), properties=())
-    for seed in range(OBSERVED_SEEDS if len(requests) > 1 else 1):
-        run = simulate(
-            unjudged,
-            seed=seed,
-            faults=Faults(unsafe_ms=1_000),
-            header=Header(protocol="", executor="sim"),
-            steps_max=OBSERVED_STEPS_MAX,
-        )
-        assert run.trace is not None  # because it has a header
-        for record in run.trace.records:
-            if isinstance(event := core(record.event), Receive):
-                found[event.src, record.node, event.msg] = None
-    return tuple(found)
+    runs = (
+        observed_messages(unjudged, seed, unsafe_ms=1_000, steps_max=OBSERVED_STEPS_MAX)
+        for seed in range(OBSERVED_SEEDS if len(requests) > 1 else 1)
+    )
+    return tuple(dict.fromkeys(envelope for run in runs for envelope in run))
 
 
 def _signed_by(traitor: NodeId, proof: Proof) -> Proof:
@@ -229,19 +206,16 @@ def world(roles: Roles, traitor: str = "", colluding: bool = False, absent: str 
 
 def silent(roles: Roles, traitor: str = "r3") -> World:
     """A backup sends nothing."""
-    base = world(roles)
-    actors = tuple(Stopped(traitor) if actor.me == traitor else actor for actor in base.processes)
-    return replace(base, processes=actors)
+    return with_stopped(world(roles), traitor)
 
 
 def small(roles: Roles) -> World:
     """A lying primary in league with both clients, and one sequence number, for the checker."""
     alone = (each for request in OPERATIONS.items() for each in _observed(roles, request))
-    base = _world(roles, OPERATIONS)
-    attacked = _attacked(base, alone, PRIMARY, colluding=True)
+    attacked = _attacked(_world(roles, OPERATIONS), alone, PRIMARY, colluding=True)
     return replace(
         attacked,
-        properties=(*base.properties[:-1], ordering.executes),
+        properties=(*attacked.properties, ordering.executes),
         bounds=("the traitor uses the first sequence number",),
     )
 

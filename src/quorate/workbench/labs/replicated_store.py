@@ -11,7 +11,7 @@ from quorate.properties.history.models import TextRegister
 from quorate.properties.linearizable import Called, History, Returned, answered, linearizable
 from quorate.properties.log import log_agreement
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import limited, stopping
+from quorate.workbench.labs.harness import limited, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.reelection import Reelection
 from quorate.workbench.labs.sockets import OnSockets
@@ -172,11 +172,11 @@ def world(
     roles: Roles, clients: int = 3, requests: int = 6, down: str = "", after: int = 0
 ) -> World:
     """Three replicas, and clients c1…. `down`: one that stops for good `after` some steps."""
-    replicas = (_replica(roles, name) for name in REPLICAS)
-    return _world(
-        [stopping(each, after) if each.me == down else each for each in replicas],
+    base = _world(
+        [_replica(roles, name) for name in REPLICAS],
         [Client(f"c{n + 1}", requests, n == 1, n % len(REPLICAS)) for n in range(clients)],
     )
+    return with_stopped(base, down, after=after)
 
 
 def busy(roles: Roles) -> World:
