@@ -24,10 +24,7 @@ from quorate.properties.bank import (
 )
 from quorate.properties.commit import Outcome, termination
 from quorate.protocols import Protocol
-from quorate.protocols.gray_lamport_commit import (
-    Coordinator,
-    Participant,
-)
+from quorate.protocols.gray_lamport_commit import Coordinator, Participant
 
 FUNDS = 3 * AMOUNT
 RETRY_MS = (150, 300)

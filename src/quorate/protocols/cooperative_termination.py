@@ -17,11 +17,7 @@ from quorate.kernel import Actor, Context, NodeId, Stable, World, placed
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Decided, Outcome, informed, nonblocking
 from quorate.protocols import Protocol, gray_lamport_commit
-from quorate.protocols.gray_lamport_commit import (
-    NOTIFICATIONS,
-    Coordinator,
-    Inquire,
-)
+from quorate.protocols.gray_lamport_commit import NOTIFICATIONS, Coordinator, Inquire
 
 
 class Participant(gray_lamport_commit.Participant, kw_only=True):

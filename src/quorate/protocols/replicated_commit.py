@@ -16,10 +16,7 @@ from quorate.kernel import Actor, Context, Majority, NodeId, World
 from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome
 from quorate.protocols import Protocol, gray_lamport_commit, paxos_commit
-from quorate.protocols.gray_lamport_commit import (
-    AT_ONCE,
-    Inquire,
-)
+from quorate.protocols.gray_lamport_commit import AT_ONCE, Inquire
 from quorate.protocols.paxos_commit import Acceptor, Leader, Vote
 
 

@@ -9,11 +9,7 @@ import msgspec
 from quorate.kernel import Clocks, NodeId, View, World, always, eventually
 from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
-from quorate.workbench.labs.harness import (
-    limited,
-    never_early,
-    with_stopped,
-)
+from quorate.workbench.labs.harness import limited, never_early, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks

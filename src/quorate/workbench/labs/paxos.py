@@ -7,11 +7,7 @@ import msgspec
 from quorate.kernel import Actor, NodeId, Send, Start, View, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import (
-    limited,
-    with_inputs,
-    with_stopped,
-)
+from quorate.workbench.labs.harness import limited, with_inputs, with_stopped
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, Exhaustive, MessageCost, Simulated, Walks

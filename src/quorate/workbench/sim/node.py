@@ -6,16 +6,7 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from quorate.kernel import (
-    Actor,
-    Event,
-    NodeId,
-    NodeState,
-    Timer,
-    plan_of,
-    reads_clock,
-    roles_of,
-)
+from quorate.kernel import Actor, Event, NodeId, NodeState, Timer, plan_of, reads_clock, roles_of
 from quorate.workbench.sim.disk import SimDisk
 
 ENDLESS = "it sends to itself without end"
