@@ -1,13 +1,13 @@
 """A lock in Quorate's store on PostgreSQL, across a failover that loses the end of the log.
 
 The standby has the queue of the lock as it was at some earlier time. After its promotion, the first
-process that notices appends a *break*. The old primary has stopped by then. Time passes in ticks,
-and all timers count down.
+process that notices appends an *epoch change*. The old primary has stopped by then. Time passes in
+ticks, and all timers count down.
 
     quorate check examples/specs/database_failover.py
     quorate check examples/specs/database_failover.py --mutants
 
-database_log.py shows how the failover is noticed, and that nothing is appended before the break.
+database_log.py shows how the failover is noticed, and that the epoch change is appended first.
 """
 
 from typing import NamedTuple
@@ -62,10 +62,10 @@ class DatabaseFailover(Spec):
         """For how long a contender relies on one renewal."""
         return min(self.ttl, self.grace)
 
-    def id_after_break(self, id: int) -> int:
+    def id_after_epoch_change(self, id: int) -> int:
         return id + 1
 
-    def lease_after_break(self, key: Key) -> int:
+    def lease_after_epoch_change(self, key: Key) -> int:
         return min(self.ttl, self.grace)
 
     def delay_of_new_contender(self) -> int:
@@ -149,8 +149,10 @@ class DatabaseFailover(Spec):
     @action
     def fail_over(self) -> States:
         if (old := self.standby) is not None:
-            queue = tuple(key._replace(lease=self.lease_after_break(key)) for key in old.queue)
-            store = Store(self.id_after_break(old.id), old.revision, queue)
+            queue = tuple(
+                key._replace(lease=self.lease_after_epoch_change(key)) for key in old.queue
+            )
+            store = Store(self.id_after_epoch_change(old.id), old.revision, queue)
             return self.replace(store=store, standby=None, grace_left=self.grace)
 
     # Properties
@@ -193,7 +195,7 @@ class ReliesOnWholeTtl(DatabaseFailover):
 class BreakKeepsId(DatabaseFailover):
     """The store keeps its id, although its revisions start again from an earlier one."""
 
-    def id_after_break(self, id: int) -> int:
+    def id_after_epoch_change(self, id: int) -> int:
         return id
 
 
@@ -201,7 +203,7 @@ class BreakKeepsId(DatabaseFailover):
 class BreakKeepsExpiry(DatabaseFailover):
     """Leases expire by the last renewal that the standby has seen."""
 
-    def lease_after_break(self, key: Key) -> int:
+    def lease_after_epoch_change(self, key: Key) -> int:
         return key.lease
 
 

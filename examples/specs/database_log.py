@@ -14,7 +14,7 @@ safe across a failover.
 from quorate.workbench.spec import Map, Spec, States, action, always, mutant, sometimes
 
 PROCESSES = ("a", "b")
-BREAK = "break"  # any other entry is the name of the process whose write it is
+EPOCH_CHANGE = "epoch change"  # any other entry is the name of the process whose write it is
 Log = tuple[str, ...]
 
 
@@ -28,7 +28,7 @@ class DatabaseLog(Spec):
     entries: int = 3  # the maximum number of writes in the log, including duplicates
     rollback: bool = False  # the disk is rolled back instead, which the database cannot notice
 
-    # The database. Its epoch is the number of breaks in the log.
+    # The database. Its epoch is the number of epoch changes in the log.
     log: Log = ()
     snapshot: Log = ()  # the entries that it covers have been deleted
     is_intact: bool = True
@@ -56,10 +56,10 @@ class DatabaseLog(Spec):
         return self.is_intact
 
     def is_current(self, epoch: int) -> bool:
-        return epoch == self.log.count(BREAK)
+        return epoch == self.log.count(EPOCH_CHANGE)
 
     def may_resend(self, p: str) -> bool:
-        return self.sent_in[p] == self.copy[p].count(BREAK)
+        return self.sent_in[p] == self.copy[p].count(EPOCH_CHANGE)
 
     def is_contradicted(self, copy: Log) -> bool:
         """The chain of hashes covers all earlier entries."""
@@ -69,7 +69,7 @@ class DatabaseLog(Spec):
         return len(copy) < len(self.snapshot)
 
     def witness_declares(self) -> bool:
-        return BREAK not in self.log
+        return EPOCH_CHANGE not in self.log
 
     def is_complete(self, has_all_parts: bool) -> bool:
         return has_all_parts
@@ -82,13 +82,13 @@ class DatabaseLog(Spec):
     @action(p=PROCESSES)
     def send(self, p: str) -> States:
         if self.sent_in[p] is None or self.may_resend(p):
-            epoch = self.copy[p].count(BREAK)
+            epoch = self.copy[p].count(EPOCH_CHANGE)
             requests = self.requests | {(p, epoch)}
             return self.replace(requests=requests, sent_in=self.sent_in.put(p, epoch))
 
     @action(p=PROCESSES, epoch=(0, 1))
     def append(self, p: str, epoch: int) -> States:
-        has_room = len(self.log) - self.log.count(BREAK) < self.entries
+        has_room = len(self.log) - self.log.count(EPOCH_CHANGE) < self.entries
         is_accepted = self.accepts_writes() and self.is_current(epoch)
         if (p, epoch) in self.requests and has_room and is_accepted:
             # The session recognizes a duplicate only if the first copy is in the same log.
@@ -103,9 +103,9 @@ class DatabaseLog(Spec):
     def read(self, p: str) -> States:
         copy = self.copy[p]
         if not self.is_intact:
-            return self.replace(log=(*self.log, BREAK), is_intact=True)
+            return self.replace(log=(*self.log, EPOCH_CHANGE), is_intact=True)
         if self.is_contradicted(copy):
-            log = (*self.log, BREAK) if self.witness_declares() else self.log
+            log = (*self.log, EPOCH_CHANGE) if self.witness_declares() else self.log
             return self.replace(copy=self.copy.put(p, self.snapshot), log=log, has_seen_loss=True)
         if self.has_gap(copy):
             return self.replace(copy=self.copy.put(p, self.snapshot))
@@ -161,8 +161,8 @@ class DatabaseLog(Spec):
         return self.rollback or max(self.executions.values()) <= 1
 
     @always
-    def a_loss_that_was_noticed_is_a_break(self) -> bool:
-        return not self.has_seen_loss or BREAK in self.log
+    def a_loss_that_was_noticed_is_an_epoch_change(self) -> bool:
+        return not self.has_seen_loss or EPOCH_CHANGE in self.log
 
     @sometimes
     def a_process_recovers_from_a_loss(self) -> bool:
@@ -199,7 +199,7 @@ class AppendsToMovedLog(DatabaseLog):
 
 @mutant(breaks="writes_count_once")
 class AppendsInAnyEpoch(DatabaseLog):
-    """A request from before a break is still accepted after it."""
+    """A request from before an epoch change is still accepted after it."""
 
     def is_current(self, epoch: int) -> bool:
         return True
@@ -229,7 +229,7 @@ class SkipsDeletedEntries(DatabaseLog):
         return False
 
 
-@mutant(breaks="a_loss_that_was_noticed_is_a_break")
+@mutant(breaks="a_loss_that_was_noticed_is_an_epoch_change")
 class WitnessOnlyReloads(DatabaseLog):
     """A process that has seen lost entries relies on the database to notice the loss."""
 

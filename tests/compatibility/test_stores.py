@@ -92,8 +92,8 @@ def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path
 def load_dump(version: str, database: Database) -> None:
     """Load the stores of a version, as if it had just written them to this very database."""
     database.sql((RECORDINGS / version / "postgres.sql").read_text())
-    # Otherwise the client would see that the rows were copied, and declare a break. And the store's
-    # time would advance by the age of the recording, so that its leases would expire.
+    # Otherwise the client would see that the rows were copied, and change the epoch. And the
+    # store's time would advance by the age of the recording, so that its leases would expire.
     database.sql(
         "UPDATE quorate.quorate_head SET txid = txid_current(), "
         "instance = quorate.quorate_instance(), "

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from campaigns.guard_search import Guard, main
 from campaigns.postgres.seeded import GRACE_S, URL, database, fail_over
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, Unavailable, WritesLost
-from quorate.service.client.postgres import breaks, follower, link, log_reader, notifications
+from quorate.service.client.postgres import epochs, follower, link, log_reader, notifications
 from quorate.service.client.postgres.connection import SILENCE_S
 from quorate.service.client.postgres.store_clock import StoreClock
 from quorate.service.client.postgres.store_copy import StoreCopy
@@ -251,13 +251,13 @@ GUARDS = {
         partial(lost_holder, ttl_s=60.0),
         promise="exclusion",
     ),
-    "a break gives the store a new id": Guard(
-        (StoreCopy, "_apply_break", nothing), lost_holder, promise="tokens"
+    "an epoch change gives the store a new id": Guard(
+        (StoreCopy, "_apply_epoch_change", nothing), lost_holder, promise="tokens"
     ),
-    "a break extends the leases": Guard(
-        (breaks, "extend_leases", nothing), lost_renewals, promise="exclusion"
+    "an epoch change extends the leases": Guard(
+        (epochs, "extend_leases", nothing), lost_renewals, promise="exclusion"
     ),
-    "a write in doubt is not resent after a break": Guard(
+    "a write in doubt is not resent after an epoch change": Guard(
         (link.DatabaseConnector, "take_discontinuity", nothing), lost_write_in_doubt
     ),
     "a process notices that the log contradicts its copy": Guard(
@@ -266,8 +266,8 @@ GUARDS = {
     "a program is told of lost writes": Guard(
         (link.DatabaseConnector, "_check", nothing), lost_write, promise="told"
     ),
-    "a process that has seen lost entries declares a break": Guard(
-        (breaks, "is_break_due", replaced_by(lambda head, _: not head.is_intact)),
+    "a process that has seen lost entries declares an epoch change": Guard(
+        (epochs, "is_change_due", replaced_by(lambda head, _: not head.is_intact)),
         partial(lost_write, is_rollback=True),
         promise="tokens",
     ),

@@ -277,4 +277,4 @@ def test_doctor_compares_the_survey_with_its_thresholds(
     assert codes(server=replace(server, table_bytes=1 << 30)) == [FindingCode.COMPACTION_BEHIND]
     assert codes(server=replace(server, has_timeline=False)) == [FindingCode.NO_TIMELINE]
     assert codes(standbys=1, server=replace(server, synchronous_standby_names="*")) == []
-    assert codes(head=replace(head, break_slot=1, grace_until_ms=head.now_ms - 4_000_000)) == []
+    assert codes(head=replace(head, epoch_slot=1, grace_until_ms=head.now_ms - 4_000_000)) == []

@@ -92,7 +92,7 @@ _EDITS = [
     ),
     (
         "service/client/postgres/store_copy.py",
-        r"^        if entry.action is Action.BREAK:$",
+        r"^        if entry.action is Action.EPOCH_CHANGE:$",
         "        if entry.action is Action.MARK:\n"
         "            machine.apply(Entry(0, 0, 0, [], EntryKind.MARK))\n"
         r"\g<0>",

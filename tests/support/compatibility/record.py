@@ -228,11 +228,11 @@ def record_postgres(target: Path, server: Postgres) -> None:
     database = server.create_database()
 
     async def record_retired(url: str) -> None:
-        """A second store, whose log has a break between its two writes."""
+        """A second store, whose log has an epoch change between its two writes."""
         async with AsyncClient(url, timeout=WAIT_S) as client:
-            await client.put("before", "the break")
+            await client.put("before", "the epoch change")
             database.sql("UPDATE quorate.quorate_head SET txid = 0 WHERE store = 'retired'")
-            await client.put("after", "the break")
+            await client.put("after", "the epoch change")
         await admin_of(find_target(url)).retire(WAIT_S)
         await admin_of(find_target(url)).backup(target / "retired.backup", WAIT_S)
 

@@ -258,7 +258,7 @@ def test_a_server_that_was_fast_gets_the_short_timeout_for_the_next_login(
 @pytest.mark.parametrize(
     ("setting", "used"), [("off", "on"), ("local", "on"), ("remote_apply", "remote_apply")]
 )
-def test_only_a_flush_and_a_break_commit_synchronously(
+def test_only_a_flush_and_an_epoch_change_commit_synchronously(
     database: Any, setting: str, used: str
 ) -> None:
     database.sql(f"ALTER DATABASE {database.name} SET synchronous_commit = {setting}")
@@ -273,14 +273,14 @@ def test_only_a_flush_and_a_break_commit_synchronously(
             f"CREATE CONSTRAINT TRIGGER a AFTER INSERT ON quorate.quorate_log {at_commit};"
             f"CREATE CONSTRAINT TRIGGER b AFTER UPDATE ON quorate.quorate_head {at_commit}"
         )
-        client.get("x")  # declares the break
+        client.get("x")  # declares the epoch change
         client.put("x", "2")
         seen = database.sql("SELECT * FROM seen")
     assert seen == [("INSERT", used), ("UPDATE", used), ("INSERT", "off"), ("UPDATE", used)]
 
 
 @pytest.mark.parametrize("change", ["restart", "timeline", "denied"])
-def test_a_restart_is_a_break_unless_the_timeline_is_known_to_be_the_same(
+def test_a_restart_is_an_epoch_change_unless_the_timeline_is_known_to_be_the_same(
     database: Any, change: str
 ) -> None:
     with client_of(database) as client:

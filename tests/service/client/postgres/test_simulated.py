@@ -498,7 +498,7 @@ async def test_a_rejected_login_is_an_outage_only_once_the_store_has_worked(worl
 
 
 @simulate(seeds=1)
-async def test_a_disk_that_was_rolled_back_is_a_break_for_a_process_that_saw_more(
+async def test_a_disk_that_was_rolled_back_is_an_epoch_change_for_a_process_that_saw_more(
     world: World,
 ) -> None:
     """To the database, that looks like a restart."""

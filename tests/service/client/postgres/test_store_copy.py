@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate.service.api.store_format import RELEASE
-from quorate.service.client.postgres import breaks, sharing
+from quorate.service.client.postgres import epochs, sharing
 from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import Head, LogRow
@@ -32,7 +32,7 @@ def copy_at(slot: int) -> StoreCopy:
 
 
 @pytest.mark.parametrize(
-    ("epoch", "previous_epoch", "break_slot", "is_contradicted"),
+    ("epoch", "previous_epoch", "epoch_slot", "is_contradicted"),
     [
         pytest.param(EPOCH, 0, 0, False, id="no failover"),
         pytest.param(EPOCH + 1, EPOCH, SLOT + 1, False, id="the failover lost nothing"),
@@ -41,9 +41,9 @@ def copy_at(slot: int) -> StoreCopy:
     ],
 )
 def test_lost_writes_are_noticed_after_the_log_has_been_trimmed(
-    epoch: int, previous_epoch: int, break_slot: int, is_contradicted: bool
+    epoch: int, previous_epoch: int, epoch_slot: int, is_contradicted: bool
 ) -> None:
-    head = head_with(slot=9_000, epoch=epoch, previous_epoch=previous_epoch, break_slot=break_slot)
+    head = head_with(slot=9_000, epoch=epoch, previous_epoch=previous_epoch, epoch_slot=epoch_slot)
     assert copy_at(SLOT).is_contradicted_by(head, []) is is_contradicted
 
 
@@ -51,9 +51,9 @@ def test_lost_writes_are_noticed_after_the_log_has_been_trimmed(
 def test_a_new_epoch_is_the_highest_although_the_new_primarys_clock_is_behind(
     is_lost: bool,
 ) -> None:
-    latest = breaks.new_epoch(NOW_MS)
+    latest = epochs.new_epoch(NOW_MS)
     head = head_with(clock_ms=NOW_MS - HOUR_MS, epoch=EPOCH if is_lost else latest)
-    assert breaks.declaration(head, latest if is_lost else 0).new_epoch > latest
+    assert epochs.declaration(head, latest if is_lost else 0).new_epoch > latest
 
 
 def test_a_child_that_is_forked_in_the_middle_of_an_entry_inherits_no_copy() -> None:

@@ -117,19 +117,19 @@ def test_entries_can_be_read_only_once_they_are_flushed(run: Callable[[Story], N
     run(story)
 
 
-def test_only_a_break_flushes_a_moved_log(run: Callable[[Story], None]) -> None:
+def test_only_an_epoch_change_flushes_a_moved_log(run: Callable[[Story], None]) -> None:
     async def story(table: LogTable, move: Callable[[], None]) -> None:
         await table.append(Append(b"x", EPOCH))
         move()
         head = await head_of(table)
         assert (head.slot, head.is_intact) == (0, False)
         head, rows, _ = await table.exchange(0, Append(b"y", EPOCH, new_epoch=8), flush=False)
-        assert (head and head.break_slot, [row.entry for row in rows]) == (2, [b"x", b"y"])
+        assert (head and head.epoch_slot, [row.entry for row in rows]) == (2, [b"x", b"y"])
 
     run(story)
 
 
-def test_a_moved_log_accepts_only_one_break(run: Callable[[Story], None]) -> None:
+def test_a_moved_log_accepts_only_one_epoch_change(run: Callable[[Story], None]) -> None:
     async def story(table: LogTable, move: Callable[[], None]) -> None:
         move()
         assert not (await head_of(table)).is_intact
@@ -138,7 +138,7 @@ def test_a_moved_log_accepts_only_one_break(run: Callable[[Story], None]) -> Non
         assert not await append(table, new_epoch=9)
         assert not await append(table)
         head = await head_of(table)
-        assert (head.epoch, head.previous_epoch, head.break_slot) == (8, EPOCH, 1)
+        assert (head.epoch, head.previous_epoch, head.epoch_slot) == (8, EPOCH, 1)
         assert head.grace_left_ms == GRACE_MS
         assert await append(table, 8) == 2
 

@@ -182,7 +182,7 @@ def _failover(head: Head) -> Iterator[Finding]:
     ago_s = (head.current_ms - head.grace_until_ms + head.grace_ms) / 1000
     if not head.is_intact:
         when = "since a program last used the store"
-    elif head.break_slot and ago_s < RECENT_S:
+    elif head.epoch_slot and ago_s < RECENT_S:
         when = f"less than {int(ago_s / 60) + 1} min ago"
         if (left_s := head.grace_ms / 1000 - ago_s) > 0:
             when = f"just now, so no new lock is granted for {left_s:.0f} s"

@@ -7,7 +7,7 @@ machine of its own, so sessions, leases, watches and all recipes are the code th
     (per client)            (per process, in the thread of `sharing`)           (in the database)
 
 `follower` serves requests from a `store_copy`, with the help of `entries`, `snapshots`,
-`store_clock` and `notifications`. `breaks` has the rule for a failover that loses the end of the
+`store_clock` and `notifications`. `epochs` has the rule for a failover that loses the end of the
 log, and `admin` what commands need. `connection` and `sql_table` import psycopg, which the extra
 ``quorate[postgres]`` installs, so call `require_extra` first.
 

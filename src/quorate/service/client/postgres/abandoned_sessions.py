@@ -1,6 +1,6 @@
 """Limits the sessions that a process leaves behind in a server that does not respond.
 
-A client gives up on a silent session after a few seconds, and connects again. But the server ends
+A client abandons a silent session after a few seconds, and connects again. But the server ends
 that session only when its statement does, and no timeout interrupts a wait for a disk or a standby.
 Without a limit, a few workers would use up `max_connections` within a minute, and the application
 could no longer log in.

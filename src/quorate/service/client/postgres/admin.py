@@ -192,7 +192,7 @@ async def exclude_older_programs(url: PostgresUrl, format: int) -> None:
                 f"{'.'.join(map(str, min(older)))} has written in the last {grace_ms / 1000:g} s",
                 "upgrade or stop all programs that use the store, and retry after that time",
             )
-        # A head that a failover has moved must not come to look intact; see `breaks`.
+        # A head that a failover has moved must not come to look intact; see `epochs`.
         if not await table.query(
             f"SELECT {table.schema}.quorate_begin(); UPDATE {table.schema}.quorate_head "
             f"SET format = greatest(format, '{format}'), txid = txid_current() "

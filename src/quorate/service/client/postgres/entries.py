@@ -22,8 +22,8 @@ class Action(enum.IntEnum):
 
     WRITES = 0
     """Applies its batches. Without any, it only lets leases expire."""
-    BREAK = 1
-    """Starts a new epoch, because earlier entries may have been lost. See `breaks`."""
+    EPOCH_CHANGE = 1
+    """Starts a new epoch, because earlier entries may have been lost. See `epochs`."""
 
 
 class DatabaseEntry(StrictStruct, frozen=True):
@@ -35,7 +35,7 @@ class DatabaseEntry(StrictStruct, frozen=True):
         seen_chain: The hash of the log as far as the author had applied it; 0 for none.
         seen_digest: The digest of the author's store at that point, which readers compare.
         batches: The writes.
-        epoch: For a break, the new epoch.
+        epoch: For an epoch change, the new epoch.
         format: The newest format that the author can apply; 0 if it does not say.
     """
 

@@ -61,7 +61,7 @@ IDLE_S = 30.0
 """A process without watches closes its connection after this long without a request."""
 DENIALS_MAX = 8
 """How many attempts in a row must be denied before a store that has worked reports that. A restore
-grants the privileges last, and PermissionDenied would make jobs and holders give up."""
+grants the privileges last, and PermissionDenied would stop jobs and holders for good."""
 
 _NOT_APPENDED = error_for(Code.DEADLINE_EXCEEDED, "the write was not appended")
 """Makes the client send a write again, as one that has certainly had no effect."""
@@ -238,8 +238,8 @@ class LogFollower:
     def submit(self, client: FollowerClient, request: Any, size: int) -> None:
         """Queue a valid request. `size` is the encoded size of a write."""
         service = self._service
-        # A request may have been on its way when its client was dropped. If a write from before a
-        # break were queued now, it would be appended in the new epoch.
+        # A request may have been on its way when its client was dropped. If a write from an
+        # earlier epoch were queued now, it would be appended in the new one.
         if service is None or client not in service.clients:
             return
         assert self.reader.copy is not None
@@ -449,7 +449,7 @@ class LogFollower:
     # Rounds.
 
     async def _round(self, table: LogTable, service: _Service) -> None:
-        # Only the reads that are here now may be answered after this round. One that arrives while
+        # Only the reads that are here now may be served after this round. One that arrives while
         # the response is on its way could miss a write that another process has completed since.
         reads, service.reads = service.reads, []
         self._notified_slot = 0
@@ -508,7 +508,7 @@ class LogFollower:
         with self._rejecting_on_failure(queued):
             slot = await table.append(append)
         self._await_entry(append, queued, slot)
-        # A round must follow at once if a break is due, or if this process waits for the lock.
+        # A round must follow at once if an epoch change is due, or this process waits for the lock.
         is_urgent = not slot or not service.channels.isdisjoint(append.channels)
         self._flush_at = clock.now() + (0 if is_urgent else RELEASE_DELAY_S)
         for client, write, _ in queued if slot else ():

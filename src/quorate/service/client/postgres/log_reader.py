@@ -1,4 +1,4 @@
-"""Keeps a copy of the store up to date with the database's log, across connections and breaks."""
+"""Keeps a copy of the store up to date with the database's log, across connections and epochs."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from quorate._util import clock
 from quorate.service.api.errors import IncompatibleVersion, RequestFailed
 from quorate.service.api.messages import Result, Write
 from quorate.service.api.store_format import FORMAT, RELEASE
-from quorate.service.client.postgres import breaks, snapshots
+from quorate.service.client.postgres import epochs, snapshots
 from quorate.service.client.postgres.entries import (
     Action,
     DatabaseEntry,
@@ -35,13 +35,13 @@ Outcomes = list[list[Result] | RequestFailed]
 
 
 class LogReader:
-    """Reads the log, applies it, and declares a break when one is due.
+    """Reads the log, applies it, and declares an epoch change when one is due.
 
     Args:
         name: The name of the store, for messages.
         copy: A copy to continue from, such as that of a parent process.
         is_passive: Whether to write nothing: to read only what others have flushed, and to do so
-            even if a break is due.
+            even if an epoch change is due.
 
     Attributes:
         copy: The store; None until it is loaded.
@@ -87,9 +87,9 @@ class LogReader:
         """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
         while True:
             head = self._check(tail)
-            if not self._is_passive and breaks.is_break_due(head, self._lost_epoch):
+            if not self._is_passive and epochs.is_change_due(head, self._lost_epoch):
                 self.on_interruption()
-                tail = await self.exchange(table, breaks.declaration(head, self._lost_epoch))
+                tail = await self.exchange(table, epochs.declaration(head, self._lost_epoch))
                 continue
             if self.copy is None:
                 await self._load(table, head)

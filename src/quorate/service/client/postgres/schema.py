@@ -42,10 +42,10 @@ CREATE TABLE IF NOT EXISTS {schema}.quorate_head (
     txid bigint NOT NULL,
     instance text NOT NULL,
     timeline text,
-    -- The latest break: a failover or restore that may have lost entries.
+    -- The latest epoch change, after a failover or restore that may have lost entries.
     epoch bigint NOT NULL,
     previous_epoch bigint NOT NULL DEFAULT 0,
-    break_slot bigint NOT NULL DEFAULT 0,
+    epoch_slot bigint NOT NULL DEFAULT 0,
     grace_until_ms bigint NOT NULL DEFAULT 0,
     -- The latest snapshot.
     snapshot_slot bigint NOT NULL DEFAULT 0,
@@ -112,7 +112,7 @@ END $$;
 
 -- Makes this transaction durable, and so all that was committed before it. A commit that the server
 -- acknowledged before it was durable could be lost in a plain crash, which nobody would recognize
--- as a break.
+-- as an epoch change.
 CREATE OR REPLACE FUNCTION {schema}.quorate_begin() RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     ignored text;
@@ -129,8 +129,8 @@ LANGUAGE sql AS $$
     SELECT pg_advisory_xact_lock(hashtext('{schema}.' || _purpose), hashtext(_store))
 $$;
 
--- Returns the slot of the new entry, or 0 if a condition does not hold. Except for a break, the
--- commit does not wait for the disk, so other writers can append until one flush covers them all.
+-- Returns the slot of the new entry, or 0 if a condition does not hold. Only the commit of an epoch
+-- change waits for the disk, so other writers can append until one flush covers them all.
 CREATE OR REPLACE FUNCTION {schema}.quorate_append(
     _store text, _format integer, _epoch bigint, _entry bytea, _new_epoch bigint,
     _only_after bigint, _deadline_ms bigint, _now_max_ms bigint, _channels text[]
@@ -187,7 +187,7 @@ BEGIN
         SET slot = tail.slot, chain = tail.chain, log_bytes = tail.log_bytes, now_ms = tail.now_ms,
             clock_ms = clock, txid = txid_current(), instance = {schema}.quorate_instance(),
             timeline = {schema}.quorate_timeline(), epoch = _new_epoch, previous_epoch = epoch,
-            break_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
+            epoch_slot = tail.slot, grace_until_ms = tail.now_ms + grace_ms
         WHERE store = _store;
     END IF;
     FOREACH channel IN ARRAY _channels LOOP
@@ -215,7 +215,7 @@ BEGIN
     END IF;
     ignored := {schema}.quorate_begin();
     ignored := {schema}.quorate_lock(_store, 'flush');
-    -- A log that has been moved is left to the break. This update would make it look intact, and
+    -- A moved log is left to the epoch change. This update would make it look intact, and
     -- nobody would wait for the holders whose locks the failover has lost.
     UPDATE {schema}.quorate_head head
     SET (slot, chain, log_bytes, now_ms, clock_ms) = (
@@ -280,7 +280,7 @@ BEGIN
         head.format, head.grace_ms, head.slot, head.chain, head.log_bytes, head.now_ms,
         head.clock_ms, {schema}.quorate_clock(),
         {schema}.quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)::text,
-        head.epoch, head.previous_epoch, head.break_slot, head.grace_until_ms,
+        head.epoch, head.previous_epoch, head.epoch_slot, head.grace_until_ms,
         head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes
     ) || ']', 'SQL_ASCII') || coalesce(entries, '');
 END $$;

@@ -16,7 +16,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.service.api.messages import STORE_BYTES_MAX
-from quorate.service.client.postgres import breaks
+from quorate.service.client.postgres import epochs
 from quorate.service.client.postgres.entries import newer_log
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import Head, LogTable, SnapshotId
@@ -106,7 +106,7 @@ async def create_store(table: LogTable, machine: StateMachine, grace_s: float | 
 
     This changes `machine`: it gets a new id, and limits that suit a copy in each process.
     """
-    epoch = breaks.new_epoch(await table.clock_ms())
+    epoch = epochs.new_epoch(await table.clock_ms())
     machine.detach_from_original(epoch)
     machine.slot = 0
     machine.members = b""
@@ -118,7 +118,7 @@ async def create_store(table: LogTable, machine: StateMachine, grace_s: float | 
     with contextlib.closing(SnapshotUpload(machine, epoch, epoch)) as upload:
         while await upload.write_next(table):
             pass
-    grace_ms = int(1000 * (grace_s or breaks.GRACE_S))
+    grace_ms = int(1000 * (grace_s or epochs.GRACE_S))
     return await table.create(
         upload.id.writer, upload.parts, epoch, machine.now_ms, grace_ms, machine.format
     )

@@ -8,7 +8,7 @@ from collections import OrderedDict
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Result
 from quorate.service.api.store_format import RELEASE
-from quorate.service.client.postgres import breaks
+from quorate.service.client.postgres import epochs
 from quorate.service.client.postgres.entries import (
     Action,
     DatabaseEntry,
@@ -72,7 +72,7 @@ class StoreCopy:
         # The entries after this copy's slot have been trimmed, so no hash can be compared. If a
         # failover lost slots 91 to 100 while this process was paused, it would otherwise load the
         # latest snapshot, and never tell its clients that their acknowledged writes are gone.
-        return not breaks.has_survived(self.machine.slot, self.epoch, head)
+        return not epochs.has_survived(self.machine.slot, self.epoch, head)
 
     def apply(self, row: LogRow) -> list[list[Result] | RequestFailed]:
         """Apply the next entry. Returns the results or the error of each of its batches.
@@ -86,9 +86,9 @@ class StoreCopy:
         machine = self.machine
         self._is_applying = True
         machine.slot += 1
-        if entry.action is Action.BREAK:
+        if entry.action is Action.EPOCH_CHANGE:
             self.epoch = entry.epoch
-            self._apply_break(row.now_ms)
+            self._apply_epoch_change(row.now_ms)
         kind = EntryKind.WRITES if machine.slot % PURGE_SLOTS else EntryKind.PURGE_SESSIONS
         outcomes = machine.apply(Entry(0, 0, row.now_ms, entry.batches, kind, Stamp(machine.slot)))
         self.chain = row.chain
@@ -98,9 +98,9 @@ class StoreCopy:
         self._is_applying = False
         return outcomes
 
-    def _apply_break(self, now_ms: int) -> None:
+    def _apply_epoch_change(self, now_ms: int) -> None:
         machine = self.machine
-        breaks.extend_leases(machine, now_ms, self._grace_ms)
+        epochs.extend_leases(machine, now_ms, self._grace_ms)
         machine.apply(Entry(self.epoch, 0, now_ms, [], EntryKind.RESTORED, Stamp(machine.slot)))
 
     def _compare_digest(self, entry: DatabaseEntry) -> None:

@@ -47,18 +47,18 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
     Attributes:
         format: The version of the entries' format, which a process must know to use the store.
-        grace_ms: The length of the grace period after a break. It never changes.
+        grace_ms: The length of the grace period after an epoch change. It never changes.
         slot: The number of the latest entry. Entries are numbered from 1, without gaps.
         chain: A hash of all entries so far; see `next_chain`.
         log_bytes: The size of all entries so far, including those that have been deleted.
         now_ms: The store's time in the latest entry.
         appended_ms: The database's wall clock when that entry was appended.
         clock_ms: The database's wall clock now.
-        is_intact: False if the log has been moved by a failover or a restore, and no break has
-            been declared since. Only a break can then be appended.
-        epoch: Identifies the latest break, or else the creation of the store. Epochs increase.
-        previous_epoch: The epoch that the latest break has ended.
-        break_slot: The slot of the latest break; 0 if there was none.
+        is_intact: False if the log has been moved by a failover or a restore, and is still in its
+            former epoch. Only an epoch change can then be appended.
+        epoch: The current epoch. The first begins when the store is created. Epochs increase.
+        previous_epoch: The epoch before it; 0 if there was none.
+        epoch_slot: The slot of the latest epoch change; 0 if there was none.
         grace_until_ms: The store's time at which the latest grace period ends.
         snapshot_slot: The slot at which the current snapshot was taken.
         snapshot_writer: The random number that identifies the snapshot's parts.
@@ -77,7 +77,7 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
     is_intact: bool
     epoch: int
     previous_epoch: int
-    break_slot: int
+    epoch_slot: int
     grace_until_ms: int
     snapshot_slot: int
     snapshot_writer: int
@@ -109,8 +109,7 @@ class Append(msgspec.Struct, frozen=True, gc=False):
     Attributes:
         entry: The encoded entry.
         epoch: The log must be in this epoch.
-        new_epoch: Makes the entry a break, which starts this epoch. Otherwise the log must be
-            intact.
+        new_epoch: Makes the entry a change to this epoch. Otherwise the log must be intact.
         only_after: The log must end at this slot.
         deadline_ms: The database's wall clock must not have passed this time.
         now_max_ms: The store's time advances at most to this value.

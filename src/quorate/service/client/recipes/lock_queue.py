@@ -212,7 +212,7 @@ class Contender:
         except GracePeriod as grace:
             # After a failover, the queue may look empty only because the holder's key was lost.
             # That holder relies on its last renewal for less than the grace period: see
-            # `postgres.breaks`. The contender waits outside the queue, because others would take
+            # `postgres.epochs`. The contender waits outside the queue, because others would take
             # its key for that of a holder.
             ends_at = asyncio.get_running_loop().time() + grace.remaining_s
             if ends_at >= (limit.when() or math.inf):

@@ -88,7 +88,7 @@ class Tables:
         self.unflushed.append((LogRow(head.chain, now_ms, append.entry), head))
         if append.new_epoch:
             head = replace(head, epoch=append.new_epoch, previous_epoch=head.epoch)
-            head = replace(head, break_slot=head.slot, grace_until_ms=now_ms + head.grace_ms)
+            head = replace(head, epoch_slot=head.slot, grace_until_ms=now_ms + head.grace_ms)
             self.head = replace(head, is_intact=True)
             self.flush()
         return head.slot

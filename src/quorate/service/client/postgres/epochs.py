@@ -1,21 +1,21 @@
-"""The rule for a *break*: a failover or a restore, which may have lost the end of the log.
+"""Epoch changes: what follows a failover or a restore, which may have lost the end of the log.
 
 With asynchronous replication, the primary may grant a lock to A, and die before the standby has the
 entry. The promoted standby knows nothing of A. Without this rule it would grant the same lock to B,
 with the same fencing token, while A still relied on it. Nobody can tell from the surviving log
 whether entries were lost, so every failover is treated as if they were:
 
-1. The database appends nothing but a break to a log that has been moved (`Head.is_intact`), and
-   each append names its epoch, so no request from before a break takes effect after it.
-2. A break gives the store a new id, which makes all later tokens higher than the lost ones.
-3. A holder relies on one renewal for less than the grace period, whatever its TTL. A contender
-   that queues within a grace period after a break leaves again, until all lost holders are gone.
+1. The database appends nothing but an epoch change to a log that has been moved (`Head.is_intact`),
+   and each append names its epoch, so no request from an earlier epoch takes effect in the new one.
+2. An epoch change gives the store a new id, which makes all later tokens higher than the lost ones.
+3. A holder relies on one renewal for less than the grace period, whatever its TTL. A contender that
+   queues within a grace period after the change leaves again, until all lost holders are gone.
 4. Leases are extended, because their latest renewals may be among the lost entries.
 
 A contender whose key has survived needs no delay. Every lost contender queued behind it, so none of
 them has held the lock for as long as the survivor's lease has been valid without interruption.
 
-All of this assumes that the old primary has stopped before the break is declared.
+All of this assumes that the old primary has stopped before the epoch change is declared.
 """
 
 from __future__ import annotations
@@ -40,8 +40,8 @@ def new_epoch(clock_ms: int) -> int:
     return store_ids.new_id(clock_ms, secrets.randbits(store_ids.RANDOM_BITS))
 
 
-def is_break_due(head: Head, lost_epoch: int) -> bool:
-    """Whether a break must be declared before the log is used.
+def is_change_due(head: Head, lost_epoch: int) -> bool:
+    """Whether an epoch change must be declared before the log is used.
 
     Args:
         head: The head of the log.
@@ -54,18 +54,18 @@ def is_break_due(head: Head, lost_epoch: int) -> bool:
 
 
 def declaration(head: Head, lost_epoch: int) -> Append:
-    """The request that declares a break. If several processes send one, only the first counts."""
+    """The request that changes the epoch. If several processes send one, only the first counts."""
     # The new primary's clock may be behind the old one's. An epoch from that clock alone could be
     # lower than the last, and so would the store's new id and its fencing tokens: a fence would
     # then accept the lost holder of a lock, and reject the new one.
     epoch = max(new_epoch(head.clock_ms), head.epoch + 1, lost_epoch + 1)
-    entry = encode_entry(DatabaseEntry(Action.BREAK, RELEASE, epoch=epoch))
+    entry = encode_entry(DatabaseEntry(Action.EPOCH_CHANGE, RELEASE, epoch=epoch))
     return Append(entry, head.epoch, new_epoch=epoch)
 
 
 def has_survived(slot: int, epoch: int, head: Head) -> bool:
     """Whether the entries up to a slot of an epoch are in the log, as far as the head tells."""
-    return epoch == head.epoch or (epoch == head.previous_epoch and slot < head.break_slot)
+    return epoch == head.epoch or (epoch == head.previous_epoch and slot < head.epoch_slot)
 
 
 def extend_leases(machine: StateMachine, now_ms: int, grace_ms: int) -> None:
