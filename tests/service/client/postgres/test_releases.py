@@ -61,6 +61,20 @@ async def test_a_release_that_a_crash_has_lost_is_resent(
 
 
 @simulate(seeds=1)
+async def test_a_release_that_a_failover_has_lost_is_resent(world: World) -> None:
+    with database(world) as server:
+        holder, other = await started(world, "holder", "other")
+        lock, _ = await holder.acquire(TTL_S)
+        standby = server.tables.backup()
+        await holder(lock.release)
+        assert server.tables.unflushed
+        fail_over(world, server, standby)
+        await holder(holder.client.info)
+        await holder.put("follows the release")
+        assert not await is_locked(other)
+
+
+@simulate(seeds=1)
 async def test_a_release_that_is_not_appended_does_not_return_early(world: World) -> None:
     with database(world) as server:
         holder, other = await started(world, "holder", "other")

@@ -390,6 +390,18 @@ async def test_an_ordered_release_returns_but_is_resent_until_it_is_written() ->
     assert not session
 
 
+@pytest.mark.parametrize("is_ordered", [False, True])
+@on_a_loop
+async def test_a_pending_release_moves_to_a_new_session(is_ordered: bool) -> None:
+    session = ClientSession(0.0)
+    sent(session, messages.Release(7))
+    if is_ordered:
+        session.on_ordered(messages.ReleaseOrdered(session.id, 2, 1))
+    session.restart(1.0)
+    session.expire(1.0, "timed out")
+    assert numbered(session.new_frames(1.0, 0)) == [(1, [OpenSession(), messages.Release(7)])]
+
+
 @pytest.mark.parametrize(("is_ordered", "has_put"), [(False, False), (True, False), (True, True)])
 @on_a_loop
 async def test_an_ordered_release_does_not_keep_the_session_open(

@@ -240,8 +240,8 @@ class ClientSession:
             calls: list[PendingWrite] = []
             while self.can_send and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
                 call = self.waiting.popleft()
-                if call.future.done():
-                    continue  # cancelled before it was sent
+                if call.is_cancelled:
+                    continue
                 if NO_DEADLINE < call.deadline <= now:  # the event loop was blocked
                     call.fail(Unavailable("the request timed out before it was sent"))
                     continue
@@ -397,16 +397,20 @@ class ClientSession:
         # Only calls that certainly had no effect move to the new session. The new session has no
         # record of the old numbers: if an increment had been executed and its response lost,
         # resending it under a new number would execute it twice.
-        certain = []
+        moved = []
         for call in self._sent.values():
             if type(call.command) is messages.OpenSession:
                 continue
-            if call.in_flight <= 0 and call.outcome is None and not call.future.done():
-                certain.append(call)
+            # A release is the exception: it is idempotent, because not even a restored store issues
+            # a lease id again. If it were dropped, a failover of PostgreSQL that loses it would
+            # leave the lock taken until its lease expires.
+            is_repeatable = call.in_flight <= 0 or type(call.command) is messages.Release
+            if is_repeatable and call.outcome is None and not call.is_cancelled:
+                moved.append(call)
             else:
                 call.fail(_error_without_result(call, unknown))
         self._sent.clear()
-        self.waiting.extendleft(reversed(certain))
+        self.waiting.extendleft(reversed(moved))
         self._begin(now)
 
     def expire(self, now: float, why: str, failure: type[RequestFailed] = Unavailable) -> float:
@@ -415,7 +419,7 @@ class ClientSession:
         self.waiting = deque()
         earliest = math.inf
         for call in calls:
-            if call.deadline <= now or call.future.done():
+            if call.deadline <= now or call.is_cancelled:
                 known = "the request was not sent" if self._sent else "the store was not reached"
                 call.fail(failure(f"{known}: {why}"))
             else:
