@@ -65,6 +65,10 @@ def fatal(context):
         open("killed", "w").close()
         os.kill(os.getpid(), signal.SIGKILL)
 
+@task
+def wrapped():
+    return greet.func("never", polite=False)
+
 def note_end(task_result, **_):
     note("finished", task_result.task.name, task_result.status.value)
     raise ValueError("a receiver's error is not the task's")
@@ -171,3 +175,10 @@ def test_a_mistake_in_the_setting_is_named(tmp_path: Path, mistake: str, message
     write_project(tmp_path, f'{SETTINGS}TASKS["default"]{mistake}\n')
     with pytest.raises(AssertionError, match=message):
         manage(tmp_path, "check")
+
+
+def test_a_plain_task_that_returns_a_coroutine_fails(project: Path) -> None:
+    manage(project, "shell", "-c", "from shop.tasks import wrapped; wrapped.enqueue()")
+    with worker(project):
+        wait_until(lambda: calls(project, "finished"))
+    assert calls(project, "finished")[0] == ["wrapped", "FAILED"]

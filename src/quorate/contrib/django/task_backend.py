@@ -6,6 +6,7 @@ The module is not named `tasks`, because Celery imports that module of every ins
 from __future__ import annotations
 
 import dataclasses
+import inspect
 import traceback
 from datetime import datetime
 from typing import Any
@@ -20,6 +21,7 @@ from django.utils import timezone
 from django.utils.module_loading import import_string
 
 from quorate._util.net import process_name
+from quorate.errors import InvalidType
 from quorate.service.client.sync_client import Client
 from quorate.service.sql.outbox.message import OutboxMessage
 from quorate.service.sql.outbox.outbox import Outbox
@@ -94,6 +96,8 @@ class TaskBackend(BaseTaskBackend):
         context = [TaskContext(task_result=result)] if task.takes_context else []
         try:
             value = task.call(*context, *result.args, **result.kwargs)
+            if inspect.isawaitable(value):  # otherwise it would count as done without having run
+                raise InvalidType("task returned an awaitable; define it with `async def`")
         except Exception as error:
             path = f"{type(error).__module__}.{type(error).__qualname__}"
             failure = TaskError(exception_class_path=path, traceback=traceback.format_exc())

@@ -69,6 +69,15 @@ def test_a_coroutine_is_awaited_under_its_given_name(database: sqlite3.Connectio
         Outbox("mail")._tasks.handler()(message)
 
 
+def test_the_relay_sees_the_coroutine_that_a_plain_task_returns(
+    database: sqlite3.Connection,
+) -> None:
+    outbox = Outbox("mail")
+    with closing(asyncio.sleep(0)) as coroutine:
+        outbox.task(name="wrapped")(lambda: coroutine).later(database)()
+        assert outbox._tasks.handler()(*due(database)) is coroutine
+
+
 @pytest.mark.parametrize("arguments", [(), (1, 2), ("7",), (object(),)])
 def test_wrong_arguments_fail_in_the_caller(database: sqlite3.Connection, arguments: Any) -> None:
     @Outbox("mail").task

@@ -170,11 +170,10 @@ class TaskRegistry:
         async def call_coroutine(message: OutboxMessage) -> None:
             await self._call(message)
 
-        def call_function(message: OutboxMessage) -> None:
-            self._call(message)
-
         self._is_async = bool(self._is_async)
-        return call_coroutine if self._is_async else call_function
+        # The relay must see what a plain task returns. An `async def` behind a plain decorator only
+        # returns a coroutine, and its call would be deleted as delivered without having run.
+        return call_coroutine if self._is_async else self._call
 
     def _call(self, message: OutboxMessage) -> Any:
         call = msgspec.convert(message.payload, _Call)
