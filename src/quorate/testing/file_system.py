@@ -32,7 +32,6 @@ _truncate = os.ftruncate
 _rename = os.rename
 _mkdir = os.mkdir
 _unlink = os.unlink
-_rmdir = os.rmdir
 with contextlib.suppress(ImportError):  # Windows can import the simulator, but not run it
     import fcntl
 

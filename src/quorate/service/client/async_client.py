@@ -1032,7 +1032,8 @@ class AsyncClient:
             ...     print(await client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        encode_json(info, "info")  # fail here, and not only when the block is entered
+        encode_json(info, "info")  # both fail here, and not only when the block is entered
+        group_prefix(group)
         return membership(self._core, group, info, milliseconds_to_live(ttl) / 1000)
 
     async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:

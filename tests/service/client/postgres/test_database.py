@@ -20,7 +20,7 @@ from quorate.service.client.core import ClientCore
 from quorate.service.client.postgres import admin, connection, schema, sharing, sql_table
 from quorate.service.client.postgres.entries import Action, DatabaseEntry, encode_entry
 from quorate.service.client.postgres.sql_table import open_table
-from quorate.service.client.postgres.table import Append, HeadBusy, StoreMissing, TablesLocked
+from quorate.service.client.postgres.table import Append, AppendBlocked, StoreMissing, TablesLocked
 from quorate.service.postgres_url import PostgresUrl
 from quorate.service.store.state_machine import StateMachine
 from support.servers.ports import HOST
@@ -314,7 +314,7 @@ def test_only_an_append_that_can_succeed_waits_for_the_lock(database: Any) -> No
             late = Append(b"", head.epoch, only_after=head.slot - 1)
             assert not (await table.exchange(None, late)).appended
             channels = frozenset({"all"})
-            with pytest.raises(HeadBusy):
+            with pytest.raises(AppendBlocked):
                 await table.exchange(None, Append(b"", head.epoch), channels)
             await table.exchange(None, None, channels)
             listened = await table.connection.query("SELECT pg_listening_channels()")
@@ -373,7 +373,7 @@ def test_a_connection_can_be_used_after_a_lock_timeout(database: Any, purpose: s
         with contextlib.closing(await open_table(url, False)) as table:
             append = Append(b"", (await table.exchange(None)).head.epoch)
             blocker.execute(f"SELECT quorate.quorate_lock('default', '{purpose}')")
-            with pytest.raises(TablesLocked if purpose == "flush" else HeadBusy):
+            with pytest.raises(TablesLocked if purpose == "flush" else AppendBlocked):
                 await table.exchange(None, append, frozenset({"all"}))
             with pytest.raises(TablesLocked):
                 await table.try_write()

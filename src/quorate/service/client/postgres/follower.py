@@ -37,8 +37,8 @@ from quorate.service.client.postgres.log_reader import LogReader, Outcomes
 from quorate.service.client.postgres.store_copy import StoreCopy
 from quorate.service.client.postgres.table import (
     Append,
+    AppendBlocked,
     AppendFailed,
-    HeadBusy,
     LogTable,
     TableOpener,
     TablesLocked,
@@ -311,7 +311,7 @@ class LogFollower:
                 try:
                     await self._catch_up(table)
                     return await self._serve(table)
-                except (HeadBusy, TablesLocked) as busy:
+                except (AppendBlocked, TablesLocked) as busy:
                     # Keep the connection. If 100 processes reconnected whenever the database was
                     # too slow for them, their logins would make it slower still. No client is
                     # served until a flush has succeeded, so their retries do not fill the log.

@@ -30,9 +30,9 @@ from quorate.service.client.postgres.connection import (
 from quorate.service.client.postgres.notifications import POLL_MAX_S
 from quorate.service.client.postgres.table import (
     Append,
+    AppendBlocked,
     AppendFailed,
     Head,
-    HeadBusy,
     LogRow,
     LogTable,
     SnapshotId,
@@ -205,7 +205,7 @@ class SqlTable(LogTable):
             if is_busy := error.sqlstate == _LOCK_TIMEOUT:
                 await self.connection.execute("ROLLBACK")
             if append is not None and is_undone:
-                raise (HeadBusy if is_busy else AppendFailed)(self._explain(error)) from None
+                raise (AppendBlocked if is_busy else AppendFailed)(self._explain(error)) from None
             raise self._explain(error) from None
         slot = None if append is None else results[first_commit - 1].get_value(0, 0)
         return int(slot or 0), results

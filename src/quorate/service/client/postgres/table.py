@@ -38,7 +38,7 @@ class AppendFailed(Exception):
         self.error = error
 
 
-class HeadBusy(AppendFailed):
+class AppendBlocked(AppendFailed):
     """An append has timed out waiting for other writers. The connection can still be used."""
 
 

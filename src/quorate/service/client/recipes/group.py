@@ -25,18 +25,11 @@ def group_prefix(group: str) -> bytes:
     return key_prefix(GROUPS_PREFIX, group)
 
 
-def membership(
-    core: ClientCore, group: str, info: Any, ttl_s: float
-) -> contextlib.AbstractAsyncContextManager[None]:
+@contextlib.asynccontextmanager
+async def membership(core: ClientCore, group: str, info: Any, ttl_s: float) -> AsyncIterator[None]:
     """Join a group for an `async with` block, and rejoin whenever the lease expires."""
-    prefix = group_prefix(group)  # an invalid name fails here, and not when the block is entered
-
-    @contextlib.asynccontextmanager
-    async def joined() -> AsyncIterator[None]:
-        async with presence(core, prefix, info, ttl_s, f"group {group!r}"):
-            yield
-
-    return joined()
+    async with presence(core, group_prefix(group), info, ttl_s, f"group {group!r}"):
+        yield
 
 
 class Presence:
