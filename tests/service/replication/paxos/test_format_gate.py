@@ -67,3 +67,28 @@ def test_a_leader_proposes_no_kind_of_entry_that_the_format_lacks(
         leader.machine.format = format
         leader._proposals.propose_memory_limits({"n1": 1})
         assert len(node.submitted) == proposals
+
+
+def test_a_leader_that_does_not_know_the_members_yet_admits_no_format(tmp_path: Path) -> None:
+    async def main() -> None:
+        leader, _ = paxos_leader(tmp_path)
+        assert not leader.members()
+        for _ in range(3):
+            with pytest.raises(Overloaded):
+                leader.write(FakeClient(), first_write(m.RaiseFormat(NEWER)), b"")
+            await asyncio.sleep(0)
+        await leader.stop()
+
+    asyncio.run(main())
+
+
+def test_a_stopped_leader_no_longer_asks_the_members() -> None:
+    async def main() -> None:
+        silent = mock.Mock(run=lambda _: asyncio.Event().wait())
+        gate = format_gate.FormatGate(silent, lambda: REPLICAS)
+        with pytest.raises(Overloaded):
+            gate.admit(NEWER)
+        await gate.stop()
+        assert asyncio.all_tasks() == {asyncio.current_task()}
+
+    asyncio.run(main())
