@@ -16,8 +16,8 @@ from quorate.kernel import NodeId
 
 HOST = "127.0.0.1"
 CHUNK_BYTES = 1 << 16
-ACCEPT_TURNS = 4
-"""The turns of the event loop in which an accepted connection reaches its handler and is closed."""
+ACCEPT_ITERATIONS = 4
+"""The loop iterations in which an accepted connection reaches its handler and is closed."""
 
 Link = tuple[NodeId, NodeId]
 """From one node to another."""
@@ -80,14 +80,14 @@ class FaultProxy:
     async def stop(self) -> None:
         """Close everything."""
         self._is_stopped = True
-        # asyncio takes several turns of the event loop from accepting a connection to its handler.
+        # asyncio takes several loop iterations from accepting a connection to its handler.
         # If the server is closed or the handler's task is cancelled in between, nothing closes the
         # connection. So stop accepting first, and let those that are under way reach a handler.
         with contextlib.suppress(NotImplementedError):  # the event loop of Windows has no readers
             for server in self._servers.values():
                 for listener in server.sockets:
                     asyncio.get_running_loop().remove_reader(listener.fileno())
-        for _ in range(ACCEPT_TURNS):
+        for _ in range(ACCEPT_ITERATIONS):
             await asyncio.sleep(0)
         for server in self._servers.values():
             server.close()

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Annotated
 from urllib.parse import unquote
 
-import click
+from click.exceptions import Exit
 
 from quorate._util.parameters import Option
 from quorate.cli.service.failures import UNAVAILABLE, fail
@@ -57,7 +57,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
     """Exit with a message if a driver raises an error, or cannot parse a URL."""
     try:
         yield
-    except (UsageError, click.exceptions.Exit):
+    except (UsageError, Exit):
         raise
     except Exception as error:
         is_of_driver = type(error).__module__.partition(".")[0] in DRIVERS
@@ -66,9 +66,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
         if not (is_of_driver or is_expected):
             raise
         reason = _without_passwords(" ".join(str(error).split()), urls)
-        raise click.exceptions.Exit(
-            fail(f"cannot use the database: {reason}", UNAVAILABLE)
-        ) from None
+        raise Exit(fail(f"cannot use the database: {reason}", UNAVAILABLE)) from None
 
 
 def _without_passwords(text: str, urls: Iterable[str]) -> str:

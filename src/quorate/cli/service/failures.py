@@ -6,7 +6,7 @@ import contextlib
 import sys
 from collections.abc import Iterator
 
-import click
+from click.exceptions import Exit
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
@@ -32,13 +32,11 @@ def exit_on_service_error(endpoints: str) -> Iterator[None]:
     except UsageError:
         raise
     except OutcomeUnknown as error:
-        raise click.exceptions.Exit(
-            fail(f"{error}; the write may have been applied", UNKNOWN)
-        ) from error
+        raise Exit(fail(f"{error}; the write may have been applied", UNKNOWN)) from error
     except ServiceError as error:
         message = f"{error}; nothing was changed"
         with contextlib.suppress(UsageError):  # the file that named the store may be gone by now
             hint = find_target(endpoints).unavailable_hint()
             if isinstance(error, Unavailable) and hint:
                 message += f"; {hint}"
-        raise click.exceptions.Exit(fail(message, UNAVAILABLE)) from error
+        raise Exit(fail(message, UNAVAILABLE)) from error

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import Annotated, Any, NamedTuple, TypeVar
 
-import click
+from click.exceptions import Exit
 
 from quorate._util import terminal
 from quorate._util.escaping import escaped
@@ -236,9 +236,9 @@ def _in_transaction(
     try:
         with exit_on_database_error([source]):
             run_blocking(transact())
-    except click.exceptions.Exit:
+    except Exit:
         if results and is_write:  # it was the commit that failed
-            raise click.exceptions.Exit(fail("the change may have been applied", UNKNOWN)) from None
+            raise Exit(fail("the change may have been applied", UNKNOWN)) from None
         raise
     return results[0]
 

@@ -196,12 +196,14 @@ class PbftAdmin(NativeAdmin):
 class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     """Administers a store in PostgreSQL."""
 
+    def __init__(self, target: PostgresDatabase) -> None:
+        target.check_client()  # each procedure needs the driver
+        super().__init__(target)
+
     async def status(self) -> StatusTable:
-        self.target.check_client()
         return await status.database_status(self.target.url)
 
     async def examine(self) -> Examination:
-        self.target.check_client()
         from quorate.service.admin.doctor import postgres
         from quorate.service.admin.doctor.findings import Examination
         from quorate.service.client.postgres.admin import try_write
@@ -216,7 +218,6 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     async def backup(
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
-        self.target.check_client()
         from quorate.service.admin.backup import save_store
         from quorate.service.client.postgres.admin import load_store
 
@@ -230,14 +231,12 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
             await asyncio.sleep(RETRY_S)
 
     async def partial_backup(self, file: Path) -> BackupInfo:
-        self.target.check_client()
         from quorate.service.admin.backup import save_store
         from quorate.service.client.postgres.admin import load_store
 
         return save_store(await load_store(self.target.url, partial=True), self.target.name, file)
 
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
-        self.target.check_client()
         from quorate.service.admin.backup_file import read_backup
         from quorate.service.client.postgres.admin import install_store
 
@@ -246,11 +245,9 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         return info
 
     async def retire(self, timeout_s: float) -> None:
-        self.target.check_client()
         await retire(self.target.transport(), timeout_s)
 
     async def raise_format(self, format: int, timeout_s: float) -> bool:
-        self.target.check_client()
         from quorate.service.client.postgres.admin import exclude_older_programs
 
         await exclude_older_programs(self.target.url, format)

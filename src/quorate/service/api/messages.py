@@ -1201,7 +1201,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         epoch: With PBFT, the epoch of the replica's signed config.
         credentials: The secrets and certificates that it has loaded. Only administrators see them.
         used_bytes: The memory that counts towards the store's quota.
-        quota_bytes: That quota, as it is enforced; 0 from a replica that does not report it.
+        quota_bytes: That quota, as it is enforced.
         configured_quota_bytes: The quota as it was set. It is larger if it does not fit.
         memory_bytes: The memory that the replica may use.
         capacity_bytes: The largest quota that fits into that memory.

@@ -179,28 +179,24 @@ async def serve(folder: Path, lock: int) -> None:
     from msgspec.structs import replace
 
     from quorate._util import clock
+    from quorate._util.tasks import first_of
     from quorate.service.server.replica import Server
 
-    ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
-    replaced: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
-
-    def make_way() -> None:
-        if not replaced.done():
-            replaced.set_result(None)
-
+    ended = asyncio.Event()
+    replaced = asyncio.Event()
     # The folder may have been renamed since this process or its parent started.
     config = folder_config(folder.absolute())
     config = replace(config, directory=str(folder / config.directory))
-    server = Server(config, ended.set_result, make_way=make_way)
+    server = Server(config, lambda _: ended.set(), make_way=replaced.set)
     server.replicator.memory_limit.tune_allocator()
     await server.start()
     _redirect_output(folder)
     used_at = time.monotonic()
-    while time.monotonic() < used_at + IDLE_TIMEOUT_S and not replaced.done():
+    while time.monotonic() < used_at + IDLE_TIMEOUT_S and not replaced.is_set():
         if not os.fstat(lock).st_nlink or not os.path.exists(folder / SOCKET):
             break
-        await asyncio.wait((ended, replaced), timeout=1, return_when=asyncio.FIRST_COMPLETED)
-        if ended.done():
+        await first_of(ended.wait(), replaced.wait(), asyncio.sleep(1))
+        if ended.is_set():
             return
         # Without a boot id, the next server could not tell how much of a lease has passed.
         if server.connections or (server.replicator.machine.leases and clock.boot_id() is None):

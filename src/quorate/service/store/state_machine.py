@@ -201,7 +201,6 @@ class StateMachine:
         capacity = capacity_of(self._memory_bytes, history.bytes_max)
         self._capacity_bytes, history.capacity_bytes = capacity
         history.trim()
-        self._user_quota = self.quota_of(self.user)
 
     def used_bytes_of(self, user: str) -> int:
         """The memory that counts towards the quota of a user."""

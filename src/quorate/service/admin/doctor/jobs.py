@@ -17,9 +17,7 @@ FAILURES_MIN = 2
 """The number of consecutive failures that is reported. One may be just a crashed worker."""
 
 
-async def examine_jobs(
-    where: Where, namespace: str | None = None, timeout_s: float = 5.0
-) -> list[Finding]:
+async def examine_jobs(where: Where, namespace: str | None, timeout_s: float) -> list[Finding]:
     """Return the problems of the background work in a store, or in one of its namespaces."""
     try:
         async with AsyncClient(where, namespace=namespace, timeout=timeout_s) as client:
