@@ -96,3 +96,9 @@ def test_a_newer_leader_writes_only_what_the_format_includes(
         assert (await replica.write(ROOT, m.RaiseTokens(1))).succeeded
 
     asyncio.run(main())
+
+
+def test_the_number_of_unknown_parts_in_a_request_is_limited() -> None:
+    store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * m.OPERATIONS_MAX)))
+    with pytest.raises(BadMessage):
+        store_format.restricted(FORMAT, pack(("q", 1, [(99,)] * (m.OPERATIONS_MAX + 1))))

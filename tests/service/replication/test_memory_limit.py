@@ -156,9 +156,27 @@ async def test_the_leader_rejects_a_write_for_which_its_log_has_no_room(tmp_path
         replicator.write(FakeClient(), write, encode_body(write))
 
 
-@pytest.mark.parametrize(("memory", "calls"), [(SMALL, 1), (LARGE, 0)])
+@pytest.mark.parametrize(
+    ("memory", "calls"), [(SMALL, 1), (memory_limit.SCARCE_BYTES, 1), (LARGE, 0)]
+)
 def test_only_a_replica_with_little_memory_tunes_the_allocator(memory: int, calls: int) -> None:
     replicator, _ = paxos_replicator(replace(config_of(), limits=Limits(memory_bytes=memory)))
     with mock.patch.object(memory_limit, "release_large_blocks") as release:
         replicator.memory_limit.tune_allocator()
     assert release.call_count == calls
+
+
+@pytest.mark.parametrize(("recorded", "is_announced"), [(SMALL, True), (LARGE, False)])
+def test_a_recorded_limit_is_announced_again_only_if_it_has_changed(
+    recorded: int, is_announced: bool
+) -> None:
+    replicator, _ = paxos_replicator(replace(config_of(), limits=Limits(memory_bytes=LARGE)))
+    replicator.machine.set_memory_limits({"n1": recorded})
+    assert replicator.memory_limit.should_announce() == is_announced
+
+
+def test_a_limit_with_exactly_enough_room_is_not_announced() -> None:
+    replicator, _ = paxos_replicator(replace(config_of(), limits=Limits(memory_bytes=SMALL)))
+    machine = replicator.machine
+    machine.quota_bytes, machine.keyspace.history.bytes_max = replicator.memory_limit.capacity()
+    assert not replicator.memory_limit.should_announce()

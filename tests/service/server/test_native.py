@@ -202,6 +202,13 @@ def test_an_invalid_request_before_the_login_ends_the_connection(body: list[Any]
     port.handler.deny_unauthenticated.assert_not_called()
 
 
+def test_an_unknown_request_before_the_login_is_denied_like_any_other() -> None:
+    port = Port(limit=10)
+    transport = port.connect("wrong", messages.encode(["later", 7, b"more"]))
+    transport.close.assert_not_called()
+    assert port.handler.deny_unauthenticated.call_args.args[1] == messages.UnknownRequest(7)
+
+
 @pytest.mark.parametrize("step", [1, 1_000])
 def test_a_login_may_arrive_in_pieces_or_together_with_requests(step: int) -> None:
     port = Port(limit=10)

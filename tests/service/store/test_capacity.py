@@ -83,3 +83,17 @@ def test_the_default_quota_of_a_user_follows_the_capacity() -> None:
     results = [run(store, Put(b"%d" % number, VALUE), user="alice") for number in range(4)]
     assert results.index(Code.QUOTA_EXCEEDED) == 3
     assert users_at_quota(store) == ["alice"]
+
+
+def test_a_reloaded_store_still_knows_the_limit_of_each_replica() -> None:
+    store = reloaded(limited())
+    store.set_memory_limits({"n1": 2 << 30})
+    assert store.active_quota_bytes == limited().active_quota_bytes
+
+
+def test_a_new_limit_also_applies_to_the_user_who_has_written_last() -> None:
+    store = with_users()
+    for number in range(4):
+        assert run(store, Put(b"%d" % number, VALUE), user="alice").succeeded
+    store.set_memory_limits({"n1": TINY})
+    assert run(store, Put(b"k", b""), user="alice") is Code.QUOTA_EXCEEDED

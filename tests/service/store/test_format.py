@@ -46,3 +46,10 @@ def test_a_command_that_was_replaced_under_an_outdated_format_is_retried() -> No
     store.format = NEWER
     results = store.write(first_write(m.Unknown(FORMAT), m.Unknown(NEWER)))
     assert results[1:] == [Code.OVERLOADED, Code.INCOMPATIBLE_VERSION]
+
+
+def test_a_restored_store_forgets_what_its_former_replicas_have_announced() -> None:
+    store = StateMachine()
+    store.announced_formats["n1"] = NEWER
+    store.detach_from_original(1)
+    assert store.announced_formats == {}

@@ -472,3 +472,28 @@ def test_a_forked_child_continues_from_the_copy_of_its_parent(database: Any) -> 
             os._exit(0)
         os.waitpid(child, 0)
         assert client.get("x").value == b"12"
+
+
+def test_a_process_that_has_not_seen_a_raised_format_cannot_append(database: Any) -> None:
+    url = PostgresUrl.parse(role_url(database))
+
+    async def story() -> None:
+        await admin.install_store(url, StateMachine())
+        with contextlib.closing(await open_table(url, False)) as table:
+            append = Append(b"", (await table.exchange(None)).head.epoch)
+            assert (await table.exchange(None, append)).appended
+            database.sql(
+                "UPDATE quorate.quorate_head SET format = format + 1, txid = txid_current()"
+            )
+            assert not (await table.exchange(None, append)).appended
+
+    asyncio.run(story())
+
+
+def test_no_program_is_excluded_by_a_format_that_the_command_cannot_apply(database: Any) -> None:
+    url = PostgresUrl.parse(role_url(database))
+    asyncio.run(admin.install_store(url, StateMachine()))
+    with pytest.raises(quorate.IncompatibleVersion):
+        asyncio.run(admin.exclude_older_programs(url, messages.FORMAT_MAX))
+    with client_of(database) as client:
+        client.put("x", "1")

@@ -24,6 +24,7 @@ from quorate.service.api.store_format import FORMAT
 from quorate.service.api.users import Role
 from quorate.service.replication.audit_log import Origin
 from quorate.service.replication.invariant_checker import InvariantChecker
+from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.paxos.batching import DELAY_S_MAX, STALLED_S_MIN, STUCK_S
 from quorate.service.replication.paxos.divergence_check import COMPARE_EVERY, Digest
 from quorate.service.replication.paxos.member_probe import HealthPing, HealthPong
@@ -179,9 +180,8 @@ async def test_a_simulated_replica_checks_its_store_after_each_change(tmp_path: 
 @in_virtual_time
 async def test_background_work_runs_from_the_start_until_the_stop(tmp_path: Path) -> None:
     replicator = Replica(tmp_path).replicator
-    parts = {
-        name: mock.Mock(stop=mock.AsyncMock()) for name in ("_compactor", "_scrubber", "_transfer")
-    }
+    names = "_compactor", "_scrubber", "_transfer", "_format_gate"
+    parts = {name: mock.Mock(stop=mock.AsyncMock()) for name in names}
     with mock.patch.multiple(replicator, **parts):
         replicator.start()
         replicator.scrub()
@@ -190,6 +190,7 @@ async def test_background_work_runs_from_the_start_until_the_stop(tmp_path: Path
         "_compactor": ["start", "stop"],
         "_scrubber": ["start", "request", "stop"],
         "_transfer": ["stop"],
+        "_format_gate": ["stop"],
     }
 
 
@@ -742,3 +743,42 @@ async def test_a_stall_is_noticed_after_an_earlier_round_has_completed(tmp_path:
     client = await replica.begin(WRITE)
     await asyncio.sleep(2 * STALL_S)
     assert [type(response) for response in client.received] == [messages.ErrorResponse]
+
+
+# Memory limits.
+
+LITTLE_MEMORY = 100 << 20
+
+
+def with_little_memory(directory: Path, **state: Any) -> Replica:
+    replica = Replica(directory, **state)
+    replica.replicator.memory_limit.size_bytes = LITTLE_MEMORY
+    replica.output(reconfigurable_paxos.MembersChanged(0, members(1, "n1", "n2")))
+    return replica
+
+
+@in_virtual_time
+async def test_a_new_leader_records_its_memory_limit_before_any_write(tmp_path: Path) -> None:
+    replica = with_little_memory(tmp_path)
+    replica.output(multi_paxos.Leading(Ballot(1, "n1")))
+    assert [entry.memory_limits for entry in replica.node.entries()] == [{"n1": LITTLE_MEMORY}]
+
+
+@pytest.mark.parametrize("leader", ["", "n1", "n2"])
+@pytest.mark.parametrize("event", ["election", "entry"])
+@in_virtual_time
+async def test_a_follower_announces_its_memory_limit_only_to_another_leader(
+    tmp_path: Path, event: str, leader: str
+) -> None:
+    replica = with_little_memory(tmp_path, state=ReplicaState.FOLLOWER, leader=leader)
+    replica.output(decided(1) if event == "entry" else reconfigurable_paxos.Following(leader))
+    assert replica.node.told == [("n2", MemoryAnnouncement(LITTLE_MEMORY))] * (leader == "n2")
+
+
+@in_virtual_time
+async def test_only_the_leader_proposes_memory_limits(tmp_path: Path) -> None:
+    replica = with_little_memory(tmp_path, state=ReplicaState.FOLLOWER, leader="n2")
+    replica.replicator.on_message("n2", MemoryAnnouncement(LITTLE_MEMORY))
+    replica.machine.set_memory_limits({"removed": LITTLE_MEMORY})
+    replica.output(reconfigurable_paxos.MembersChanged(1, members(2, "n1", "n2")))
+    assert replica.kinds() == []

@@ -94,3 +94,35 @@ def test_a_replica_announces_a_changed_format_after_a_recent_batch(
     replica.order(Operation("n1", 1, tick.op))
     assert replica.submitted(Tick) == [tick]
     assert replica.machine.announced_formats == {"n1": NEWER}
+
+
+def test_a_new_replica_rejects_what_the_format_lacks_although_it_can_decode_all_of_it(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    act_as_newer_release(monkeypatch)
+    result = execute(new_executor(), "client", pack([first_write(m.RaiseTokens(5))]))
+    [written] = msgspec.msgpack.decode(result, type=Responses)
+    assert written.results[1] is Code.INCOMPATIBLE_VERSION
+
+
+def test_only_an_operation_of_one_byte_announces_a_format() -> None:
+    executor = new_executor()
+    execute(executor, "n1", b"\xff" * 9)  # as a number, this could not be encoded in a checkpoint
+    assert executor.machine.announced_formats == {}
+
+
+def test_the_present_format_needs_no_announcements(monkeypatch: pytest.MonkeyPatch) -> None:
+    act_as_newer_release(monkeypatch)
+    executor = new_executor()
+    executor.machine.format = NEWER
+    result = execute(executor, "client", pack([first_write(m.RaiseFormat(NEWER))]))
+    assert isinstance(msgspec.msgpack.decode(result, type=Responses)[0], m.Written)
+
+
+def test_an_operation_with_too_many_unknown_requests_is_rejected_as_a_whole(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(m, "ELEMENTS_MAX", 10)
+    result = execute(new_executor(), "client", pack([("later", 1)] * 10))
+    [rejection] = msgspec.msgpack.decode(result, type=Responses)
+    assert rejection.code is Code.INVALID_ARGUMENT
