@@ -1,7 +1,9 @@
 """Byzantine generals with oral messages: agree on an order although some generals are traitors.
 
 Loyal lieutenants obey the same order (IC1), and that of the commander if he is loyal (IC2). This is
-algorithm OM(m).
+algorithm OM(m), where m is `faults`, the number of traitors to tolerate. The commander sends his
+order, the lieutenants relay what they receive for m more rounds, and each then takes the majority.
+Oral messages are unsigned, so a traitor can lie about what he was told.
 
 Source: Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982, section 3.
 

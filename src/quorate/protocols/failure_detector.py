@@ -1,7 +1,9 @@
 """Ping failure detector: suspect a node that does not answer repeated pings in time.
 
 An eventually perfect failure detector (◇P): every failed node is suspected for good, and in the end
-no other one is.
+no other one is. `Node` sends the pings, and its base class `Monitor` tracks who is suspected. A
+probe is a ping with its retries. A node's incarnation is the number of times that it has started;
+another node records 0 until it learns that number.
 
 Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, JACM 43(2)
 1996, figure 10, with pings in place of heartbeats.
@@ -55,7 +57,7 @@ class Back(Message, frozen=True):
 
 
 class Patience(enum.StrEnum):
-    """The development of a timeout, which determines the class of the detector."""
+    """How the timeout changes, which determines the class of the detector."""
 
     GROWS = "grows"  # doubles after each mistake: eventually accurate (class ◇P)
     FIXED = "fixed"  # complete, and accurate only if the timeout exceeds all delays
@@ -210,7 +212,7 @@ def world(
     return World(
         processes=tuple(Node(name, group, patience, wait_ms, probes_max=probes) for name in names),
         properties=EVENTUALLY_PERFECT,
-        bounds=(f"each node probes each other {probes} times",) if probes else (),
+        bounds=(f"probes of each node by each other node: {probes}",) if probes else (),
     )
 
 

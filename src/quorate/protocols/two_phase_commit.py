@@ -3,7 +3,9 @@
 In phase 1, the coordinator asks each participant to prepare and vote. In phase 2, it commits if the
 votes are unanimous, aborts otherwise, and notifies all. A prepared participant has to wait for the
 outcome, and blocks if the coordinator does not recover. The numbers in the code are the steps and
-the failures on the lecture's slides. `gray_lamport_commit` is the variant with 3n - 1 messages.
+the failures on the lecture's slides. In a run, the coordinator is tm (transaction manager), and the
+participants are rm1… (resource managers). `gray_lamport_commit` is the variant with 3n - 1
+messages.
 
 Source: Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3; Bernstein, Hadzilacos and
 Goodman, Concurrency Control and Recovery in Database Systems, 1987, section 7.4.

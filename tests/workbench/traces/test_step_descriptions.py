@@ -53,7 +53,7 @@ def test_a_step_is_described_by_its_event_changes_and_effects() -> None:
         (Choice("coin", 1), "n chose coin=1"),
         (Crash(), "n crash"),
         (Crash(forgets=1, undone=1), "n crash, 2 writes lost"),
-        (Crash(during=Timeout("t"), sent=1), "n timeout t, crash in mid-step after 1 sends"),
+        (Crash(during=Timeout("t"), sent=1), "n timeout t, crash in mid-step after 1 send"),
         (At(5, Timeout("t")), "n timeout t at 5 ms"),
         (At(5, For("r", Timeout("t"))), "r timeout t at 5 ms"),
     ],

@@ -113,7 +113,8 @@ def headline(event: TraceEvent, node: NodeId, show: Show = brief) -> str:
             lost = f", {forgets + undone} writes lost" if forgets + undone else ""
             if during is None:
                 return f"{role} crash{lost}"
-            return f"{headline(during, node, show)}, crash in mid-step after {sent} sends{lost}"
+            sends = "1 send" if sent == 1 else f"{sent} sends"
+            return f"{headline(during, node, show)}, crash in mid-step after {sends}{lost}"
         case _:
             return f"{role} {'restart' if inner.recovered else 'start'}"
 

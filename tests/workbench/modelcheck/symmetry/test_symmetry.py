@@ -350,7 +350,7 @@ def test_ballots_that_are_compared_by_name_are_rejected_with_the_step() -> None:
 
 def test_the_order_of_a_broadcast_is_rejected_where_a_crash_can_show_it() -> None:
     world = build_world("paxos", "small", {"proposers": 1, "learners": 0})
-    assert ", crash in mid-step after 1 sends" in refusal(world, network=Network.FIFO, crashes=1)
+    assert ", crash in mid-step after 1 send" in refusal(world, network=Network.FIFO, crashes=1)
     assert_only_liveness_is_open(check(world, network=Network.FIFO, symmetry=True))
 
 
