@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 import sqlalchemy
+from django.db.utils import ConnectionHandler
 
 from quorate import Client
 from quorate.errors import InvalidType, InvalidValue
@@ -62,3 +63,9 @@ def test_coordinators_that_start_together_install_one_set_of_tables(postgres: An
         database.prepared()  # this connects, so that all begin at the same moment
     with ThreadPoolExecutor(len(databases)) as pool:
         assert len(set(pool.map(install, databases))) == 1
+
+
+def test_a_mistyped_django_alias_lists_the_aliases(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("django.db.connections", ConnectionHandler({"default": {}}))
+    with pytest.raises(InvalidValue, match="'default'"):
+        connector("defualt", use_pool=True)()

@@ -116,6 +116,11 @@ def _connect_like_engine(engine: Any) -> Any:
 def _connect_with_django(alias: str) -> Any:
     from django.db import connections
 
+    if alias not in connections:
+        raise InvalidValue(
+            "database must be a URL, or an alias in Django's DATABASES setting "
+            f"({', '.join(map(repr, connections))})"
+        )
     # `connections[alias]` would be shared with the application's code in the same thread.
     connection = connections.create_connection(alias)
     connection.set_autocommit(False)

@@ -89,6 +89,12 @@ def test_wrong_arguments_fail_in_the_caller(database: sqlite3.Connection, argume
     assert due(database) == []
 
 
+def test_an_argument_in_place_of_the_connection_is_rejected() -> None:
+    survey = Outbox("mail").task(name="survey")(lambda customer: None)
+    with pytest.raises(InvalidType, match="got int"):
+        survey.later(7)
+
+
 def test_a_task_that_could_not_be_called_is_rejected() -> None:
     async def waits() -> None:
         pass

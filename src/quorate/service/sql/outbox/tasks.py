@@ -13,6 +13,7 @@ import msgspec
 
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import Duration
+from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.message import OutboxMessage
 
 P = ParamSpec("P")
@@ -88,6 +89,9 @@ class Task(Generic[P, R]):
             arguments do not match the task's parameters and their annotations, and otherwise what
             `Outbox.send` raises.
 
+        Raises:
+            InvalidType: If `connection` is not a supported connection or session.
+
         Example:
             >>> import sqlite3, quorate.sql
             >>> database = sqlite3.connect("shop.db")
@@ -100,6 +104,12 @@ class Task(Generic[P, R]):
             ...     id = survey.later(database, delay=3600)(7)
             >>> database.close()
         """
+        # `task.later(7)`, written like Celery's `task.delay(7)`, never calls the function that is
+        # returned. Without this check, it would store nothing and raise nothing.
+        try:
+            adapt(connection)
+        except InvalidType as error:
+            raise InvalidType(f"{error}; write task.later(connection)(arguments)") from None
 
         def send(*args: P.args, **kwargs: P.kwargs) -> Any:
             return self._send(
