@@ -235,7 +235,8 @@ def create_django_project(terminal: Terminal, name: str, settings: str) -> Termi
     project.run("python manage.py startapp billing")
     folder = terminal.folder.parent / name
     with (folder / name / "settings.py").open("a") as file:
-        file.write(f'INSTALLED_APPS += ["billing"]\n{settings}\n')
+        # Some projects have a tuple, to which `+=` cannot add a list.
+        file.write(f'INSTALLED_APPS = (*INSTALLED_APPS, "billing")\n{settings}\n')
     (folder / "billing" / "jobs.py").write_text(DJANGO_JOBS)
     return project
 
