@@ -46,8 +46,8 @@ class Placement:
         self._me = registration.id
         self._seed = zlib.crc32(spec.name.encode())
         # The first workers behind a dead owner get their turn before the run would be skipped.
-        patience_s = min(spec.lock.ttl_s, spec.definition.max_delay_s or math.inf)
-        self._step_in_s = min(STEP_IN_S, patience_s / 4)
+        max_wait_s = min(spec.lock.ttl_s, spec.definition.max_delay_s or math.inf)
+        self._step_in_s = min(STEP_IN_S, max_wait_s / 4)
 
     # Waiting.
 

@@ -13,7 +13,7 @@ SLEEP_MAX_S = 30.0
 """The longest sleep of a waiting process: then it checks whether its clock was set."""
 TOLERANCE_S = 1.0
 """Clocks that differ by less count as equal."""
-ANSWER_S = 0.5
+RESPONSE_TIMEOUT_S = 0.5
 AGREEMENT_TTL_S = 3600.0
 """How long a comparison is reused if all clocks agreed. A clock that is not synchronized drifts by
 up to about 100 ppm, which is 0.4 s in that time."""
@@ -65,7 +65,7 @@ class WallClock:
         return abs(time.time() - time.monotonic() - self._monotonic_offset_s) > TOLERANCE_S
 
     async def _compare(self) -> None:
-        readings = await self._store.target.clocks(ANSWER_S)
+        readings = await self._store.target.clocks(RESPONSE_TIMEOUT_S)
         if not readings:
             return  # keep the result of the last comparison
         here = time.time()

@@ -291,9 +291,9 @@ class Worker:
         log.warning("job %r lost its lock; asking the function to stop", self.spec.name)
         hold.cancel(StopReason.LOCK_LOST)
         if not self.stopping.is_set():
-            self._tasks.spawn(self._give_up(hold))
+            self._tasks.spawn(self._report_lost_lock(hold))
 
-    async def _give_up(self, hold: LockHold) -> None:
+    async def _report_lost_lock(self, hold: LockHold) -> None:
         """Tell the other workers that this one has lost the lock."""
         # They do not queue while the state says that a live worker holds the lock. If an operator
         # breaks the lock of a thread that hangs, nobody would take the job over without this.
