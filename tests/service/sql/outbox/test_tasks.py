@@ -95,6 +95,13 @@ def test_an_argument_in_place_of_the_connection_is_rejected() -> None:
         survey.later(7)
 
 
+def test_a_call_without_its_second_parentheses_warns(database: sqlite3.Connection) -> None:
+    clean_up = Outbox("mail").task(name="clean_up")(lambda: None)
+    with pytest.warns(RuntimeWarning, match="'clean_up' was never scheduled") as caught:
+        clean_up.later(database)
+    assert [warning.filename for warning in caught] == [__file__]
+
+
 def test_a_task_that_could_not_be_called_is_rejected() -> None:
     async def waits() -> None:
         pass

@@ -5,6 +5,8 @@ from __future__ import annotations
 import functools
 import inspect
 import typing
+import warnings
+import weakref
 from collections.abc import Callable
 from datetime import datetime
 from typing import Any, Generic, ParamSpec, TypeVar
@@ -87,7 +89,7 @@ class Task(Generic[P, R]):
             A function with the parameters of the task. It returns the id of the message, or a
             coroutine for it if the connection is asynchronous. It raises `InvalidType` if its
             arguments do not match the task's parameters and their annotations, and otherwise what
-            `Outbox.send` raises.
+            `Outbox.send` raises. If it is never called, a `RuntimeWarning` says so.
 
         Raises:
             InvalidType: If `connection` is not a supported connection or session.
@@ -112,6 +114,7 @@ class Task(Generic[P, R]):
             raise InvalidType(f"{error}; write task.later(connection)(arguments)") from None
 
         def send(*args: P.args, **kwargs: P.kwargs) -> Any:
+            warn_if_unused.detach()
             return self._send(
                 connection,
                 _Call(self.name, self._encode(args, kwargs)),
@@ -124,6 +127,10 @@ class Task(Generic[P, R]):
                 name=name,
             )
 
+        # For a task without parameters, `task.later(connection)` looks complete, but stores
+        # nothing. Python warns in the same way of a coroutine that was never awaited.
+        message = f"task {self.name!r} was never scheduled; write task.later(connection)(arguments)"
+        warn_if_unused = weakref.finalize(send, warnings.warn, message, RuntimeWarning, 2)
         return send
 
     def _encode(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any]:
