@@ -157,7 +157,7 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 first-hour: $(READY) # follows the README in a new virtual environment
 	QUORATE_SEEDS=1 $(LONG) -v $(FIRST_HOUR)
 
-# `make bench` measures the figures of the README and the site again, which takes about an hour on
+# `make bench` measures the figures of the README and the site again, which takes two hours on
 # two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-lock-costs \
 	bench-etcd-watch bench-jobs bench-workers bench-floods bench-outbox bench-commit

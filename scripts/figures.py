@@ -183,7 +183,8 @@ def _plot_lock_latency(axes: Axes) -> None:
         "quorate_postgres": "Quorate, PostgreSQL",
         "quorate": "Quorate, cluster",
     }
-    medians = {row["system"]: row["free_ms"] for row in load_result("lock-costs")["rows"]}
+    rows = load_result("lock-costs")["rows"]
+    medians = {row["system"]: row["free_ms"] for row in rows if row["system"] in names}
     colours = [BLUE if system.startswith("quorate") else GREY for system in names]
     bars = axes.barh(list(names.values()), [medians[each] for each in names], 0.65, color=colours)
     axes.bar_label(bars, fmt="{:.2f} ms", padding=3, fontsize=8)

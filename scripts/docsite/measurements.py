@@ -298,7 +298,7 @@ def _locks() -> Parts:
     }
     return {
         "fleets": _table_of(fleets, columns),
-        "fleets_load": max(row["load"] for row in fleets),
+        "fleets_before": _table_of(load_result("workers-before")["rows"], columns),
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
         "ledger": table(("", *kinds), fences),
@@ -345,7 +345,7 @@ def _lock_costs() -> Parts:
         cells = [
             (LOCK_SYSTEMS[system], *(row.get(key, "–") for key in columns.values()))
             for system, row in rows.items()
-            if row.keys() & columns.values()
+            if system in LOCK_SYSTEMS and row.keys() & columns.values()
         ]
         return table(("", *columns), cells)
 
@@ -381,14 +381,13 @@ def _lock_costs() -> Parts:
         "lock_speed": of_systems(speed),
         "postgres_load": of_systems(load),
         "postgres_aims": table(("", "aim", "measured", "met"), verdicts),
-        "costs_load": found["load"],
+        "costs_machine": found["machine"],
     }
 
 
 def _lock_changes() -> Parts:
-    """The aims for locks, from a run in which an earlier version has taken part."""
-    found = load_result("lock-costs-before")
-    rows = {row["system"]: row for row in found["rows"]}
+    """The aims for locks, beside the earlier version that has taken part in the same run."""
+    rows = {row["system"]: row for row in load_result("lock-costs")["rows"]}
     peer = rows["lock_table"]
 
     def aim(title: str, store: str, key: str, limit: float, unit: float = 1.0) -> tuple[str, ...]:
@@ -429,9 +428,14 @@ def _lock_changes() -> Parts:
             for it in ("folder", "postgres")
         ),
     ]
+    calls = [
+        (call, rows["quorate_tls_before"][f"{call}_ms"], rows["quorate_tls"][f"{call}_ms"])
+        for call in ("put", "get", "lock")
+    ]
     return {
+        "secure_calls": table(("ms", "before", "after"), calls),
         "lock_aims": table(("", "before", "after", "aim", "met"), aims),
-        "changes": {**rows, "load": found["load"], "machine": found["machine"]},
+        "changes": rows,
     }
 
 
