@@ -206,7 +206,7 @@ class AppendsInAnyEpoch(DatabaseLog):
 
 
 @mutant(breaks="writes_count_once")
-class ResendsAcrossBreak(DatabaseLog):
+class ResendsAcrossEpochs(DatabaseLog):
     """A write whose outcome is unknown is sent again in the new epoch."""
 
     def may_resend(self, p: str) -> bool:

@@ -39,7 +39,7 @@ from quorate.service.client.postgres.store_copy import StoreCopy
 from unittest import mock
 
 mock.patch.object(follower, "_with_grace", lambda _, results, __: results).start()
-mock.patch.object(StoreCopy, "_apply_break", mock.Mock()).start()
+mock.patch.object(StoreCopy, "_apply_epoch_change", mock.Mock()).start()
 """
 
 
