@@ -333,7 +333,9 @@ def main() -> None:
                 assert deployment.findings() == {"quota_lowered"}
                 figures["pauses_s"][name] = longest_pause_s(events, began)
             figures["writes"] = events[-1].number
+            print("a restore from a backup", file=sys.stderr)
             restore_backup(deployment)
+            print("a store that fills the memory, which takes minutes", file=sys.stderr)
             figures["peaks_mib"] = fill_memory(deployment)
         except BaseException:
             print(machine.attempt("docker compose logs --tail 40 n1 n2 n3").stdout, file=sys.stderr)

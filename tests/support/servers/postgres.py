@@ -204,7 +204,19 @@ def dump(database: Database) -> Path:
 def restore(file: Path, database: Database) -> None:
     """Run `pg_restore` in one transaction, which first drops the tables that the dump has."""
     options = ["--clean", "--if-exists", "--single-transaction"]
-    database.server.run([program("pg_restore"), *options, "-d", database.url(), str(file)])
+
+    def is_restored() -> bool:
+        try:
+            database.server.run([program("pg_restore"), *options, "-d", database.url(), str(file)])
+        except AssertionError as error:
+            # pg_restore locks one table after another, so it can deadlock with any query that
+            # uses two. The server may choose either of them to roll back.
+            if "deadlock detected" not in str(error):
+                raise
+            return False
+        return True
+
+    wait_until(is_restored)
 
 
 def program(name: str) -> str:
