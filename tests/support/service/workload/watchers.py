@@ -33,7 +33,9 @@ class _Copy:
         """Raises Violated unless the change is the next one, and is whole."""
         if self.since is not None:
             may_skip = change.is_snapshot or self.prefix
-            if change.revision <= self.since or (change.revision > self.since + 1 and not may_skip):
+            # After a failover of PostgreSQL, `resync` yields a snapshot even if no key has changed.
+            earliest = self.since if change.is_snapshot else self.since + 1
+            if change.revision < earliest or (change.revision > self.since + 1 and not may_skip):
                 text = f"{self.name} got revision {change.revision} after {self.since}"
                 raise Violated("watch", text)
         if change.is_snapshot:
