@@ -12,6 +12,7 @@ import asyncio
 import math
 import os
 import re
+import socket
 from collections import defaultdict
 from collections.abc import Callable
 
@@ -97,7 +98,14 @@ class PostgresConnection:
         self.on_lost: Callable[[], None] = lambda: None
         self._pgconn = pgconn
         self._abandoned = abandoned
-        self._socket = pgconn.socket
+        # libpq closes its descriptor as soon as it finds the connection lost, and the event loop
+        # cannot unregister a closed one. A request that was being sent would then never end, and
+        # its timer would shut down whichever socket of the program had got that number next.
+        try:
+            self._socket = socket.dup(pgconn.socket)
+        except OSError as error:  # too many open files
+            pgconn.finish()
+            raise _connect_error(address, str(error)) from None
         self._loop = asyncio.get_running_loop()
         self._response: asyncio.Future[list[PGresult]] | None = None
         self._results: list[PGresult] = []
@@ -226,6 +234,7 @@ class PostgresConnection:
         self._failure = f"lost the connection to PostgreSQL at {self.endpoint}: {why}"
         self._loop.remove_reader(self._socket)
         self._loop.remove_writer(self._socket)
+        socket.close(self._socket)
         if self._timer is not None:
             self._timer.cancel()
         self._pgconn.finish()
@@ -375,15 +384,15 @@ async def _poll(pgconn: PGconn, address: str, status: int) -> int:
     if status == pq.PollingStatus.FAILED or pgconn.status == pq.ConnStatus.BAD:
         raise _connect_error(address, pgconn.error_message.decode(errors="replace"))
     loop = asyncio.get_running_loop()
-    socket = pgconn.socket  # libpq opens another one if it falls back from TLS
+    descriptor = pgconn.socket  # libpq opens another one if it falls back from TLS
     is_ready = asyncio.Event()
     add = loop.add_reader if status == pq.PollingStatus.READING else loop.add_writer
-    add(socket, is_ready.set)
+    add(descriptor, is_ready.set)
     try:
         await is_ready.wait()
     finally:
-        loop.remove_reader(socket)
-        loop.remove_writer(socket)
+        loop.remove_reader(descriptor)
+        loop.remove_writer(descriptor)
     return pgconn.connect_poll()
 
 
