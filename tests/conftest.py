@@ -48,6 +48,9 @@ def pytest_configure(config: pytest.Config) -> None:
             config.pluginmanager.register(ChangedTests(changed_files()))
         except LookupError as error:
             raise pytest.UsageError(error) from error
+    # Hypothesis looks for a reference to its own random generator. On newer Pythons, `gc.freeze`
+    # below hides that reference, and the false warning would fail the first test with `@given`.
+    config.addinivalue_line("filterwarnings", "ignore:It looks like `register_random`")
     # A shell starts background commands with SIGINT ignored. The processes that tests start would
     # inherit that, and a test that presses Ctrl-C would wait forever.
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
