@@ -82,7 +82,14 @@ class Singleton:
         """Keep the lock after the function has returned, until an operator triggers a restart."""
 
         async def await_trigger() -> None:
-            await self._versions.wait_until(lambda state: state.is_restart_due)
+            # The watch may lag, and show a trigger that the last call has already cleared. Acting
+            # on that would run a finished function again, so the stored state must confirm it.
+            while True:
+                await self._versions.wait_until(lambda state: state.is_restart_due)
+                changed = self._versions.changed
+                if await self._worker.repository.update(lambda state: state.is_restart_due):
+                    break
+                await changed.wait()
             self._has_returned = False
 
         await first_of(await_trigger(), self._worker.stopping.wait(), hold.lock_lost())
