@@ -8,11 +8,16 @@ import contextvars
 import sys
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
 from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
+from quorate.service.client.jobs import invocation
+from quorate.service.client.jobs.invocation import JobInvocation, Wrapper
+from quorate.testing import World, simulate
 
 NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
 TENANT = contextvars.ContextVar[str]("tenant")
@@ -134,3 +139,66 @@ def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> Non
 
     asyncio.run(body())
     assert tokens[0] < tokens[1]
+
+
+def error_of(function: Callable[[], object], *wrappers: Wrapper) -> BaseException | None:
+    async def invoke() -> BaseException | None:
+        call = JobInvocation(function, wrappers)
+        await asyncio.wait({call.task})
+        return call.error
+
+    return asyncio.run(invoke())
+
+
+@pytest.mark.parametrize("is_decorated", [False, True])
+def test_an_exit_in_a_coroutine_is_a_failure_that_its_wrappers_see(is_decorated: bool) -> None:
+    async def exits() -> None:
+        sys.exit(3)
+
+    wrapper = mock.MagicMock()
+    error = error_of(mock.Mock(side_effect=exits) if is_decorated else exits, wrapper)
+    assert isinstance(error, RuntimeError)
+    assert isinstance(error.__cause__, SystemExit)
+    assert wrapper().__exit__.call_args.args[-2] is error.__cause__
+
+
+def test_a_keyboard_interrupt_ends_the_program_only_in_the_main_thread() -> None:
+    async def interrupted() -> None:
+        raise KeyboardInterrupt
+
+    with ThreadPoolExecutor(1) as pool:
+        in_thread = pool.submit(error_of, interrupted)
+    assert in_thread.exception() is None
+    assert isinstance(in_thread.result(), RuntimeError)
+    with pytest.raises(KeyboardInterrupt):
+        error_of(interrupted)
+
+
+@pytest.mark.parametrize(
+    ("has_gevent", "error", "is_passed"),
+    [(True, SystemExit, True), (True, StopIteration, False), (False, SystemExit, False)],
+)
+def test_an_exit_reaches_the_main_greenlet_under_gevent(
+    has_gevent: bool, error: type[BaseException], is_passed: bool
+) -> None:
+    with mock.patch.object(invocation, "greenlets", is_patched=lambda: has_gevent) as greenlets:
+        assert isinstance(error_of(mock.Mock(side_effect=error)), RuntimeError)
+    assert greenlets.pass_to_main.called == is_passed
+
+
+def test_a_hook_that_cannot_start_fails_the_run_even_if_another_suppresses_its_error() -> None:
+    function = mock.Mock()
+    error = error_of(function, lambda: contextlib.suppress(OSError), mock.Mock(side_effect=OSError))
+    assert (type(error), function.called) == (RuntimeError, False)
+
+
+@simulate(seeds=1)
+async def test_a_decorated_coroutine_can_be_cancelled_once_it_has_left_its_thread(
+    world: World,
+) -> None:
+    call = JobInvocation(lambda: asyncio.sleep(10))
+    await asyncio.sleep(1)
+    assert call.cancel()
+    await asyncio.wait({call.task})
+    assert isinstance(call.error, asyncio.CancelledError)
+    assert not call.cancel()

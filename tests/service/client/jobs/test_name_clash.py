@@ -98,3 +98,7 @@ async def test_workers_warn_of_different_code_in_one_package(world: World) -> No
             async with other.lifespan():
                 assert await reasons(first, other) == expected
                 assert first.health().ok
+
+
+def test_a_module_keeps_its_name_even_if_it_is_not_imported() -> None:
+    assert module_of(SimpleNamespace(__module__="billing.tasks")) == "billing.tasks"

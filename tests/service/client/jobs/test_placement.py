@@ -228,3 +228,16 @@ async def test_a_worker_whose_returned_singleton_was_taken_over_becomes_a_standb
     world.host(starts[0]).resume()
     await asyncio.sleep(5)
     assert (await workers.writes_during(5), len(starts)) == (0, 2)
+
+
+@simulate(seeds=1)
+async def test_a_standby_does_not_queue_for_a_run_that_its_owner_has_finished(world: World) -> None:
+    peers = {"other"}
+    placement, state = placement_among(peers, ["other"])
+    state.is_held = True
+    waiting = asyncio.create_task(placement.wait_for_turn(state))
+    await asyncio.sleep(1)
+    peers.clear()
+    placement.versions.state = JobState("report", state.definition, 1, 1, 0)
+    placement.versions.changed.set()
+    assert not await waiting

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+import time
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from typing import Any
@@ -26,10 +27,11 @@ from quorate.service.api.items import Change, KeyEvent
 from quorate.service.client.async_client import core_of
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs import registration
+from quorate.service.client.jobs.repository import decode_state
 from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import Definition, JobState
 from quorate.service.client.jobs.worker import Worker
-from quorate.testing import World, simulate
+from quorate.testing import World, simulate, start_service
 from service.test_users import ROOT_TOKEN, connect, start_secured
 from support.service.client.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
@@ -301,3 +303,102 @@ async def test_a_role_needs_one_watch_for_all_jobs_below_its_prefix(world: World
     followed = Followed()
     followed.store.readable_below = mock.AsyncMock(return_value=[b"quorate/jobs/a"])
     assert await followed.it._permitted_prefixes() == [b"quorate/jobs/a", b"quorate/jobs/b/"]
+
+
+@simulate(seeds=1)
+async def test_a_worker_whose_clock_is_behind_creates_no_missed_times(world: World) -> None:
+    start_service(world)
+    world.host("w1").clocks.jump(-3600)
+
+    async def serve() -> None:
+        client = AsyncClient()
+        client.every(NEVER_S, name="report")(lambda: None)
+        await client.run()
+
+    # The job's own loop also compares the clocks, but the registration cannot rely on that.
+    with mock.patch.object(Worker, "start"):
+        world.host("w1").run(serve)
+        await asyncio.sleep(3)
+    item = await AsyncClient().get("quorate/jobs/report/state")
+    assert item is not None
+    assert decode_state(item.value).cursor == pytest.approx(time.time(), abs=5)
+
+
+def test_a_worker_is_not_ready_until_it_sees_its_own_registration() -> None:
+    followed = Followed()
+    writes = {it.key: it.value for job in followed.it.jobs.values() for it in job.writes(0)}
+    followed.apply(writes, is_snapshot=False)
+    assert not followed.it.health.recover.called
+    followed.apply({followed.workers + followed.it.id.encode() + b"/2": b""}, is_snapshot=False)
+    assert followed.it.health.recover.called
+
+
+def test_a_worker_may_leave_while_a_job_has_no_state() -> None:
+    followed = Followed()
+    followed.apply(
+        dict.fromkeys([*followed.states, followed.workers + b"one/1"]), is_snapshot=False
+    )
+    assert followed.known == ([], set())
+
+
+@simulate(seeds=1)
+async def test_a_worker_writes_nothing_once_its_registration_has_expired(world: World) -> None:
+    async def catch_up() -> None:
+        await asyncio.sleep(1)
+        followed.apply({key: None}, is_snapshot=False)
+
+    followed = Followed()
+    key = followed.workers + followed.it.id.encode() + b"/2"
+    followed.apply({key: b""}, is_snapshot=False)
+    followed.it._catch_up = mock.AsyncMock(side_effect=catch_up)
+    with pytest.raises(TimeoutError):
+        await asyncio.wait_for(followed.it.maintain(), 10)
+    assert (followed.it._catch_up.call_count, followed.store.commit.call_count) == (1, 0)
+
+
+@simulate(seeds=1)
+async def test_late_changes_of_a_watch_that_has_failed_are_ignored(world: World) -> None:
+    async def fail(_: object) -> None:
+        with pytest.raises(Unavailable):
+            await followed.it.follow()
+
+    followed = Followed()
+    late = Change(2, (KeyEvent(key := followed.workers + b"two/2", Item(key, b"", 2, 2, 1)),))
+    watch = mock.Mock(changes=[late], next=mock.AsyncMock(return_value=late))
+    followed.it._watches = {b"quorate/jobs/": watch}
+    followed.it._presence = mock.Mock(rejoined_at=5)
+    assert followed.it.rejoined_at == 5
+    followed.store.watching.side_effect = Unavailable("no leader")
+    followed.store.catch_up = fail
+    await followed.it._catch_up()
+    assert (followed.known, followed.it.rejoined_at) == (([], set()), -math.inf)
+
+
+@simulate(seeds=1)
+async def test_a_transaction_is_filled_up_to_its_limit_and_never_empty(world: World) -> None:
+    followed = Followed()
+    followed.apply({}, is_snapshot=True)  # each job now needs a version and a state
+    followed.it._clock.now = time.time
+    followed.store.commit = mock.AsyncMock()
+    with mock.patch.object(registration, "WRITES_MAX", 3):
+        assert await followed.it._write_batch()
+    followed.it._outdated.clear()
+    assert not await followed.it._write_batch()
+    assert [len(call.args[1]) for call in followed.store.commit.call_args_list] == [3]
+
+
+@simulate(seeds=1)
+async def test_an_activation_is_retried_after_an_outage_but_not_for_a_bad_state(
+    world: World,
+) -> None:
+    followed = Followed()
+    followed.apply({followed.workers + followed.it.id.encode() + b"/2": b""}, is_snapshot=False)
+    job = mock.Mock(must_activate=False, error=None)
+    job.activate = mock.AsyncMock(side_effect=[Unavailable("no leader"), bad := ValueError()])
+    followed.it._outdated = {job: None}
+    await followed.it._activate()  # a newer version has arrived in the meantime
+    job.must_activate = True
+    with pytest.raises(Unavailable):
+        await followed.it._activate()
+    await followed.it._activate()
+    assert (job.error, job.notify.called, followed.it.health.recover.called) == (bad, True, True)

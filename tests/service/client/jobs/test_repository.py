@@ -93,3 +93,16 @@ def test_a_store_that_keeps_fewer_records_drops_those_of_the_store_that_it_came_
     assert record(1) == list(range(91, 111))
     assert record(100) == list(range(191, 211))
     assert len(store.values) == 1 + 20
+
+
+def test_a_record_is_deleted_only_once_the_history_is_full() -> None:
+    store = new_store()
+    store.target.job_records_max = 2
+    state = store.state
+    deleted = []
+    for now in 100, 200, 300:
+        state.runs.clear()
+        state.collect(now)
+        _, writes = store.repository._encode(state)
+        deleted.append([key for key, value in writes.items() if value is None])
+    assert deleted == [[], [], [store.repository.record(0)]]

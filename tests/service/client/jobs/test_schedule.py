@@ -163,3 +163,14 @@ def test_a_schedule_in_utc_needs_no_time_zone_database() -> None:
 def test_an_interval_is_aligned_to_the_epoch() -> None:
     assert list(times_between(IntervalSchedule(300), 1000, 1800)) == [1200, 1500, 1800]
     assert list(times_between(IntervalSchedule(0.1), 0.3, 0.5)) == [0.4, 0.5]
+
+
+def test_a_job_for_every_hour_is_not_due_at_a_time_that_the_clock_skips() -> None:
+    island = times("15 * * * *", "2026-10-04 01:00", 2, "Australia/Lord_Howe")  # 02:00 is 02:30
+    assert island == ["Sun 04 Oct 01:15", "Sun 04 Oct 03:15"]
+
+
+def test_the_latest_times_are_found_without_going_through_the_earlier_ones() -> None:
+    schedule = mock.Mock(wraps=IntervalSchedule(1))
+    assert latest_times(schedule, 2, 0, 1000) == [999, 1000]
+    assert all(call.args[0] > 900 for call in schedule.times_after.call_args_list)

@@ -5,14 +5,16 @@ from __future__ import annotations
 import asyncio
 import math
 from functools import partial
+from unittest import mock
 
 import pytest
 
-from quorate import JobRun, SingletonRun
+from quorate import HealthReason, JobRun, PermissionDenied, SingletonRun
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.testing import World, simulate
+from quorate.service.client.jobs.registration import Registration
+from quorate.testing import World, simulate, start_service
 from support.service.simulated import ENDPOINTS, start_replicas
 
 TTL_S = 2.0
@@ -114,3 +116,62 @@ def test_a_job_without_a_name_is_rejected() -> None:
 def test_invalid_numbers_are_rejected() -> None:
     with pytest.raises(ValueError, match="attempts"):
         AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))
+
+
+@simulate(seeds=1)
+async def test_a_stop_may_come_at_any_time_and_leaves_nothing_behind(world: World) -> None:
+    async with AsyncClient(ENDPOINTS) as client:
+        scheduler = client._scheduler
+        await scheduler.stop(0)
+        running = asyncio.create_task(scheduler.run())
+        await scheduler.stop(0)  # before the task has started
+        await asyncio.wait_for(running, 1)
+        await asyncio.gather(scheduler.run(), scheduler.stop(0), scheduler.stop(0))
+        assert client.health().problems == ()
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == 1
+
+
+@simulate(seeds=1)
+async def test_a_cancellation_stops_the_jobs_and_releases_their_locks(world: World) -> None:
+    start_service(world, ["n1"])
+    async with AsyncClient() as client:
+        client.singleton("mailer")(work)
+        running = asyncio.create_task(client._scheduler.run())
+        await asyncio.sleep(2)
+        assert await client.locks()
+        running.cancel()
+        await asyncio.wait({running})
+        assert not await client.locks()
+
+
+@simulate(seeds=1)
+async def test_a_denial_is_reported_until_the_jobs_start_again(world: World) -> None:
+    async with AsyncClient(ENDPOINTS) as client:
+        client.singleton("mailer")(work)
+        with mock.patch.object(Registration, "follow", side_effect=[PermissionDenied("no"), None]):
+            with pytest.raises(PermissionDenied):
+                await client._scheduler.run()
+            (problem,) = client.health().problems
+            assert problem.reason is HealthReason.PERMISSION_DENIED
+            await asyncio.gather(client._scheduler.run(), client._scheduler.stop(0))
+        assert client.health().problems == ()
+
+
+@simulate(seeds=1)
+async def test_a_stop_waits_for_the_end_of_the_registration_for_one_timeout(world: World) -> None:
+    async def follow(_: Registration) -> None:
+        try:
+            await asyncio.sleep(100)
+        finally:
+            await asyncio.sleep(100)
+
+    async with AsyncClient(ENDPOINTS, timeout=5) as client:
+        client.singleton("mailer")(work)
+        with mock.patch.object(Registration, "follow", follow):
+            running = asyncio.create_task(client._scheduler.run())
+            await asyncio.sleep(1)
+        await asyncio.gather(running, client._scheduler.stop(0))
+        assert world.now == pytest.approx(1 + 5, abs=0.1)
+        await asyncio.sleep(1)
+        assert not [task for task in asyncio.all_tasks() if "JobSupervisor" in repr(task)]

@@ -1,18 +1,22 @@
-"""Real processes that are stopped by signals, end or fork while they hold locks.
+"""The grace period, and real processes that get signals, end or fork while they hold locks.
 
 Each lease lasts an hour, so a lock that is free afterwards was released.
 """
 
 from __future__ import annotations
 
+import asyncio
 import signal
 import time
 from collections.abc import Iterator
+from unittest import mock
 
 import pytest
 
-from quorate import Client
+from quorate import Client, Unavailable
+from quorate.service.client.jobs.shutdown import GracefulShutdown
 from quorate.service.client.jobs.signals import REPEAT_S
+from quorate.testing import World, simulate
 from support.service.client.programs import Program
 from support.waiting import wait_until
 
@@ -196,3 +200,56 @@ def test_an_exit_releases_the_locks_that_no_thread_uses(endpoints: str, client: 
         program.send_line()
         assert program.finish() == []
     assert held(client) == ["daemon, acquired", "daemon, in a block"]
+
+
+def busy_scheduler() -> mock.Mock:
+    """A scheduler whose jobs use all of their grace period."""
+    stopped = asyncio.Event()
+
+    async def stop(grace_s: float) -> None:
+        await asyncio.sleep(grace_s)
+        stopped.set()
+
+    return mock.Mock(run=stopped.wait, stop=stop)
+
+
+@pytest.mark.parametrize(("cancellations", "ends_at"), [(1, 9), (2, 2)])
+@simulate(seeds=1)
+async def test_one_cancellation_begins_the_grace_period_and_another_ends_it(
+    world: World, cancellations: int, ends_at: float
+) -> None:
+    running = asyncio.create_task(GracefulShutdown(busy_scheduler(), 8).run())
+    for _ in range(cancellations):
+        await asyncio.sleep(1)
+        running.cancel()
+    await asyncio.wait({running}, timeout=60)
+    assert (running.cancelled(), round(world.now), len(asyncio.all_tasks())) == (True, ends_at, 1)
+
+
+def test_an_error_of_the_scheduler_is_raised() -> None:
+    scheduler = mock.Mock(run=mock.AsyncMock(side_effect=Unavailable("closed")))
+    with pytest.raises(Unavailable):
+        asyncio.run(GracefulShutdown(scheduler, 0).run_until_signal())
+
+
+@pytest.mark.parametrize("is_side_task", [False, True])
+@pytest.mark.parametrize("by_signal", [False, True])
+def test_a_signal_is_raised_again_only_for_the_other_tasks_of_a_program(
+    is_side_task: bool, by_signal: bool
+) -> None:
+    async def main() -> None:
+        async def run() -> None:
+            if by_signal:
+                raise_signal(signal.SIGINT)
+
+        running = GracefulShutdown(mock.AsyncMock(run=run), 0).run_until_signal()
+        await (asyncio.create_task(running) if is_side_task else running)
+
+    raise_signal = signal.raise_signal
+    handler = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with mock.patch.object(signal, "raise_signal") as raised_again:
+            asyncio.run(main())
+    finally:
+        signal.signal(signal.SIGINT, handler)
+    assert raised_again.called == (is_side_task and by_signal)

@@ -37,6 +37,7 @@ CALLS: dict[str, tuple[Callable[..., object], Any]] = {
     "optional": (lambda dry_run=False: dry_run, False),
     "optional, named run": (lambda run=None: run, RUN),
     "optional flag, named run": (named_run, False),
+    "optional flag without a type": (lambda run=False: run, False),
     "optional, annotated": (annotated, (False, RUN)),
     "keyword": (lambda *, run: run, RUN),
     "variadic": (lambda *names, **options: (names, options), ((), {})),

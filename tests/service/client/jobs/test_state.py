@@ -224,3 +224,20 @@ def test_jitter_spreads_jobs_with_one_schedule() -> None:
 def test_jitter_must_be_in_range(jitter_s: float) -> None:
     with pytest.raises(ValueError, match="jitter must be from 0"):
         Definition(JobKind.SCHEDULE, cron="@hourly", jitter_s=jitter_s).validate()
+
+
+@pytest.mark.parametrize(("outcome", "last"), [(RunOutcome.DONE, 20), (RunOutcome.FAILED, 10)])
+def test_any_outcome_frees_the_job_but_only_done_is_a_success(
+    outcome: RunOutcome, last: float
+) -> None:
+    run = Run(20, started=20)
+    definition = Definition(JobKind.SCHEDULE, interval_s=10)
+    state = JobState("job", definition, 1, 20, 0, runs=[run], last_success=10, is_held=True)
+    state.finish(run, outcome, "", 21)
+    assert (state.last_success, state.is_held) == (last, False)
+
+
+def test_a_job_that_changes_its_kind_is_no_longer_held() -> None:
+    state = JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0, is_held=True)
+    state.redefine(Definition(JobKind.SCHEDULE, interval_s=10), 2, 0)
+    assert not state.is_held

@@ -136,3 +136,50 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     with mock.patch("quorate.service.client.rpc.admin.status", status):
         asyncio.run(body())
     assert most == 3
+
+
+def clock_with_replicas_at(offset_s: float) -> WallClock:
+    """A clock whose replicas are ahead of this host's present time by `offset_s`."""
+    start = time.time() + offset_s - time.monotonic()
+    core = mock.Mock()
+    core.target.clocks = mock.AsyncMock(side_effect=lambda _: [start + time.monotonic()] * 3)
+    return WallClock(core)
+
+
+@pytest.mark.parametrize(("offset_s", "correction_s"), [(0.5, 0), (600, 600)])
+@simulate(seeds=1)
+async def test_only_a_large_error_is_corrected_and_only_until_the_clock_is_set(
+    world: World, offset_s: float, correction_s: float
+) -> None:
+    async def program() -> None:
+        clock = clock_with_replicas_at(offset_s)
+        await clock.synchronize()
+        assert clock.now() - time.time() == pytest.approx(correction_s, abs=0.01)
+        world.host("w1").clocks.jump(offset_s)
+        assert clock.now() - time.time() == pytest.approx(0, abs=0.01)
+
+    await world.host("w1").run(program)
+
+
+@pytest.mark.parametrize(("jump_s", "slept_s"), [(0, 100), (-3600, wall_clock.SLEEP_MAX_S)])
+@simulate(seeds=1)
+async def test_a_sleep_ends_early_only_if_the_clock_is_set(
+    world: World, jump_s: float, slept_s: float
+) -> None:
+    async def program() -> None:
+        clock = clock_with_replicas_at(0)
+        await clock.synchronize()
+        await clock.sleep_until(clock.now() + 100)
+
+    sleeping = world.host("w1").run(program)
+    await asyncio.sleep(1)
+    world.host("w1").clocks.jump(jump_s)
+    await sleeping
+    assert world.now == pytest.approx(slept_s, abs=1)
+
+
+def test_an_unfinished_comparison_of_another_event_loop_is_not_awaited() -> None:
+    clock = clock_with_replicas_at(3600)
+    clock._comparison = mock.Mock(done=lambda: False)
+    asyncio.run(clock.synchronize())
+    assert clock.now() > time.time() + 3000

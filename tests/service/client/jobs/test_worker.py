@@ -415,3 +415,46 @@ async def test_a_run_can_fail_without_an_on_failure_callback(world: World) -> No
     job.worker.spec = job.worker.spec._replace(on_failure=None)
     await job.run_once()
     assert job.outcomes == [RunOutcome.FAILED]
+
+
+@simulate(seeds=1)
+async def test_a_worker_needs_health_checks_only_while_it_is_queued(world: World) -> None:
+    job = Job()
+    quiet_when_queued: list[bool] = []
+    job.worker.on_queued = lambda: quiet_when_queued.append(job.worker.is_quiet)
+    await job.run_once()
+    assert (quiet_when_queued, job.worker.is_quiet) == ([False], True)
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_leaves_the_queue_starts_nothing(world: World) -> None:
+    job = Job()
+    job.lock.token = 0
+    await job.run_once()
+    assert (job.events, job.store.commits) == ([], 0)
+
+
+@pytest.mark.parametrize("fails", [False, True])
+@simulate(seeds=1)
+async def test_a_worker_takes_the_job_and_then_shares_it_or_passes_it_on(
+    world: World, fails: bool
+) -> None:
+    job = Job()
+    job.error = OSError() if fails else None
+    await job.run_once()
+    calls = [name for name, _, _ in job.placement.method_calls]
+    assert calls[-2:] == ["take", "pass_on" if fails else "share"]
+
+
+@pytest.mark.parametrize("lost_after_s", [0, 2])
+@simulate(seeds=1)
+async def test_the_report_of_a_lost_lock_does_not_outlive_the_worker(
+    world: World, lost_after_s: float
+) -> None:
+    job = await Job().started()
+    job.store.get = mock.AsyncMock(side_effect=Unavailable("no leader"))
+    asyncio.get_running_loop().call_later(lost_after_s, job.lock.lease.expired.set)
+    await asyncio.sleep(1)
+    await job.worker.stop(grace_s=3)
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == 1
