@@ -10,7 +10,7 @@ import msgspec
 import pytest
 
 from campaigns.postgres import seeded
-from campaigns.postgres.guards import Program, started
+from campaigns.postgres.guards import GUARDS, Program, started
 from campaigns.postgres.seeded import GRACE_S, database, fail_over
 from quorate import (
     AsyncLock,
@@ -43,6 +43,13 @@ def test_seeds_keep_all_promises(scenario: Any) -> None:
         if run.error is not None:
             raise run.error
         assert run.result
+
+
+@pytest.mark.parametrize("name", GUARDS)
+def test_the_story_of_a_guard_keeps_its_promise(name: str) -> None:
+    run = run_seed(GUARDS[name].scenario, GUARDS[name].seed)
+    if run.error is not None:
+        raise run.error
 
 
 @simulate(seeds=1)

@@ -14,7 +14,7 @@ from quorate.service.client.postgres.sql_table import open_table
 from quorate.service.client.postgres.table import Append, Head, LogTable, SnapshotId, next_chain
 from quorate.service.postgres_url import PostgresUrl
 from support.servers.postgres import role_url
-from support.service.client.postgres.model import ModelTable, Tables
+from support.service.client.postgres.model import LocalTable, Tables
 
 EPOCH = 5
 GRACE_MS = 7_000
@@ -32,17 +32,7 @@ def run(request: pytest.FixtureRequest, database: Any) -> Callable[[Story], None
 
     async def on_model(story: Story) -> None:
         tables = Tables()
-
-        async def call(name: str, *args: Any) -> Any:
-            if name != "exchange":
-                return getattr(tables, name)(*args)
-            after, entry, _, flush = args
-            appended = tables.append(entry) if entry else 0
-            if flush:
-                tables.flush()
-            return tables.read(after, appended)
-
-        table: Any = ModelTable(call, lambda: None)
+        table: Any = LocalTable(tables)
         await create(table)
         await story(table, lambda: setattr(tables, "head", tables.backup().head))
 

@@ -252,6 +252,38 @@ class ModelTable:
         return lambda *args: self._call(name, *args)
 
 
+class LocalTable(ModelTable):
+    """A `LogTable` without a network.
+
+    Attributes:
+        tables: The data.
+        requests: The name of each call so far.
+        before: Awaited with the name of each call, which it may delay or fail.
+    """
+
+    def __init__(self, tables: Tables | None = None) -> None:
+        super().__init__(self._execute, lambda: self.requests.append("close"))
+        self.tables = tables or Tables()
+        self.requests: list[str] = []
+        self.before: Callable[[str], Awaitable[object]] = lambda _: asyncio.sleep(0)
+
+    async def _execute(self, name: str, *args: Any) -> Any:
+        self.requests.append(name)
+        await self.before(name)
+        if name != "exchange":
+            return None if name == "notify" else getattr(self.tables, name)(*args)
+        after, append, _, flush = args
+        appended = self.tables.append(append) if append else 0
+        if flush:
+            self.tables.flush()
+        return self.tables.read(after, appended)
+
+
+def head_with(**fields: Any) -> Head:
+    """A head whose other fields are 0."""
+    return Head(**dict.fromkeys(Head.__struct_fields__, 0) | fields)
+
+
 async def connect(host: str, *, can_listen: bool) -> ModelTable:
     """Open a table on a `ModelServer`."""
     try:
