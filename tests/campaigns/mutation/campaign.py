@@ -68,7 +68,10 @@ class Campaign:
                 # Stopping a test early also stops its servers, and their start is not its cost.
                 result = self._shared.run(test, Probes, SETUP_LIMIT if _shares(item) else limit)
                 self._journal.add(test, None, result)
-                if result.outcome is Outcome.FAILED:
+                # A test that counts function calls may fail only because it counts the probes.
+                if result.outcome is Outcome.FAILED and (
+                    self._shared.run(test, None, SETUP_LIMIT).outcome is not Outcome.PASSED
+                ):
                     failing.append(item.nodeid)
             if self._is_usable(test):
                 for mutant in self._journal.surveyed[test].reached:

@@ -48,8 +48,10 @@ PARTS = {
         ),
     ),
     "replication": Part(("replication",), ("replication", "test_audit_log.py")),
-    "paxos": Part(("replication/paxos",), ("replication/paxos",)),
-    "pbft": Part(("replication/pbft",), ("replication/pbft",)),
+    "paxos": Part(
+        ("replication/paxos",), ("replication/paxos", "replication/test_memory_limit.py")
+    ),
+    "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
     "recipes": Part(("client/recipes",), ("client/recipes",)),
     "jobs": Part(("client/jobs",), ("client/jobs",)),
     "postgres": Part(("client/postgres",), ("client/postgres",)),

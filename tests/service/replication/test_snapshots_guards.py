@@ -75,6 +75,19 @@ async def test_only_a_snapshot_that_is_not_urgent_is_written_with_delays(
     assert set(written) - {0} == ({40} if is_urgent else {10, 20, 30, 40})
 
 
+@in_virtual_time
+async def test_an_urgent_snapshot_writes_large_chunks_one_by_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", ITEMS // 4)
+    monkeypatch.setattr(snapshots, "URGENT_BYTES", 1)
+    written: set[int] = set()
+    await SnapshotStore(tmp_path, FakeDisk()).save(
+        store_at(1), lambda: True, on_progress=lambda _, done, __: written.add(done)
+    )
+    assert written - {0} == {10, 20, 30, 40}
+
+
 def test_a_snapshot_that_was_loaded_or_fetched_is_served(tmp_path: Path) -> None:
     saved(tmp_path / "a", 3)
     source, target = SnapshotStore(tmp_path / "a"), saved(tmp_path / "b")

@@ -281,6 +281,18 @@ async def test_a_waiter_is_woken_only_by_the_keys_directly_ahead() -> None:
 
 
 @in_virtual_time
+async def test_a_wait_costs_nothing_until_it_ends_with_the_waiters_own_key() -> None:
+    leader = Leader(b"q1", b"q2")
+    leader.watchers.on_queue_checked = checked = mock.Mock()
+    client = leader.watch(QueueWatch(1, b"q1", b"q2\0", 2))
+    leader.put(b"z")
+    await client.read()
+    assert (checked.call_count, leader.watchers.count) == (1, 1)
+    leader.apply(Delete(b"q2"))
+    assert (client.keys(), leader.watchers.count) == ([], 0)
+
+
+@in_virtual_time
 async def test_a_watch_from_a_compacted_revision_gets_none_of_the_remaining_changes() -> None:
     leader = Leader(b"a", b"b", b"c")
     leader.apply(messages.Compact(3))

@@ -8,6 +8,7 @@ from quorate import Code
 from quorate.service.api.messages import STORE_BYTES_MAX, Delete, Info, Put, SetLimits
 from quorate.service.store.capacity import CAPACITY_BYTES_MIN, capacity_of
 from quorate.service.store.history import HISTORY_BYTES_MAX
+from quorate.service.store.log_entry import EntryKind, Stamp, decode_entry, encode_entry
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.usage import users_at_quota
 from support.service.store.machines import encoded, reloaded, run, with_users
@@ -97,3 +98,19 @@ def test_a_new_limit_also_applies_to_the_user_who_has_written_last() -> None:
         assert run(store, Put(b"%d" % number, VALUE), user="alice").succeeded
     store.set_memory_limits({"n1": TINY})
     assert run(store, Put(b"k", b""), user="alice") is Code.QUOTA_EXCEEDED
+
+
+def test_an_entry_of_the_log_sets_the_limits() -> None:
+    store = with_users()
+    entry = encode_entry(EntryKind.MEMORY_LIMITS, 0, 0, Stamp(0), memory_limits={"n2": TINY})
+    store.apply(decode_entry(entry))
+    assert store.active_quota_bytes == limited().active_quota_bytes
+
+
+def test_a_user_who_exactly_fills_its_quota_may_write_and_is_not_reported() -> None:
+    store = limited()
+    run(store, Put(b"a", VALUE), Put(b"b", b""), user="alice")
+    room = (store.quota_of("alice") or 0) - store.used_bytes_of("alice")
+    run(store, Put(b"b", bytes(room)), user="alice")
+    assert (store.used_bytes_of("alice"), users_at_quota(store)) == (store.quota_of("alice"), [])
+    assert run(store, Put(b"c", b""), user="alice").succeeded

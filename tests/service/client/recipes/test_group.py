@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import math
+from unittest import mock
 
 import pytest
 
+from quorate._util import clock
 from quorate.errors import UsageError
 from quorate.service.api.errors import PermissionDenied, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.group import RETRY_S, membership
+from quorate.service.client.recipes.group import RETRY_S, Presence, membership
 from quorate.testing import World, simulate
 from support.service.client.helpers import spy
 from support.service.client.recipes.scripted_core import ScriptedCore, scripted_core
@@ -83,3 +85,15 @@ async def test_a_member_that_leaves_while_rejoining_has_revoked_both_leases(worl
         await asyncio.sleep(TTL_S)
         assert core.revoke.call_count == 1, "the old lease is revoked before the member rejoins"
     assert core.revoke.call_count == 2
+
+
+@simulate(seeds=1)
+async def test_a_presence_knows_when_it_last_had_no_key(world: World) -> None:
+    presence = Presence(mock.Mock(remaining_s=1))
+    assert presence.rejoined_at == -math.inf
+    presence.lease = mock.Mock(remaining_s=0)
+    lost_at = pytest.approx(clock.now(), abs=0.1)
+    assert presence.rejoined_at == lost_at
+    presence.replace(mock.Mock(remaining_s=1))
+    await asyncio.sleep(5)
+    assert presence.rejoined_at == lost_at

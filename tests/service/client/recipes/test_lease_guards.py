@@ -316,12 +316,18 @@ async def test_leases_with_one_ttl_are_renewed_together_and_never_late(world: Wo
     assert sent_at == {0: [10], 1: [10, 16, 26], 2: [24], 3: [16, 26]}
 
 
+@pytest.mark.parametrize("is_freed", [False, True])
 @simulate(seeds=1)
-async def test_a_batch_takes_new_leases_again_once_a_newer_one_has_ended(world: World) -> None:
+async def test_a_batch_takes_new_leases_again_once_a_newer_one_has_ended(
+    world: World, is_freed: bool
+) -> None:
     core = scripted_core()
     sent_at = record_renewals(core)
     Renewal(core, 0, TTL_S, clock.now(), mock.Mock())
-    Renewal(core, 1, TTL_S, clock.now() - 5, mock.Mock()).stop()
+    ended = Renewal(core, 1, TTL_S, clock.now() - 5, mock.Mock())
+    ended.stop()
+    if is_freed:
+        del ended  # and with it the empty batch
     await asyncio.sleep(15)
     Renewal(core, 2, TTL_S, clock.now(), mock.Mock())
     await asyncio.sleep(12)
@@ -429,3 +435,26 @@ async def test_a_rejected_renewal_ends_even_a_lease_that_outlasts_outages(world:
     await asyncio.sleep(TTL_S / 2)
     on_expiry.assert_called_once()
     assert renewal.remaining_s < 0
+
+
+@simulate(seeds=1)
+async def test_a_lease_does_not_move_to_a_batch_that_would_renew_it_late(world: World) -> None:
+    core = scripted_core()
+    sent_at = record_renewals(core)
+    with mock.patch("quorate.service.client.recipes.lease.BATCH_MAX", 1):
+        Renewal(core, 0, TTL_S, clock.now(), mock.Mock())
+        await asyncio.sleep(10.9)
+        Renewal(core, 1, TTL_S, clock.now(), mock.Mock())
+    await asyncio.sleep(11)
+    assert sent_at[0] == [10, 20]
+
+
+@simulate(seeds=1)
+async def test_a_lease_that_has_moved_leaves_its_new_batch_when_it_stops(world: World) -> None:
+    core = scripted_core()
+    moved = Renewal(core, 0, TTL_S, clock.now(), mock.Mock())
+    other = Renewal(core, 1, TTL_S, clock.now() - 5, mock.Mock())
+    await asyncio.sleep(14)
+    assert set(other._batch._members) == {moved, other}
+    moved.stop()
+    assert set(other._batch._members) == {other}

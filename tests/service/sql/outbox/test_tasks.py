@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
 import sqlite3
+import warnings
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -99,6 +102,9 @@ def test_a_call_without_its_second_parentheses_warns(database: sqlite3.Connectio
     clean_up = Outbox("mail").task(name="clean_up")(lambda: None)
     with pytest.warns(RuntimeWarning, match="'clean_up' was never scheduled") as caught:
         clean_up.later(database)
+    with warnings.catch_warnings(record=True, action="always") as unexpected:
+        clean_up.later(database)()
+    assert unexpected == []
     assert [warning.filename for warning in caught] == [__file__]
 
 
@@ -110,6 +116,10 @@ def test_a_task_that_could_not_be_called_is_rejected() -> None:
     outbox.task(name="a")(lambda: None)
     with pytest.raises(InvalidValue, match="already exists"):
         outbox.task(name="a")(lambda: None)
+    with pytest.raises(InvalidType, match="function must be"):
+        outbox.task("b")  # type: ignore[call-overload]
+    with pytest.raises(InvalidValue, match="name"):
+        outbox.task(name="")(lambda: None)
     with pytest.raises(InvalidType, match="by name"):
         outbox.task(name="b")(lambda *values: None)
     with pytest.raises(InvalidType, match="plain `def`"):
@@ -118,3 +128,16 @@ def test_a_task_that_could_not_be_called_is_rejected() -> None:
     served._tasks.handler()
     with pytest.raises(InvalidType, match="before serve"):
         served.task(waits)
+
+
+def test_coroutines_are_served_by_a_relay_that_awaits_them() -> None:
+    outbox, client = Outbox("mail"), mock.Mock()
+
+    @outbox.task
+    async def greet() -> None:
+        pass
+
+    with mock.patch.object(Outbox, "relay") as relay:
+        outbox.serve(client, "default", attempts=3)
+    relay.assert_called_once_with(client, "default", attempts=3)
+    assert inspect.iscoroutinefunction(*relay.return_value.call_args.args)
