@@ -23,7 +23,6 @@ from campaigns.mutation.scope import (
     PACKAGE,
     PARTS,
     ROOT,
-    UNREVIEWED_BUDGET_S,
     AcceptedSurvivors,
     files_of,
     find_tests,
@@ -43,6 +42,8 @@ class Plugin:
         self.problems: list[str] = []
         self._options = options
         self._accepted = AcceptedSurvivors(options.part)
+        default_s = PARTS[options.part].budget_s
+        self._budget_s: float = default_s if options.seconds is None else options.seconds
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtestloop(self, session: Any) -> bool:
@@ -72,7 +73,7 @@ class Plugin:
         if not mutants:
             self.problems.append(f"no mutant matches {self._options.only}")
         remaining = [m for m in mutants if not (self._accepted.reason(m) or campaign.is_caught(m))]
-        failing = campaign.survey(max(map(self._budget_s, remaining), default=0))
+        failing = campaign.survey(self._budget_s if remaining else 0)
         self.problems += [f"fails without a mutant: {test}" for test in failing]
         if remaining and (unused := campaign.unused_tests()):
             print(f"{len(unused)} tests are not used, because they fail or exceed the budget")
@@ -85,14 +86,13 @@ class Plugin:
 
     def _test_file(self, file: str, mutants: list[Mutant], campaign: Campaign) -> Counter[str]:
         required = [mutant for mutant in mutants if self._accepted.reason(mutant) is None]
-        survivors = [each for each in required if not campaign.catch(each, self._budget_s(each))]
+        survivors = [each for each in required if not campaign.catch(each, self._budget_s)]
         counts = Counter(
             mutants=len(mutants),
             caught=len(required) - len(survivors),
             accepted=len(mutants) - len(required),
+            survived=len(survivors),
         )
-        is_reviewed = file not in self._accepted.unreviewed
-        counts["survived" if is_reviewed else "survived and not yet reviewed"] = len(survivors)
         print(f"{file}: {_summary(counts)}")
         for function, its_survivors in itertools.groupby(survivors, key=lambda each: each.function):
             print(f"  {function}")
@@ -102,13 +102,6 @@ class Plugin:
                 print(f"  {mutant.line:6}  {mutant.change}  [{tests}]")
         sys.stdout.flush()
         return counts
-
-    def _budget_s(self, mutant: Mutant) -> float:
-        if self._options.seconds is not None:
-            return float(self._options.seconds)
-        if mutant.file in self._accepted.unreviewed:
-            return UNREVIEWED_BUDGET_S
-        return PARTS[self._options.part].budget_s
 
 
 def _summary(counts: Counter[str]) -> str:

@@ -14,8 +14,6 @@ SOURCE_ROOT = ROOT / "src/quorate/service"
 TESTS_ROOT = ROOT / "tests/service"
 ACCEPTED = Path(__file__).with_name("accepted")
 WHOLE_FUNCTION = "*"
-UNREVIEWED_BUDGET_S = 2.0
-"""The budget of a mutant in a file that is not yet reviewed, where many survive."""
 
 
 class Part(NamedTuple):
@@ -103,16 +101,10 @@ def find_tests(patterns: tuple[str, ...] | list[str]) -> list[Path]:
 
 
 class AcceptedSurvivors:
-    """The mutants of a part that no test has to catch, each with its reason.
-
-    Attributes:
-        unreviewed: The files whose survivors nobody has examined yet. Their survivors are
-            reported, and do not fail the run.
-    """
+    """The mutants of a part that no test has to catch, each with its reason."""
 
     def __init__(self, part: str) -> None:
         files = tomllib.loads((ACCEPTED / f"{part}.toml").read_text())
-        self.unreviewed: list[str] = files.pop("unreviewed", [])
         self._reasons: dict[str, str] = {
             f"{file} | {function} | {change}": reason
             for file, functions in files.items()
@@ -126,8 +118,8 @@ class AcceptedSurvivors:
 
     def stale(self, mutants: list[Mutant]) -> list[str]:
         """The entries that match none of these mutants."""
-        known = {name for each in mutants for name in (each.key, _function_key(each), each.file)}
-        return [entry for entry in (*self._reasons, *self.unreviewed) if entry not in known]
+        known = {name for each in mutants for name in (each.key, _function_key(each))}
+        return [entry for entry in self._reasons if entry not in known]
 
 
 def _function_key(mutant: Mutant) -> str:

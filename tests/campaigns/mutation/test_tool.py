@@ -11,7 +11,7 @@ import pytest
 from campaigns.mutation.injection import SourceFile
 from campaigns.mutation.journal import digest_of_definition
 from campaigns.mutation.mutants import mutants_of
-from campaigns.mutation.scope import PARTS, SOURCE_ROOT, AcceptedSurvivors, find_tests, part_of
+from campaigns.mutation.scope import PARTS, SOURCE_ROOT, find_tests, part_of
 
 TEST_FILE = """
 LIMIT = 1
@@ -32,7 +32,7 @@ def test_a_new_file_belongs_to_the_part_of_its_nearest_folder() -> None:
 
 @pytest.mark.parametrize("name", PARTS)
 def test_the_sources_and_tests_of_a_part_exist(name: str) -> None:
-    paths = [*PARTS[name].sources, *AcceptedSurvivors(name).unreviewed]
+    paths = PARTS[name].sources
     assert [path for path in paths if not (SOURCE_ROOT / path).exists()] == []
     assert find_tests(PARTS[name].tests)
 
