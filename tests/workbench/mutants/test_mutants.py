@@ -116,12 +116,16 @@ STEPS_MAX = 30
 LONGER = {
     ("quorum_register", "counts_any_answer"): 40,
     ("quorum_register", "version_unnamed"): 40,
+    ("quorum_register", "keeps_the_last"): 45,
     ("lease", "does_not_wait"): 40,
+    ("lease", "takes_late_grants"): 40,
+    ("paxos", "forgets_vote"): 40,
     ("master_lease", "needs_no_lease"): 40,
     ("abcast_by_token", "gives_it_twice"): 40,
     ("multi_paxos", "forgets_promise"): 40,
 }
-"""Protocols with longer traces, because they need several complete writes, reads or multicasts."""
+"""Mutants with longer traces: they need several complete writes, reads or multicasts, or their
+first failing seed shrinks only to a local minimum."""
 APART = {"pbft"}
 """Protocols whose traces remain long after shrinking. They have their own tests."""
 
