@@ -34,12 +34,12 @@ from quorate.kernel import (
     Send,
     SetTimer,
     Start,
-    Timed,
     Timeout,
     Timer,
     address,
     by_role,
     messages_of,
+    reads_clock,
     roles_of,
 )
 from quorate.runtime.connections import Limits, Securer, no_tls
@@ -172,7 +172,7 @@ class Node:
         )
         self._roles = frozenset(role.me for role in roles_of(initial))
         self._hosts = {} if hosts is None else hosts
-        self._timed = any(isinstance(role, Timed) for role in roles_of(initial))
+        self._timed = reads_clock(initial)
         self._clock_ms = clock_ms
         self._on_output = on_output
         self._on_stop = on_stop

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import gc
 import os
 import shutil
 import sys
@@ -19,6 +18,7 @@ from typing import Generic, TypeVar
 import msgspec
 
 from quorate._platform.requirements import require_unix
+from quorate._util.garbage_collection import gc_disabled
 from quorate.errors import UsageError
 from quorate.testing import syscalls
 from quorate.testing.event_queue import BypassWarning, Event
@@ -105,10 +105,9 @@ def run_seed(
         native = NativeResources()
         result = None
         error = None
-        collects = gc.isenabled()
-        gc.disable()  # it would run at different times in different runs
         try:
             with (
+                gc_disabled(),  # the collector would run at different times in different runs
                 contextlib.chdir("."),  # undoes a program's change of directory
                 restored(scenario, world.events) as variables,
                 syscalls.installed(simulation, variables.importing, native.importing),
@@ -127,8 +126,6 @@ def run_seed(
                     world.counts, list(world.events),
                 )  # fmt: skip
         finally:
-            if collects:
-                gc.enable()
             shutil.rmtree(directory, ignore_errors=True)
     if error is None:  # a warning that is turned into an error must not hide a failure
         for what in bypasses:
