@@ -192,7 +192,7 @@ class ReliesOnWholeTtl(DatabaseFailover):
 
 
 @mutant(breaks="tokens_rise")
-class BreakKeepsId(DatabaseFailover):
+class EpochChangeKeepsId(DatabaseFailover):
     """The store keeps its id, although its revisions start again from an earlier one."""
 
     def id_after_epoch_change(self, id: int) -> int:
@@ -200,7 +200,7 @@ class BreakKeepsId(DatabaseFailover):
 
 
 @mutant(breaks="at_most_one_holder")
-class BreakKeepsExpiry(DatabaseFailover):
+class EpochChangeKeepsExpiry(DatabaseFailover):
     """Leases expire by the last renewal that the standby has seen."""
 
     def lease_after_epoch_change(self, key: Key) -> int:
