@@ -43,6 +43,8 @@ def fcntl_with_full_sync(fd, command, *args, real=fcntl.fcntl, sync=os.fdatasync
 
 selectors.DefaultSelector = selectors.PollSelector
 socket.TCP_KEEPALIVE = socket.TCP_KEEPIDLE
+if hasattr(os, "process_cpu_count"):  # on Linux, it calls sched_getaffinity
+    os.process_cpu_count = os.cpu_count
 fcntl.F_FULLFSYNC = 51
 fcntl.fcntl = fcntl_with_full_sync
 for module, names in LINUX_ONLY.items():
