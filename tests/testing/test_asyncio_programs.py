@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
 import logging
 import logging.config
 import os
@@ -227,6 +228,23 @@ def test_a_program_may_change_its_directory() -> None:
     before = Path.cwd()
     run(scenario)
     assert Path.cwd() == before
+
+
+def test_a_task_that_is_created_while_the_run_ends_is_closed() -> None:
+    cleanup = asyncio.sleep(1)
+
+    async def program() -> None:
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.create_task(cleanup)
+
+    async def scenario(world: World) -> None:
+        world.host("a").run(program)
+        await asyncio.sleep(1)
+
+    run(scenario)
+    assert inspect.getcoroutinestate(cleanup) == inspect.CORO_CLOSED
 
 
 def test_a_program_that_ends_closes_its_generators_and_waits_for_its_threads() -> None:

@@ -101,26 +101,38 @@ class Simulation:
         processes = self._processes.values()
         for process in processes:
             process.end()
-        self.queue.clear()
         # Closing a coroutine runs its `finally` blocks, which must not reach real files.
         self.queue.current = self._processes[SCENARIO]
         hook = sys.unraisablehook
         sys.unraisablehook = lambda _: None
         try:
             with warnings.catch_warnings():
-                # Those blocks may also create tasks, which will never run.
+                # Those blocks may also create coroutines, which will never run.
                 warnings.filterwarnings("ignore", "coroutine .* was never awaited")
                 for loop in [loop for process in processes for loop in process.ended_loops]:
-                    for task in asyncio.all_tasks(loop):
-                        task._log_destroy_pending = False  # type: ignore[attr-defined]
-                        _close(task.get_coro())
+                    _close_tasks(loop)
                     loop.discard()
         finally:
+            self.queue.clear()
             self.queue.current = None
             sys.unraisablehook = hook
         for fd in self.queue.leftover_files:
             with contextlib.suppress(OSError):  # a file object has closed it
                 close_file(fd)
+
+
+def _close_tasks(loop: asyncio.AbstractEventLoop) -> None:
+    """Close the tasks of a loop, and then the tasks that their `finally` blocks have created."""
+    # Without a running loop, `asyncio.create_task` would raise. A program that keeps that error
+    # keeps the new coroutine too, and Python would warn in a later test that it was never awaited.
+    asyncio._set_running_loop(loop)
+    try:
+        for _ in range(2):
+            for task in asyncio.all_tasks(loop):
+                task._log_destroy_pending = False  # type: ignore[attr-defined]
+                _close(task.get_coro())
+    finally:
+        asyncio._set_running_loop(None)
 
 
 def _close(coroutine: Any) -> None:
