@@ -47,7 +47,7 @@ def draw_settings(
     draw = random.Random(f"{seed}/swarm")
     if world is not None and world.synchronous:
         return _synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
-    if world is not None and _has_reliable_links(world, as_declared):
+    if world is not None and has_reliable_links(world, as_declared=as_declared):
         return _reliable(draw, world) | fixed
 
     def maybe(most: float) -> float:
@@ -84,9 +84,12 @@ def draw_settings(
     return _fewer(draw, drawn) | compatible_with(fixed) | fixed
 
 
-def _has_reliable_links(world: World, as_declared: bool) -> bool:
-    """In the catalogue, a lossless network only keeps the checker's search small, unless the
-    world promises progress in a model without any failures."""
+def has_reliable_links(world: World, *, as_declared: bool = False) -> bool:
+    """Whether the properties of a world assume that no message is lost.
+
+    In the catalogue, a lossless network only keeps the checker's search small, unless the
+    world promises progress in a model without any failures.
+    """
     if as_declared:
         return world.delivers or world.network in LOSSLESS
     has_no_failures = world.network is Network.MULTISET and world.crashable == frozenset()

@@ -189,6 +189,12 @@ def played(protocol: str, name: str, seed: int = 0, **more: Any) -> Run:
     return outcome
 
 
+@pytest.mark.parametrize("protocol", ["three_phase_commit", "pbft_normal_case"])
+def test_a_protocol_that_assumes_delivery_is_not_partitioned(protocol: str) -> None:
+    with pytest.raises(UsageError, match="'partition-and-heal' for this protocol"):
+        find_scenario("partition-and-heal", protocol, build_world(protocol))
+
+
 QUICK = [
     (protocol, each.name)
     for protocol in names()

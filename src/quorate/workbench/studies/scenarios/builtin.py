@@ -15,6 +15,7 @@ from quorate.protocols.bank import CashMachine
 from quorate.protocols.two_generals import General
 from quorate.workbench.sim.fault_schedule import RECEIVER, SENDER, Act, Action, Scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.sim.swarm import has_reliable_links
 from quorate.workbench.studies.two_generals import report
 
 LEADER: dict[str, tuple[str, str]] = {
@@ -41,14 +42,14 @@ DUELS = 6
 class Builtin(msgspec.Struct, frozen=True):
     """A scenario that is made for a protocol and its world.
 
-    `protocols` are those that it is for, or all if empty. One that `delays` messages without bound
-    is not for synchronous protocols.
+    `protocols` are those that it is for, or all if empty. One that `loses` messages is not for
+    protocols that assume synchrony or reliable links.
     """
 
     name: str
     shows: str
     protocols: tuple[str, ...]
-    delays: bool
+    loses: bool
     make: Callable[[Scenario, str, World], Scenario]
 
 
@@ -56,13 +57,13 @@ BUILTINS: list[Builtin] = []
 
 
 def builtin(
-    name: str, shows: str, protocols: Iterable[str] = (), delays: bool = False
+    name: str, shows: str, protocols: Iterable[str] = (), loses: bool = False
 ) -> Callable[[Callable[[Scenario, str, World], Scenario]], None]:
     """Register a function that fills in the settings and acts of a scenario."""
-    return lambda make: BUILTINS.append(Builtin(name, shows, tuple(protocols), delays, make))
+    return lambda make: BUILTINS.append(Builtin(name, shows, tuple(protocols), loses, make))
 
 
-@builtin("partition-and-heal", "A partition that is healed: all nodes must catch up.", delays=True)
+@builtin("partition-and-heal", "A partition that is healed: all nodes must catch up.", loses=True)
 def _partition(scenario: Scenario, protocol: str, world: World) -> Scenario:
     names = [process.me for process in world.processes]
     few: tuple[NodeId, ...] = tuple(names[::3])  # less than half of each role
@@ -223,4 +224,5 @@ def find_scenario(name: str, protocol: str, world: World) -> Scenario:
 def scenarios_of(protocol: str, world: World) -> tuple[Builtin, ...]:
     """The scenarios that fit a protocol and its world."""
     fit = (each for each in BUILTINS if not each.protocols or protocol in each.protocols)
-    return tuple(each for each in fit if not (each.delays and world.synchronous))
+    assumes_delivery = world.synchronous or has_reliable_links(world)
+    return tuple(each for each in fit if not (each.loses and assumes_delivery))
