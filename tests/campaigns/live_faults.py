@@ -222,19 +222,26 @@ class Nemesis:
     async def renewal(self, _: str) -> AsyncIterator[None]:
         """All replicas get new keys and certificates, and must serve them on both ports."""
         cluster = self._cluster
+        # A replica that is still starting would read the new files without having to reload them.
+        await self._await_certificates(WAIT_MAX_S)
         authority = Authority.load(cluster.directory)
         for config in (*cluster.configs, self._spare):
             with_certificate(config, authority, cluster.directory)
-        deadline_s = self._setting.now() + RENEWAL_MAX_S
+        await self._await_certificates(RENEWAL_MAX_S)
+        yield
+
+    async def _await_certificates(self, timeout_s: float) -> None:
+        """Wait until each replica serves the certificate that is in its file."""
+        cluster = self._cluster
+        deadline_s = self._setting.now() + timeout_s
         for config in cluster.configs:
             file = cluster.directory / f"{config.node}.pem"
             replica = config.replicas[config.node]
             for endpoint in (replica.client, replica.peer):
                 while not await _serves(endpoint, file):
                     if self._setting.now() > deadline_s:
-                        raise Violated("renewal", f"{endpoint} does not serve the new {file.name}")
+                        raise Violated("renewal", f"{endpoint} does not serve {file.name}")
                     await asyncio.sleep(2 * POLL_S)
-        yield
 
     async def _remove_spare(self) -> None:
         async with asyncio.timeout(2 * WAIT_MAX_S):

@@ -20,12 +20,18 @@ from quorate.service.store import sessions
 from quorate.service.store.log_entry import Stamp
 from quorate.service.store.state_machine import Header, SnapshotChunk, StateMachine
 from quorate.service.store.users import UserTable
-from support.service.store.machines import advance, encoded, run, store_of, with_users, write
+from support.service.store.machines import advance, run, store_of, with_users, write
 
 
 def tree_of(store: StateMachine) -> InnerNode:
     with store.snapshot() as snapshot:
         return state_tree.tree_of(*snapshot)
+
+
+def chunks_of(store: StateMachine) -> list[SnapshotChunk]:
+    """The chunks of a snapshot, with the leases sorted: their order is no part of the state."""
+    with store.snapshot() as (_, chunks):
+        return [replace(it, leases=sorted(it.leases, key=lambda lease: lease.id)) for it in chunks]
 
 
 def command(draw: random.Random, store: StateMachine) -> messages.Command:
@@ -75,7 +81,8 @@ def test_a_tree_follows_its_store_and_gives_another_store_the_same_state(seed: i
         write(copy, 1, OpenSession(), Put(b"own", b"", ttl_ms=500), Delete(b"1", b"2"), session=9)
     saved = StateMachine.restored(*state_tree.snapshot_of(tree))
     assert tree_of(saved).digest == tree.digest
-    assert encoded(saved) == encoded(store)
+    assert chunks_of(saved) == chunks_of(store)
+    assert saved.header() == store.header()
 
 
 def test_each_field_of_the_header_counts() -> None:

@@ -51,6 +51,9 @@ async def under_faults(world: World, shop: Shop) -> set[Promise]:
 
     concurrency = world.draw.choice([1, 4])
     for host in "ab":
+        # The processes that share a SQLite file are on one machine, and have one clock.
+        clocks = world.host(host).clocks
+        clocks.jump(time.time() - clocks.wall())
         shop.relay(host, receive, backoff=0.2, concurrency=concurrency)
     world.random_faults(["a", "b", "n1"], for_s=10, kinds=["crash", "pause", "isolation"])
     shop.send({}, REPEATING, repeat=0.5, catch_up=1000, name="tick")
