@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import signal
 import threading
 
 import pytest
@@ -17,6 +18,24 @@ def test_a_wait_outlasts_the_longest_single_wait(monkeypatch: pytest.MonkeyPatch
     assert not event.wait(0.005)
     threading.Timer(0.02, event.set).start()
     assert event.wait()
+
+
+def test_a_wait_runs_the_handler_of_a_signal_that_another_thread_receives() -> None:
+    event, handled = threads.Event(), threading.Event()
+    results = []
+
+    def receive() -> None:
+        signal.raise_signal(signal.SIGTERM)  # is delivered to the calling thread
+        results.append(handled.wait(HANG_S))
+        event.set()
+
+    previous = signal.signal(signal.SIGTERM, lambda *_: handled.set())
+    try:
+        threading.Timer(0.1, receive).start()
+        event.wait()
+    finally:
+        signal.signal(signal.SIGTERM, previous)
+    assert results == [True]
 
 
 def test_a_coroutine_on_a_selector_loop_returns_and_raises_to_its_caller() -> None:

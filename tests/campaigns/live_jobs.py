@@ -34,8 +34,9 @@ PERIOD_S = 2
 TTL_S = 3
 WORKERS = 3
 PROGRAM = f"""
-import os, sys, time, quorate
+import faulthandler, os, sys, time, quorate
 
+faulthandler.enable()
 client = quorate.Client(sys.argv[1], timeout={HANG_S})
 
 def job(run):
@@ -67,8 +68,14 @@ class LiveFleet:
             return subprocess.Popen(command, stdout=calls, stderr=log)
 
     def _replace(self, index: int, number: signal.Signals) -> None:
-        self.processes[index].send_signal(number)
-        self.processes[index].wait(HANG_S)
+        process = self.processes[index]
+        process.send_signal(number)
+        try:
+            process.wait(HANG_S)
+        except subprocess.TimeoutExpired:
+            process.send_signal(signal.SIGABRT)  # faulthandler logs the stacks of all threads
+            process.wait()
+            raise AssertionError(f"a worker did not exit:\n{self.log.read_text()}") from None
         self.processes[index] = self._start()
 
     def kill(self, index: int) -> None:

@@ -16,9 +16,11 @@ def existing(*names: str) -> tuple[signal.Signals, ...]:
 STOP_SIGNALS = existing("SIGTERM", "SIGINT", "SIGBREAK")
 """Windows cannot send SIGTERM to another process. Its supervisors send Ctrl-Break instead."""
 
-WAIT_MAX_S = 0.1 if sys.platform == "win32" else 86_400.0
-"""The longest wait for a lock or a queue. On Windows, no signal interrupts such a wait, and Python
-runs the handler only afterwards, so a program that waited without a limit would ignore Ctrl-C."""
+WAIT_MAX_S = 0.1 if sys.platform == "win32" else 1.0
+"""The longest wait for a lock or a queue. Python runs a signal handler only in the main thread, and
+only when that thread wakes. On Windows, no signal interrupts such a wait. Elsewhere, the kernel may
+deliver the signal to another thread, as it does when a paused process resumes. A worker that waited
+without a limit would then ignore SIGTERM, and go on starting jobs until it was killed."""
 
 
 def add_handler(number: int, callback: Callable[[], object]) -> None:
