@@ -12,7 +12,7 @@ from unittest import mock
 import pytest
 
 from quorate import AsyncClient, JobKind, RunOutcome
-from quorate.service.client.jobs.placement import Placement
+from quorate.service.client.jobs.placement import HEAD_STARTS_MAX, Placement
 from quorate.service.client.jobs.registration import STEP_IN_S
 from quorate.service.client.jobs.spec import JobSpec
 from quorate.service.client.jobs.state import Definition, JobState
@@ -100,6 +100,26 @@ async def test_a_job_stays_with_its_worker_through_an_outage(world: World) -> No
     assert hosts[0] == hosts[1]
 
 
+@simulate(seeds=2)
+async def test_a_worker_whose_registration_keeps_expiring_still_takes_a_job_over(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("w1", "w2", ttl=0.5)
+    hosts = workers.hosts["report"]
+    await eventually(lambda: hosts)
+    await asyncio.sleep(1)
+    world.host(hosts[0]).crash()
+    survivor = world.host("w1" if hosts[0] == "w2" else "w2")
+    for _ in range(int(PERIOD_S) + 2 * HEAD_STARTS_MAX):
+        survivor.pause()
+        await asyncio.sleep(0.6)
+        survivor.resume()
+        await asyncio.sleep(0.4)
+    assert set(hosts[1:]) == {survivor.name}
+    assert workers.lateness["report"][1] > HEAD_STARTS_MAX
+
+
 def singletons(workers: Workers, *hosts: str, does: str = "hang") -> list[str]:
     """Start workers of the singleton "mailer". Returns the hosts on which it starts."""
     starts: list[str] = []
@@ -184,7 +204,9 @@ def placement_among(peers: set[str], owners: list[str]) -> tuple[Any, JobState]:
     singleton = JobState("mailer", Definition(JobKind.SINGLETON), 1, 0, 0, owner="me")
     views = [mock.Mock(state=each) for each in (*states, singleton, None)]
     views[0].configure_mock(changed=asyncio.Event(), peers=lambda: peers)
-    registration = mock.Mock(id="me", workers_changed=asyncio.Event(), rejoined_at=-math.inf)
+    registration = mock.Mock(
+        id="me", workers_changed=asyncio.Event(), rejoined_at=-math.inf, rejoins=0
+    )
     registration.jobs = dict(zip(["report", *JOBS], views, strict=False))
     spec = JobSpec.checked(mock.Mock(), "report", definition, lambda: None, 10, None, False)
     return Placement(spec, registration), states[0]

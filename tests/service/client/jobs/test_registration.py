@@ -366,8 +366,8 @@ async def test_late_changes_of_a_watch_that_has_failed_are_ignored(world: World)
     late = Change(2, (KeyEvent(key := followed.workers + b"two/2", Item(key, b"", 2, 2, 1)),))
     watch = mock.Mock(changes=[late], next=mock.AsyncMock(return_value=late))
     followed.it._watches = {b"quorate/jobs/": watch}
-    followed.it._presence = mock.Mock(rejoined_at=5)
-    assert followed.it.rejoined_at == 5
+    followed.it._presence = mock.Mock(rejoined_at=5, rejoins=2)
+    assert (followed.it.rejoined_at, followed.it.rejoins) == (5, 2)
     followed.store.watching.side_effect = Unavailable("no leader")
     followed.store.catch_up = fail
     await followed.it._catch_up()

@@ -30,6 +30,10 @@ from quorate.service.client.recipes.lock_queue import is_locked
 HEAD_START_S = 2 * RETRY_S
 """How long other workers leave a job to its owner after an outage. The owner can then record the
 outcome of a run, or get back the lock of a singleton that has returned, so neither is repeated."""
+HEAD_STARTS_MAX = 3
+"""How often the owner gets that time while the job stays due. If a TTL is too short for the store,
+the registrations expire again and again. Without a limit, the job of a dead owner would never run,
+and no worker would report a problem."""
 
 
 class Placement:
@@ -65,8 +69,11 @@ class Placement:
                 since = math.inf
                 await self.versions.changed.wait()  # which includes that the owner leaves
                 continue
-            since = min(since, clock.now())
-            start = max(since, self._registration.rejoined_at + HEAD_START_S)
+            if since == math.inf:
+                since, earlier_rejoins = clock.now(), self._registration.rejoins
+            start = since
+            if self._registration.rejoins - earlier_rejoins <= HEAD_STARTS_MAX:
+                start = max(since, self._registration.rejoined_at + HEAD_START_S)
             if rank := self._rank(state):
                 start += backoff_s + rank * self._step_in_s
             if (delay_s := start - clock.now()) > 0:

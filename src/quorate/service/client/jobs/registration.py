@@ -81,6 +81,11 @@ class Registration:
         """When the registration last recovered from an outage; see `Presence.rejoined_at`."""
         return -math.inf if self._presence is None else self._presence.rejoined_at
 
+    @property
+    def rejoins(self) -> int:
+        """How often the registration has expired and was replaced."""
+        return 0 if self._presence is None else self._presence.rejoins
+
     # Reading.
 
     async def follow(self) -> None:

@@ -33,10 +33,11 @@ async def membership(core: ClientCore, group: str, info: Any, ttl_s: float) -> A
 
 
 class Presence:
-    """The latest key that `presence` has created."""
+    """The latest key that `presence` has created. `rejoins` counts the keys before that one."""
 
     def __init__(self, lease: LeasedKey) -> None:
         self.lease = lease
+        self.rejoins = 0
         self._replaced_at = -math.inf
 
     @property
@@ -47,6 +48,7 @@ class Presence:
     def replace(self, lease: LeasedKey) -> None:
         """Note that a new key has replaced the one that expired."""
         self.lease = lease
+        self.rejoins += 1
         self._replaced_at = clock.now()
 
 
