@@ -52,12 +52,16 @@ def counts(ledger: sqlite3.Connection) -> dict[str, int]:
 
 
 async def work(
-    me: str, endpoints: str | list[str], ledger: sqlite3.Connection, fenced: bool
+    me: str,
+    endpoints: str | list[str],
+    ledger: sqlite3.Connection,
+    fenced: bool,
+    ttl_s: float = TTL_S,
 ) -> None:
     """One worker of several. It posts rows while it holds the lock."""
     async with AsyncClient(endpoints) as client:
 
-        @client.singleton("ledger", ttl=TTL_S)
+        @client.singleton("ledger", ttl=ttl_s)
         async def post(lock: SingletonRun) -> None:
             while True:
                 with ledger:
@@ -73,22 +77,24 @@ async def work(
         await client.run()
 
 
-def keep_pausing_holders(where: str, minutes: float, fenced: bool) -> dict[str, Any]:
+def keep_pausing_holders(
+    where: str, minutes: float, fenced: bool, ttl_s: float = TTL_S
+) -> dict[str, Any]:
     """Run the workers as processes, and return what is in the ledger afterwards."""
     end = time.monotonic() + 60 * minutes
     pauses = 0
     with tempfile.TemporaryDirectory() as directory:
         path = f"{directory}/ledger"
         ledger = new_ledger(path)
-        words = [sys.executable, __file__, path, str(int(fenced)), where]
+        words = [sys.executable, __file__, path, str(int(fenced)), str(ttl_s), where]
         workers = {name: subprocess.Popen([*words, name]) for name in WORKERS}
         try:
             while time.monotonic() < end:
-                time.sleep(random.uniform(0.5, 2 * TTL_S))
+                time.sleep(random.uniform(0.5, 2 * ttl_s))
                 paused = workers[last_worker(ledger)]
                 pauses = pauses + 1
                 paused.send_signal(signal.SIGSTOP)
-                time.sleep(PAUSE_S)
+                time.sleep(3 * ttl_s)
                 paused.send_signal(signal.SIGCONT)
         finally:
             for worker in workers.values():
@@ -111,5 +117,5 @@ if __name__ == "__main__":
             json.dumps([run_live(float(sys.argv[1]), fenced) for fenced in (False, True)], indent=1)
         )
     else:
-        path, fenced, endpoints, me = sys.argv[1:]
-        asyncio.run(work(me, endpoints, connect(path), fenced == "1"))
+        path, fenced, ttl, endpoints, me = sys.argv[1:]
+        asyncio.run(work(me, endpoints, connect(path), fenced == "1", float(ttl)))

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from campaigns.ledger import keep_pausing_holders
+from campaigns.ledger import TTL_S, keep_pausing_holders
 from support.servers.process import ProcessFault
 from support.service.conformance.backends import DIFFERENCES
 from support.service.conformance.services import running
@@ -55,14 +55,16 @@ def test_the_recipes_keep_their_promises(
 def test_holders_that_are_paused_at_random_double_rows_unless_they_are_fenced(
     name: str, tmp_path: Path
 ) -> None:
+    # Behind `etcd grpc-proxy`, a TTL must be at least 2 s, and a lease lasts some seconds longer.
+    ttl_s = 3.0 if name == "grpc_proxy" else TTL_S
     # A row is doubled only if a pause falls between the holder's read and its write, and another
     # worker takes over in time. On a busy machine, a minute can pass without that. The fenced run
     # is repeated with the control, so that it always has twice the control's time to fail.
     with running(name, tmp_path / "service") as backend:
         for _ in range(5):
-            fenced = keep_pausing_holders(backend.where, minutes=2, fenced=True)
+            fenced = keep_pausing_holders(backend.where, 2, fenced=True, ttl_s=ttl_s)
             assert fenced["rows"] > fenced["pauses"]
             assert fenced["doubled"] == 0
-            if keep_pausing_holders(backend.where, minutes=1, fenced=False)["doubled"]:
+            if keep_pausing_holders(backend.where, 1, fenced=False, ttl_s=ttl_s)["doubled"]:
                 return
     pytest.fail("the control without a fence doubled no row, so the fenced runs show nothing")
