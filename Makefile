@@ -61,7 +61,7 @@ NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service n
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
 	nightly-ablation nightly-walks nightly-labs nightly-upgrades nightly-package nightly-windows \
-	nightly-containers nightly-power-loss first-hour
+	nightly-client-seeds nightly-containers nightly-power-loss first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -94,6 +94,7 @@ nightly-conformance: $(READY)
 	$(LARGE) $(CONFORMANCE)
 nightly-guards: $(READY)
 	$(LARGE) $(GUARDS)
+	$(PY) -m benchmarks.campaigns guards
 nightly-rest: $(READY) mysql
 	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR) \
 		$(UPGRADES))
@@ -119,7 +120,9 @@ nightly-walks: $(READY) # QUORATE_WALKS=100 is a short form
 nightly-ablation: $(READY) # QUORATE_MUTANT_SECONDS=1 is a short form
 	$(PY) -m benchmarks.campaigns ablation
 nightly-seeds: $(READY)
-	$(PY) -m benchmarks.campaigns simulated guards jobs postgres_seeds
+	$(PY) -m benchmarks.campaigns simulated
+nightly-client-seeds: $(READY)
+	$(PY) -m benchmarks.campaigns jobs postgres_seeds
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
 	$(PY) -m benchmarks.campaigns liars
 .PHONY: nightly-mutation

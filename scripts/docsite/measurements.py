@@ -687,7 +687,10 @@ def _postgres_faults() -> Parts:
         )
         for name, phase in phases.items()
     ]
+    seeded = load_result("postgres_seeds")
     return {
+        "postgres_seeds": seeded["seeds"],
+        "postgres_violations": len(seeded["failures"]),
         "postgres_minutes": live["seconds"] // 60,
         "postgres_faults": sum(counts[name] for name in faults),
         "postgres_revisions": counts["watched revisions"],
