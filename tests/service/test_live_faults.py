@@ -61,7 +61,9 @@ History.append = append_all_but_one
 def test_a_store_that_drops_one_event_is_caught(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with pytest.raises(Violated, match=r"^(watch|mirror|snapshot): "):
+    # The clients race for the revision. If the revision changes the keys of a lease, a watcher
+    # first notices that one of those keys is missing.
+    with pytest.raises(Violated, match=r"^((watch|mirror|snapshot): |lease: only some .* at 60$)"):
         live_faults.run(sabotaged(tmp_path, DROP_ONE_EVENT, monkeypatch), seconds=30, seed=0)
 
 

@@ -372,6 +372,7 @@ async def test_late_changes_of_a_watch_that_has_failed_are_ignored(world: World)
     followed.store.catch_up = fail
     await followed.it._catch_up()
     assert (followed.known, followed.it.rejoined_at) == (([], set()), -math.inf)
+    assert followed.it.rejoins == 0
 
 
 @simulate(seeds=1)

@@ -90,10 +90,10 @@ async def test_a_member_that_leaves_while_rejoining_has_revoked_both_leases(worl
 @simulate(seeds=1)
 async def test_a_presence_knows_when_it_last_had_no_key(world: World) -> None:
     presence = Presence(mock.Mock(remaining_s=1))
-    assert presence.rejoined_at == -math.inf
+    assert (presence.rejoined_at, presence.rejoins) == (-math.inf, 0)
     presence.lease = mock.Mock(remaining_s=0)
     lost_at = pytest.approx(clock.now(), abs=0.1)
     assert presence.rejoined_at == lost_at
     presence.replace(mock.Mock(remaining_s=1))
     await asyncio.sleep(5)
-    assert presence.rejoined_at == lost_at
+    assert (presence.rejoined_at, presence.rejoins) == (lost_at, 1)
