@@ -499,6 +499,8 @@ def typed_value(data: bytes, _: Path) -> None:
 
 
 @pytest.mark.slow
+# cryptography warns of a negative serial number. Only pytest's settings make that an exception.
+@pytest.mark.filterwarnings("ignore:Parsed a serial number which wasn't positive")
 @pytest.mark.parametrize("name", DECODERS)
 def test_a_decoder_raises_only_its_declared_errors(name: str, tmp_path: Path) -> None:
     decoder = DECODERS[name]
