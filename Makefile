@@ -61,7 +61,7 @@ NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service n
 	nightly-conformance nightly-guards nightly-campaigns nightly-seeds nightly-live nightly-soak \
 	nightly-commit nightly-etcd nightly-postgres nightly-byzantine nightly-floods $(MUTATION) \
 	nightly-ablation nightly-walks nightly-labs nightly-upgrades nightly-package nightly-windows \
-	nightly-client-seeds nightly-containers nightly-power-loss first-hour
+	nightly-client-seeds nightly-postgres-faults nightly-containers nightly-power-loss first-hour
 LONG := $(PY) -m pytest -o faulthandler_timeout=2700
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(LONG) -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck
@@ -140,7 +140,7 @@ fuzz-floods: $(READY) # rewrites the corpus of expensive requests
 	PYTHONPATH=tests $(PY) -m campaigns.hostile.fuzzer
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m campaigns.soak 1800 $(SEED)
-nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
+nightly-postgres: $(READY)
 	bash scripts/postgres-versions
 	for version in oldest newest; do \
 		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
@@ -148,9 +148,10 @@ nightly-postgres: $(READY) # SEED=n repeats the faults of an earlier run
 		tests/service/client/postgres/test_database.py tests/cli/service/test_postgres.py \
 		-k "postgres-calm or pgbouncer-calm or not conformance" || exit; \
 	done
+	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 600)
+nightly-postgres-faults: $(READY) # SEED=n repeats the faults of an earlier run
 	$(call record,postgres-faults,$(PY) -m campaigns.postgres.faults 1200 $(SEED))
 	$(call record,postgres-promotions,$(PY) -m campaigns.postgres.promotions 900 $(SEED))
-	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 600)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m campaigns.differential 2000 $(SEED)
