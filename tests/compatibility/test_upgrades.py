@@ -267,6 +267,8 @@ def test_without_the_gate_an_upgrade_breaks_the_store(
         with Deployment(postgres.url(), tmp_path, WRITERS) as store:
             store.start_program("old", old)
             store.start_program("new", ungated)
+            # The old program may have completed its rounds while the new one was still starting.
+            store.wait_for_rounds()
 
     with pytest.raises(Broken, match=symptom):
         {"folder": on_folder, "postgres": on_postgres}.get(kind, on_cluster)()
