@@ -25,8 +25,8 @@ from quorate.properties.replication import (
     prepared_first,
     replica_agreement,
 )
-from quorate.protocols.pbft import Client, Replica
-from quorate.protocols.pbft.messages import (
+from quorate.protocols.byzantine.pbft import Client, Replica
+from quorate.protocols.byzantine.pbft.messages import (
     Commit,
     Group,
     NewView,
@@ -38,9 +38,9 @@ from quorate.protocols.pbft.messages import (
     ViewStart,
     group_of,
 )
-from quorate.protocols.pbft.new_view import choose
-from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
-from quorate.protocols.pbft.view_changes import ViewChanges
+from quorate.protocols.byzantine.pbft.new_view import choose
+from quorate.protocols.byzantine.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
+from quorate.protocols.byzantine.pbft.view_changes import ViewChanges
 from quorate.workbench import (
     Actor,
     Context,

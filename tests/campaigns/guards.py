@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_faults import scenario
 from quorate.kernel import Context, Emit, Send
-from quorate.protocols import reconfigurable_paxos
-from quorate.protocols.multi_paxos import CatchUp, Learn
+from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.protocols.paxos.multi_paxos import CatchUp, Learn
 from quorate.runtime import disk, node, wal
 from quorate.service.api import messages
 from quorate.service.client.recipes import lease, lock_queue

@@ -16,7 +16,7 @@ from quorate.testing import run_seed
 
 PACKAGE = Path(quorate.__file__).parent
 SHIPPED = (
-    "protocols/reconfigurable_paxos",
+    "protocols/paxos/reconfigurable_paxos",
     "runtime",
     "service/api",
     "service/client/rpc",

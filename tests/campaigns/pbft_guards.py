@@ -14,12 +14,12 @@ from typing import Any
 
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_liars import scenario
-from quorate.protocols import pbft
-from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.forwarding import Decisions
-from quorate.protocols.pbft.pending import Pending
-from quorate.protocols.pbft.reading import Reading
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft.clock import Clock
+from quorate.protocols.byzantine.pbft.forwarding import Decisions
+from quorate.protocols.byzantine.pbft.pending import Pending
+from quorate.protocols.byzantine.pbft.reading import Reading
+from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.transport import Transport
 from quorate.service.api import messages
 from quorate.service.api.pbft import credentials, signed_config

@@ -22,8 +22,8 @@ from unittest import mock
 
 from campaigns.seeded_faults import summary
 from quorate.kernel import NodeId, Output
-from quorate.protocols.pbft.messages import ReadAccepted
-from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
+from quorate.protocols.byzantine.pbft.messages import ReadAccepted
+from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages

@@ -12,7 +12,7 @@ import pytest
 from quorate import testing
 from quorate.errors import ProtocolBug
 from quorate.kernel import Actor, Context, Message, NodeId, Receive, World
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 

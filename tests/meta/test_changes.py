@@ -22,8 +22,8 @@ def test_each_source_file_selects_tests_that_import_it() -> None:
     ("changed", "closest", "related"),
     [
         (
-            PACKAGE / "protocols/paxos.py",
-            "protocols/test_paxos.py",
+            PACKAGE / "protocols/paxos/paxos.py",
+            "protocols/paxos/test_paxos.py",
             "protocols/test_catalogue.py",
         ),
         (

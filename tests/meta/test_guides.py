@@ -23,9 +23,9 @@ from unittest import mock
 
 import pytest
 
-from quorate import protocols
 from quorate.cli import run
-from quorate.workbench import mutants
+from quorate.protocols import consensus
+from quorate.workbench.mutants import consensus as consensus_mutants
 from support.meta.source import BLOCK, ROOT
 from support.servers.etcd import Etcd
 from support.servers.ports import free_port
@@ -66,7 +66,7 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", sys.path.copy())
     monkeypatch.setenv("COLUMNS", "80")
-    for package in (protocols, mutants):
+    for package in (consensus, consensus_mutants):
         folder = tmp_path / "src" / package.__name__.replace(".", "/")
         monkeypatch.setattr(package, "__path__", [*package.__path__, str(folder)])
 

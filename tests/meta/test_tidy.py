@@ -55,7 +55,7 @@ def is_said_elsewhere(path: Path, cls: type) -> bool:
 
 
 def silent_methods(path: Path, cls: type) -> list[str]:
-    if is_of_a_protocol(path) or path.parent.name == "mutants":
+    if is_of_a_protocol(path) or "mutants" in path.parts:
         return []  # handlers and helpers, named as in the paper
     return [
         name

@@ -18,7 +18,7 @@ import pytest
 
 from quorate.kernel import Actor, Context, World
 from quorate.properties.commit import Outcome, ending
-from quorate.protocols import three_phase_commit
+from quorate.protocols.commit import three_phase_commit
 from quorate.workbench.mutants import build_world, swapped
 from quorate.workbench.sim.fault_script import (
     Crash,

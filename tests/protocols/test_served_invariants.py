@@ -13,11 +13,11 @@ from msgspec.structs import replace
 from quorate.errors import ProtocolBug
 from quorate.kernel import Ballot, Context
 from quorate.protocols import build_world
-from quorate.protocols.multi_paxos import ReplicaState, Vote
-from quorate.protocols.pbft.host import Host
-from quorate.protocols.pbft.messages import Executed
-from quorate.protocols.pbft.state import Operation
-from quorate.protocols.reconfigurable_paxos import Member
+from quorate.protocols.byzantine.pbft.host import Host
+from quorate.protocols.byzantine.pbft.messages import Executed
+from quorate.protocols.byzantine.pbft.state import Operation
+from quorate.protocols.paxos.multi_paxos import ReplicaState, Vote
+from quorate.protocols.paxos.reconfigurable_paxos import Member
 
 
 def started(protocol: str, **fields: Any) -> tuple[Any, Context]:

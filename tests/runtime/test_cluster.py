@@ -7,7 +7,7 @@ from pathlib import Path
 
 from quorate.kernel import NodeId, Output, Process
 from quorate.properties.consensus import Decided
-from quorate.protocols.paxos import colocated
+from quorate.protocols.paxos.paxos import colocated
 from quorate.runtime import Node, run
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge

@@ -26,8 +26,8 @@ from hypothesis import example, given, settings
 from quorate import IncompatibleVersion, InvalidArgument
 from quorate._util.decoding import DECODE_ERRORS, decode_json
 from quorate.errors import BadMessage, StorageError, UsageError
-from quorate.protocols import multi_paxos
-from quorate.protocols.pbft.messages import Read, group_of
+from quorate.protocols.byzantine.pbft.messages import Read, group_of
+from quorate.protocols.paxos import multi_paxos
 from quorate.runtime import wal_segment
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec

@@ -13,9 +13,9 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
 from quorate.kernel import Authenticated
-from quorate.protocols.pbft import client, replica
-from quorate.protocols.pbft.messages import Reply, Request
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft import client, replica
+from quorate.protocols.byzantine.pbft.messages import Reply, Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.node import HOST
 from quorate.service.api import messages

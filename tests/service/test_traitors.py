@@ -13,7 +13,7 @@ from benchmarks.speed.recorded_user import User
 from quorate.cli import run as quorate
 from quorate.cli.service.serve import ALLOW_BYZANTINE
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Reply
+from quorate.protocols.byzantine.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OutcomeUnknown

@@ -1,5 +1,9 @@
 """The catalogue of protocols: each is a module or a package, found by its name.
 
+The folders are the chapters of the lecture, and the docstring of each says what to read first. In
+order: `links`, `detectors`, `consensus`, `commit`, `paxos`, `leases`, `byzantine`, `groups` and
+`replication`.
+
 A protocol declares its entry, a `Protocol`, at the end of its module.
 """
 
@@ -30,9 +34,9 @@ from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
 
 __all__ = [
-    "Protocol", "all_protocols", "allowed_file", "build_world", "class_at", "configured", "find",
-    "load_module", "names", "paragraphs", "settings_of", "sources", "unknown", "world_maker",
-    "worlds_of",
+    "Protocol", "all_protocols", "allowed_file", "build_world", "chapters", "class_at",
+    "configured", "find", "load_module", "names", "paragraphs", "settings_of", "sources", "unknown",
+    "world_maker", "worlds_of",
 ]  # fmt: skip
 
 WITHIN_MAX = 6
@@ -116,7 +120,18 @@ def paragraphs(thing: object) -> tuple[str, ...]:
 
 def names() -> tuple[str, ...]:
     """The names of all protocols, sorted."""
-    return tuple(sorted(module.name for module in pkgutil.iter_modules(__path__)))
+    return tuple(sorted(chapters()))
+
+
+def chapters() -> dict[str, str]:
+    """The folder of each protocol, such as `{"swim": "detectors"}`. This imports no protocol."""
+    return {
+        protocol.name: chapter.name
+        for chapter in pkgutil.iter_modules(__path__)
+        for protocol in pkgutil.iter_modules(
+            importlib.import_module(f"{__name__}.{chapter.name}").__path__
+        )
+    }
 
 
 def sources(protocol: Protocol) -> tuple[Path, ...]:
@@ -136,7 +151,8 @@ def all_protocols() -> tuple[Protocol, ...]:
 
 def find(name: str) -> Protocol:
     """The protocol of this name. Raises UsageError, with the known names, if there is none."""
-    if name not in names():
+    chapter = chapters().get(name)
+    if chapter is None:
         if name and Path(name).is_dir():
             raise UsageError(f"expected a protocol or a Python file, got the directory {name}")
         if Path(name).suffix == ".py":
@@ -144,7 +160,7 @@ def find(name: str) -> Protocol:
         if Path(f"{name}.py").is_file():
             raise UsageError(f"unknown protocol {name!r}. Did you mean {name}.py?")
         raise unknown("protocol", name, names())
-    found: Protocol = importlib.import_module(f"{__name__}.{name}").PROTOCOL
+    found: Protocol = importlib.import_module(f"{__name__}.{chapter}.{name}").PROTOCOL
     return found
 
 

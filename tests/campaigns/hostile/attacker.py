@@ -37,8 +37,8 @@ from campaigns.hostile.payloads import (
 from quorate import LocalCluster
 from quorate._util import tls
 from quorate.kernel import Authenticated
-from quorate.protocols.pbft.messages import Read, Request
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft.messages import Read, Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import MessageCodec

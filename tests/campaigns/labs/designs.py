@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from campaigns.labs.solution_mutants import SolutionMutant, solution_mutants
+from quorate.protocols import chapters
 from support.paths import ROOT, TESTS
 
 SOLUTIONS = TESTS / "workbench/labs"
-PROTOCOLS = ROOT / "src/quorate/protocols"
 REASONS = tomllib.loads((Path(__file__).parent / "correct.toml").read_text())
 
 
@@ -26,9 +26,15 @@ class Module(NamedTuple):
         return bool(self.classes)
 
     @property
+    def import_name(self) -> str:
+        """The full name of a module of the catalogue."""
+        return f"quorate.protocols.{chapters()[self.name.partition('.')[0]]}.{self.name}"
+
+    @property
     def path(self) -> Path:
-        folder = PROTOCOLS if self.is_of_catalogue else SOLUTIONS
-        return folder / f"{self.name.replace('.', '/')}.py"
+        if self.is_of_catalogue:
+            return ROOT / "src" / f"{self.import_name.replace('.', '/')}.py"
+        return SOLUTIONS / f"{self.name}.py"
 
     def mutants(self) -> list[SolutionMutant]:
         return solution_mutants(self.path.read_text(), self.classes)

@@ -73,7 +73,7 @@ def grade(module: Module, mutant: SolutionMutant | None, shares: Sequence[float]
     source = module.path.read_text()
     source = mutant.applied_to(source) if mutant else source
     if module.is_of_catalogue:
-        sys.meta_path.insert(0, _Substitute(f"quorate.protocols.{module.name}", source))
+        sys.meta_path.insert(0, _Substitute(module.import_name, source))
         source = "from support.workbench.labs.catalogue import solve\n"
         source += f"WORLDS = solve({module.lab!r}, None)\n"
     signal.signal(signal.SIGPROF, _interrupt)

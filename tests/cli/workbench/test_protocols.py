@@ -53,10 +53,14 @@ def test_a_shown_run_says_what_it_cost(quorate: Quorate) -> None:
 @pytest.mark.parametrize(
     ("name", "files"),
     [
-        ("lease", ["lease.py"]),
+        ("lease", ["leases/lease.py"]),
         (
             "multi_paxos",
-            ["multi_paxos/__init__.py", "multi_paxos/messages.py", "multi_paxos/replica.py"],
+            [
+                "paxos/multi_paxos/__init__.py",
+                "paxos/multi_paxos/messages.py",
+                "paxos/multi_paxos/replica.py",
+            ],
         ),
     ],
 )

@@ -29,7 +29,7 @@ HEADERS = {
     "nested class": recording({"tuple": [{"trap:Colour": "RED"}]}),
     "other class": recording({"_io:FileIO": {"file": "mark", "mode": "w"}}),
     "attribute of the catalogue": recording(
-        {"quorate.protocols.paxos:__spec__.loader.__class__": {"fullname": "a", "path": "b"}}
+        {"quorate.protocols.paxos.paxos:__spec__.loader.__class__": {"fullname": "a", "path": "b"}}
     ),
 }
 

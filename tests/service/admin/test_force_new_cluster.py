@@ -18,9 +18,9 @@ from quorate import Client, LocalCluster
 from quorate.cli import BAD_ARGUMENTS, run
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Ballot, Change, Delta, Flexible, Majority, Map, Persist
-from quorate.protocols import pbft
-from quorate.protocols.multi_paxos import Snapshot, Vote
-from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.paxos.multi_paxos import Snapshot, Vote
+from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, Replica, value_of
 from quorate.runtime import wal_segment
 from quorate.runtime.wal import Wal
 from quorate.service.admin.force_new_cluster import salvage

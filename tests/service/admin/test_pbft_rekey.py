@@ -21,7 +21,7 @@ from campaigns.pbft_guards import without
 from quorate import AsyncClient, Client, PermissionDenied, TlsError, Unavailable
 from quorate.cli import run as quorate
 from quorate.kernel import Authenticated
-from quorate.protocols.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
+from quorate.protocols.byzantine.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
 from quorate.runtime.rejections import Rejection
 from quorate.service.addresses import address
 from quorate.service.admin import pbft_rekey

@@ -12,7 +12,7 @@ from unittest import mock
 import pytest
 
 from quorate.kernel import Ballot, Message
-from quorate.protocols.multi_paxos import Truncate, Vote
+from quorate.protocols.paxos.multi_paxos import Truncate, Vote
 from quorate.service.replication import log_compaction
 from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.replication.log_compaction import Compactor

@@ -9,7 +9,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.protocols.multi_paxos import Truncate
+from quorate.protocols.paxos.multi_paxos import Truncate
 from quorate.service.api.messages import EventKind
 from quorate.service.replication.log_compaction import (
     FETCH_FACTOR,

@@ -12,10 +12,10 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, StoreFull
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos, reconfigurable_paxos
-from quorate.protocols.pbft.messages import Tick
-from quorate.protocols.pbft.state import Operation
-from quorate.protocols.reconfigurable_paxos import Member, Members, value_of
+from quorate.protocols.byzantine.pbft.messages import Tick
+from quorate.protocols.byzantine.pbft.state import Operation
+from quorate.protocols.paxos import multi_paxos, reconfigurable_paxos
+from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, value_of
 from quorate.service.api.errors import Overloaded
 from quorate.service.api.messages import STORE_BYTES_MAX, Put, SetLimits, encode_body
 from quorate.service.client.rpc.admin import status

@@ -17,8 +17,8 @@ from campaigns.hostile.payloads import PROTOBUF, REQUESTS, Attack, Http2, array,
 from quorate import AsyncClient, InvalidArgument, Key, Unauthenticated
 from quorate._util.scheduling import SLICE_S, Meter
 from quorate.kernel import Authenticated
-from quorate.protocols.pbft.messages import Read, Request
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft.messages import Read, Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.errors import Code

@@ -11,8 +11,9 @@ from unittest import mock
 import msgspec
 
 from quorate.kernel import Authenticated, messages_of
-from quorate.protocols import pbft, reconfigurable_paxos
-from quorate.protocols.pbft import state as pbft_state
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft import state as pbft_state
+from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1

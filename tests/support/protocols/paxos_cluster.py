@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from quorate.kernel import World
 from quorate.protocols import build_world
-from quorate.protocols.multi_paxos import ReplicaState
+from quorate.protocols.paxos.multi_paxos import ReplicaState
 from support.protocols.manual_network import Cast
 
 

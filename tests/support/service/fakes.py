@@ -10,7 +10,7 @@ import msgspec
 
 from quorate.kernel import Message, NodeId
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.service.api import messages
 from quorate.service.config import Config, Members, Replica
 from quorate.service.replication.paxos.replicator import PaxosReplicator

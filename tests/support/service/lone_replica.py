@@ -10,8 +10,8 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.kernel import Message, NodeId
-from quorate.protocols.pbft.messages import Executed, Ordered
-from quorate.protocols.pbft.state import Operation, Stamp
+from quorate.protocols.byzantine.pbft.messages import Executed, Ordered
+from quorate.protocols.byzantine.pbft.state import Operation, Stamp
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code

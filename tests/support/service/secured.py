@@ -11,7 +11,7 @@ from unittest import mock
 from msgspec.structs import replace
 
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code

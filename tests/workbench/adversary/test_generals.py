@@ -14,7 +14,7 @@ import pytest
 
 from quorate.kernel import Message, Network, NodeId, World, always, at_rest
 from quorate.protocols import build_world
-from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Lieutenant, Says
+from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Lieutenant, Says
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Task, campaign

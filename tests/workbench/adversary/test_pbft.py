@@ -13,10 +13,10 @@ import msgspec
 import pytest
 
 from quorate.kernel import Message, NodeId, World
-from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, Reply
-from quorate.protocols.pbft.state import batch_digest
+from quorate.protocols.byzantine.pbft.messages import Commit, Prepare, PrePrepare, Reply
+from quorate.protocols.byzantine.pbft.state import batch_digest
 from quorate.workbench.adversary import STRATEGIES
-from quorate.workbench.mutants.pbft import A, B, with_byzantine_primary
+from quorate.workbench.mutants.byzantine.pbft import A, B, with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
 
 SHORT = {"unsafe_ms": 3_000}

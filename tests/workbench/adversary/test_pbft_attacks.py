@@ -6,9 +6,9 @@ from collections.abc import Iterable
 
 import msgspec
 import pytest
-
 from protocols.pbft.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
 from protocols.pbft.test_pbft_view_change import changed, leaving
+
 from quorate.kernel import (
     Actor,
     Authenticated,
@@ -24,8 +24,8 @@ from quorate.kernel import (
 )
 from quorate.properties.replication import Committed, Equivocation, Performed, equivocation
 from quorate.protocols import build_world
-from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.messages import (
+from quorate.protocols.byzantine.pbft import Replica
+from quorate.protocols.byzantine.pbft.messages import (
     Checkpoint,
     Commit,
     Prepare,
@@ -35,8 +35,8 @@ from quorate.protocols.pbft.messages import (
     Status,
     ViewChange,
 )
-from quorate.protocols.pbft.state import Batch, Operation, Stamp, batch_digest, digest
-from quorate.workbench.mutants.pbft import with_byzantine_primary
+from quorate.protocols.byzantine.pbft.state import Batch, Operation, Stamp, batch_digest, digest
+from quorate.workbench.mutants.byzantine.pbft import with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
 from support.protocols.manual_network import Cast
 

@@ -13,12 +13,12 @@ import pytest
 from quorate.kernel import Message, NodeId, Output, Property, View, World, sometimes
 from quorate.properties.replication import Committed, Prepared
 from quorate.protocols import build_world, worlds_of
-from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange
-from quorate.protocols.pbft.state import Vote, batch_digest
+from quorate.protocols.byzantine.pbft import Replica
+from quorate.protocols.byzantine.pbft.messages import Commit, Prepare, PrePrepare, ViewChange
+from quorate.protocols.byzantine.pbft.state import Vote, batch_digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
-from quorate.workbench.mutants.pbft import IgnoresVotes, TakesAnyVote
+from quorate.workbench.mutants.byzantine.pbft import IgnoresVotes, TakesAnyVote
 from support.meta.source import ROOT
 from support.pins import pin
 

@@ -10,12 +10,12 @@ from msgspec.structs import replace
 
 from quorate.kernel import World
 from quorate.protocols import build_world
-from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.stub_host import StubReplica
+from quorate.protocols.byzantine.pbft import Replica
+from quorate.protocols.byzantine.pbft.stub_host import StubReplica
 from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
-from quorate.workbench.mutants.pbft import ComparesNoDigest, IgnoresVotes
+from quorate.workbench.mutants.byzantine.pbft import ComparesNoDigest, IgnoresVotes
 from quorate.workbench.sim import Faults, Task, simulate
 from support.pins import pin
 from workbench.adversary.test_pbft import ROWS, SHORT, failures

@@ -32,7 +32,7 @@ from quorate.kernel import (
     forces,
 )
 from quorate.protocols import build_world, names
-from quorate.protocols.paxos import Accept, Acceptor, Prepare, Promise
+from quorate.protocols.paxos.paxos import Accept, Acceptor, Prepare, Promise
 from quorate.workbench.adversary import (
     STRATEGIES,
     Equivocator,

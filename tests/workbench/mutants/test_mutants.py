@@ -10,7 +10,7 @@ from quorate.kernel import Kind
 from quorate.protocols import names
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import Mutant, find_mutants, swapped
-from quorate.workbench.mutants.paxos import FreshValue, rivals
+from quorate.workbench.mutants.paxos.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
 from quorate.workbench.studies.mutant_search import Search, search
 

@@ -1,6 +1,7 @@
 """Seeds find the mutants of PBFT that the checker cannot. Shrinking their traces takes too long.
 
-tests/protocols/pbft/test_pbft_new_view.py also tests the beginning of a new view, case by case.
+tests/protocols/byzantine/pbft/test_pbft_new_view.py also tests the beginning of a new view, case by
+case.
 """
 
 from __future__ import annotations

@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import World
 from quorate.properties.commit import ending
 from quorate.protocols import build_world
-from quorate.protocols.gray_lamport_commit import INQUIRE_MS
+from quorate.protocols.commit.gray_lamport_commit import INQUIRE_MS
 from quorate.workbench.sim.fault_script import (
     Crash,
     Delivery,

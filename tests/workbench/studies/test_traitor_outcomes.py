@@ -9,7 +9,7 @@ from itertools import permutations, product
 import pytest
 
 from quorate.kernel import Map, NodeId
-from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Lieutenant, Path, names
+from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Lieutenant, Path, names
 from quorate.workbench.studies.lecture.traitor_outcomes import Orders, outcomes, withstands
 
 Lie = tuple[Path, NodeId]

@@ -140,7 +140,7 @@ def serve_command(
 
 def as_byzantine(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
     """Return a replica that follows the attack strategy of that name."""
-    from quorate.protocols import pbft
+    from quorate.protocols.byzantine import pbft
     from quorate.workbench.adversary import strategy_of, with_strategy
 
     faulty: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True, alike=replicas)

@@ -16,7 +16,7 @@ import time
 
 from quorate._util.tasks import TaskSet
 from quorate.kernel import NodeId
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind
 from quorate.service.replication.disk_space import DiskQuota

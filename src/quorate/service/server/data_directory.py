@@ -20,8 +20,8 @@ from msgspec.structs import replace
 from quorate._util.files import explain_os_errors, read_file, write_file
 from quorate._util.progress import OnProgress, no_progress, progress_lines
 from quorate.errors import StorageError, UsageError
-from quorate.protocols.multi_paxos import Snapshot
-from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
+from quorate.protocols.paxos.multi_paxos import Snapshot
+from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, Replica, value_of
 from quorate.runtime.disk import LOCK_FILE, Disk, open_directory, used_mark
 from quorate.runtime.wal import Wal
 from quorate.service.admin.backup_file import read_backup

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from quorate.errors import UsageError
-from quorate.protocols.pbft.messages import Rekeyed
+from quorate.protocols.byzantine.pbft.messages import Rekeyed
 from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config

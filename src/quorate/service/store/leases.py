@@ -9,7 +9,7 @@ A lease must not expire while its holder relies on it. That guarantee has three 
 - Here: a lease expires only when the store's time reaches its last renewal plus its TTL.
 - `replication/paxos/lease_clock.py`: the store's time advances no faster than real time. (PBFT
   bounds the error of its agreed clock instead, and expires leases later by that margin: see
-  `protocols/pbft/clock.py`.)
+  `protocols/byzantine/pbft/clock.py`.)
 - `client/recipes/lease.py`: the holder counts from when it sent the renewal, which is before the
   store starts counting, and stops relying on the lease before the TTL is over.
 """

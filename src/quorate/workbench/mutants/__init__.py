@@ -89,7 +89,7 @@ def mutant(
         A class decorator, which returns the class unchanged.
 
     Example:
-        >>> from quorate.protocols.paxos import Acceptor, Vote
+        >>> from quorate.protocols.paxos.paxos import Acceptor, Vote
         >>> from quorate.workbench import mutant
         >>> @mutant(breaks="agreement", crashes=1)
         ... class ForgetsVote(Acceptor):
@@ -161,10 +161,11 @@ def find_mutants(protocol: str) -> tuple[Mutant, ...]:
 
     Raises UsageError if a mutant in a file names an unknown property, or replaces nothing.
     """
-    name = f"{__name__}.{protocol}"
+    chapter = protocols.chapters().get(protocol)
+    name = f"{__name__}.{chapter}.{protocol}"
     if protocol.endswith(".py"):
         module = protocols.load_module(Path(protocol).resolve())
-    elif protocol.isidentifier() and importlib.util.find_spec(name) is not None:
+    elif chapter and importlib.util.find_spec(name) is not None:
         module = importlib.import_module(name)
     else:
         return ()

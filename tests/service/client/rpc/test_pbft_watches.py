@@ -9,7 +9,7 @@ import pytest
 
 from campaigns.pbft_guards import without
 from quorate import AsyncClient, Compacted
-from quorate.protocols.pbft import group_of
+from quorate.protocols.byzantine.pbft import group_of
 from quorate.service.api import messages
 from quorate.service.api.items import Change
 from quorate.service.api.pbft.watch_messages import PUSH_BYTES, Push, Subscribe

@@ -15,7 +15,7 @@ import uvloop
 from quorate import AsyncClient
 from quorate.kernel import Ballot
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import log_compaction

@@ -18,8 +18,8 @@ from quorate import InvalidArgument, OutcomeUnknown
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.protocols import reconfigurable_paxos
-from quorate.protocols.reconfigurable_paxos import Member, value_of
+from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.protocols.paxos.reconfigurable_paxos import Member, value_of
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.messages import MemberAction, Reconfigure, Report
 from quorate.service.client.async_client import AsyncClient

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from quorate import Code, InvalidArgument, OutcomeUnknown, RequestFailed, Unavailable, UsageError
-from quorate.protocols.reconfigurable_paxos import (
+from quorate.protocols.paxos.reconfigurable_paxos import (
     AddLearner,
     Member,
     Members,

@@ -15,8 +15,8 @@ from quorate import Code
 from quorate.errors import StorageError
 from quorate.kernel import Ballot
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos, reconfigurable_paxos
-from quorate.protocols.reconfigurable_paxos import Member, value_of
+from quorate.protocols.paxos import multi_paxos, reconfigurable_paxos
+from quorate.protocols.paxos.reconfigurable_paxos import Member, value_of
 from quorate.service.api import messages
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.store.log_entry import EntryKind, Stamp, encode_entry

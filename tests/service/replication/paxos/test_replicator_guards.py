@@ -15,9 +15,14 @@ from quorate import Code, RequestFailed
 from quorate.errors import DataLost, ProtocolBug, StorageError
 from quorate.kernel import Ballot
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos, reconfigurable_paxos
-from quorate.protocols.multi_paxos import ReadIndex, ReadIndexReady, ReplicaState
-from quorate.protocols.reconfigurable_paxos import Member, Members, TransferLeadership, value_of
+from quorate.protocols.paxos import multi_paxos, reconfigurable_paxos
+from quorate.protocols.paxos.multi_paxos import ReadIndex, ReadIndexReady, ReplicaState
+from quorate.protocols.paxos.reconfigurable_paxos import (
+    Member,
+    Members,
+    TransferLeadership,
+    value_of,
+)
 from quorate.service.api import messages
 from quorate.service.api.messages import EventKind, ReplicaRole
 from quorate.service.api.store_format import FORMAT

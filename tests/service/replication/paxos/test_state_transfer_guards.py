@@ -8,7 +8,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.protocols.reconfigurable_paxos import SnapshotRestored
+from quorate.protocols.paxos.reconfigurable_paxos import SnapshotRestored
 from quorate.service.api.messages import EventKind, SnapshotTransfer
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.state_transfer import RETRY_S, SILENCE_S_MIN, StateTransfer

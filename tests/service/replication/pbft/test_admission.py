@@ -6,8 +6,8 @@ import pytest
 
 from quorate.errors import BadMessage
 from quorate.kernel import Message, Signed
-from quorate.protocols.pbft.messages import Prepare, Read, Request
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft.messages import Prepare, Read, Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import Unwatch, encode_body
 from quorate.service.api.pbft.credentials import (

@@ -12,8 +12,8 @@ from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.kernel import Map
-from quorate.protocols.pbft.messages import Executed, Restored, StateNeeded
-from quorate.protocols.pbft.state import Operation, Snapshot
+from quorate.protocols.byzantine.pbft.messages import Executed, Restored, StateNeeded
+from quorate.protocols.byzantine.pbft.state import Operation, Snapshot
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind, Put, ReadSnapshot
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from quorate import Code
-from quorate.protocols.pbft.clock import TICK
-from quorate.protocols.pbft.messages import Executed, Ordered
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft.clock import TICK
+from quorate.protocols.byzantine.pbft.messages import Executed, Ordered
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.service.api import messages
 from quorate.service.api.messages import (
     NO_REVISION,

@@ -8,8 +8,8 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate.protocols.pbft.messages import Ordered, Read, Tick
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine.pbft.messages import Ordered, Read, Tick
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.service.api import messages as m
 from quorate.service.api.errors import Code
 from quorate.service.api.pbft.credentials import Responses

@@ -16,9 +16,9 @@ import pytest
 from quorate import Code, InvalidArgument, Key, Unsupported
 from quorate.errors import UsageError
 from quorate.kernel import Receive, core
-from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Executed, Group, Ordered
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft.messages import Executed, Group, Ordered
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare

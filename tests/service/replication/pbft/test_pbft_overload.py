@@ -14,15 +14,15 @@ from msgspec.structs import asdict, replace
 from campaigns.seeded_overload import LOADS, TIMEOUT_S, scenario
 from quorate import AsyncClient, OutcomeUnknown, ServiceError
 from quorate.kernel import At, Context, Map, Receive, SetTimer, Signed, Timeout
-from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.delays import Delays
-from quorate.protocols.pbft.host import Host
-from quorate.protocols.pbft.messages import Executed, Ordered
-from quorate.protocols.pbft.min_throughput import MinThroughput
-from quorate.protocols.pbft.pending import Pending
-from quorate.protocols.pbft.replica import STATUS_MS, Replica
-from quorate.protocols.pbft.shipped import shipped_group, shipped_replica
-from quorate.protocols.pbft.state import Operation, Snapshot, Stamp
+from quorate.protocols.byzantine.pbft.clock import Clock
+from quorate.protocols.byzantine.pbft.delays import Delays
+from quorate.protocols.byzantine.pbft.host import Host
+from quorate.protocols.byzantine.pbft.messages import Executed, Ordered
+from quorate.protocols.byzantine.pbft.min_throughput import MinThroughput
+from quorate.protocols.byzantine.pbft.pending import Pending
+from quorate.protocols.byzantine.pbft.replica import STATUS_MS, Replica
+from quorate.protocols.byzantine.pbft.shipped import shipped_group, shipped_replica
+from quorate.protocols.byzantine.pbft.state import Operation, Snapshot, Stamp
 from quorate.service.api.messages import Command, Grant, KeepAlive, OpenSession, Write, encode_body
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed

@@ -10,12 +10,12 @@ from msgspec.structs import replace
 from campaigns.pbft_guards import without
 from quorate import AsyncClient
 from quorate.kernel import Receive, Send
-from quorate.protocols.pbft.host import Host
-from quorate.protocols.pbft.messages import Read, ReadReply
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.host import Host
+from quorate.protocols.byzantine.pbft.messages import Read, ReadReply
+from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.service.api.errors import Unavailable
 from quorate.testing import World
-from quorate.workbench.mutants.pbft_read_worlds import GROUP
+from quorate.workbench.mutants.byzantine.pbft_read_worlds import GROUP
 from support.service.liars.reads import LIARS
 from support.service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 

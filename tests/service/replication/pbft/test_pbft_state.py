@@ -15,7 +15,7 @@ import pytest
 from campaigns.pbft_guards import without
 from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.errors import UsageError
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft import credentials

@@ -9,7 +9,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.kernel import Context
-from quorate.protocols.pbft.replica import TimedReplica
+from quorate.protocols.byzantine.pbft.replica import TimedReplica
 from quorate.service.server.replica import Server
 from quorate.testing import World
 from service.replication.pbft.test_pbft_overload import slow_links

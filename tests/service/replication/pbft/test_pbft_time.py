@@ -14,9 +14,9 @@ import pytest
 from campaigns.pbft_guards import without
 from quorate import AsyncClient, ServiceError
 from quorate.kernel import Context
-from quorate.protocols.pbft.messages import Group, Ordered
-from quorate.protocols.pbft.shipped import TIMEOUT_DELAYS
-from quorate.protocols.pbft.state import Operation, Sealed, Stamp
+from quorate.protocols.byzantine.pbft.messages import Group, Ordered
+from quorate.protocols.byzantine.pbft.shipped import TIMEOUT_DELAYS
+from quorate.protocols.byzantine.pbft.state import Operation, Sealed, Stamp
 from quorate.runtime import run
 from quorate.runtime.rejections import Rejection
 from quorate.service.api.messages import Command, KeepAlive, OpenSession, Put, Write, encode_body

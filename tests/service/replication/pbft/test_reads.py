@@ -10,7 +10,7 @@ import msgspec
 import pytest
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Answered, Queried, Read
+from quorate.protocols.byzantine.pbft.messages import Answered, Queried, Read
 from quorate.service.api.messages import Get, Put, Query, Range, ReadResponse, encode_body
 from quorate.service.replication.pbft import execution
 from support.service.lone_replica import ALICE, ROOT, LoneReplica

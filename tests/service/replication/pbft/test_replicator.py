@@ -10,8 +10,8 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.properties.replication import Prepared
-from quorate.protocols.pbft.messages import Checkpoint, Ordered, StateNeeded, Tick
-from quorate.protocols.pbft.state import own_digest
+from quorate.protocols.byzantine.pbft.messages import Checkpoint, Ordered, StateNeeded, Tick
+from quorate.protocols.byzantine.pbft.state import own_digest
 from quorate.service.api.auth_tokens import hash_token, token_id
 from quorate.service.api.messages import Put, ReadSnapshot, ReplicaRole, SetUser
 from quorate.service.api.users import User

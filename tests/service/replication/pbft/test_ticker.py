@@ -8,7 +8,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.byzantine.pbft.clock import Clock
 from quorate.service.api.messages import Grant
 from quorate.service.replication.pbft import ticker
 from quorate.service.replication.pbft.ticker import REPEAT_MS, SLEEP_MAX_MS, Ticker, time_of_day_ms

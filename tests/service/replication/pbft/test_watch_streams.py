@@ -12,7 +12,7 @@ import pytest
 
 from quorate import Code
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Queried, Read, StateNeeded, Tick
+from quorate.protocols.byzantine.pbft.messages import Queried, Read, StateNeeded, Tick
 from quorate.service.api.messages import (
     Changes,
     ErrorResponse,

@@ -10,7 +10,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Checkpoint, Reply, Request
+from quorate.protocols.byzantine.pbft.messages import Checkpoint, Reply, Request
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.message_codec import Envelope
 from quorate.service.api import messages

@@ -9,7 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.kernel import Message, NodeId
-from quorate.protocols.pbft.messages import (
+from quorate.protocols.byzantine.pbft.messages import (
     Commit,
     Decision,
     PrePrepare,

@@ -9,7 +9,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Checkpoint, Fetch, Reply, State, Status
+from quorate.protocols.byzantine.pbft.messages import Checkpoint, Fetch, Reply, State, Status
 from quorate.service.api import messages
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.replication.pbft import fetcher, merkle, state_tree

@@ -7,10 +7,10 @@ from collections.abc import Callable
 from msgspec.structs import asdict
 
 from quorate.kernel import Context
-from quorate.protocols.pbft.clock import TICK
-from quorate.protocols.pbft.messages import Status
-from quorate.protocols.pbft.replica import TimedReplica
-from quorate.protocols.pbft.state import Sealed, Stamp
+from quorate.protocols.byzantine.pbft.clock import TICK
+from quorate.protocols.byzantine.pbft.messages import Status
+from quorate.protocols.byzantine.pbft.replica import TimedReplica
+from quorate.protocols.byzantine.pbft.state import Sealed, Stamp
 from quorate.service.api.pbft.credentials import agreed_clock
 from quorate.service.server.replica import Server
 from support.service.liars.forgery import instead, replicator_of

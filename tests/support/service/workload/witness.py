@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from quorate import AsyncClient, Key, RequestFailed
-from quorate.protocols.pbft.messages import Ordered
+from quorate.protocols.byzantine.pbft.messages import Ordered
 from quorate.service.api.messages import EventKind
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.merkle import InnerNode

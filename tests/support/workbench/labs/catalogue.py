@@ -27,19 +27,14 @@ from quorate.kernel import (
     WorldMaker,
 )
 from quorate.properties import delivery, detection, link
-from quorate.protocols import (
-    byzantine_generals,
-    causal_multicast,
-    heartbeat,
-    lease,
-    multi_paxos,
-    paxos,
-    pbft_normal_case,
-    reliable_link,
-    two_phase_commit,
-    views,
-)
-from quorate.protocols.failure_detector import Patience
+from quorate.protocols.byzantine import byzantine_generals, pbft_normal_case
+from quorate.protocols.commit import two_phase_commit
+from quorate.protocols.detectors import heartbeat
+from quorate.protocols.detectors.failure_detector import Patience
+from quorate.protocols.groups import causal_multicast, views
+from quorate.protocols.leases import lease
+from quorate.protocols.links import reliable_link
+from quorate.protocols.paxos import multi_paxos, paxos
 from quorate.workbench.labs import find_lab
 from quorate.workbench.labs.causal_multicast import Deliver as DeliverText
 from quorate.workbench.labs.causal_multicast import Multicast
@@ -47,8 +42,8 @@ from quorate.workbench.labs.failure_detector import Suspect, Trust
 from quorate.workbench.labs.reliable_link import Deliver, Submit
 from quorate.workbench.labs.replicated_store import ClientRequest, ClientResponse
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.mutants.paxos import QuorumTooSmall
-from quorate.workbench.mutants.reliable_link import ReceiverWrapsAround, WrapsAround
+from quorate.workbench.mutants.links.reliable_link import ReceiverWrapsAround, WrapsAround
+from quorate.workbench.mutants.paxos.paxos import QuorumTooSmall
 
 Choose = Callable[[type], Any]
 """Returns a class of the catalogue, or the mutant that replaces it."""

@@ -17,8 +17,8 @@ from quorate.properties.detection import (
     weak_accuracy,
     weak_completeness,
 )
-from quorate.protocols.failure_detector import Watch
-from quorate.protocols.heartbeat import Node, world
+from quorate.protocols.detectors.failure_detector import Watch
+from quorate.protocols.detectors.heartbeat import Node, world
 from quorate.workbench.studies.detectors.classes import (
     ACCURACY,
     CLASSIFIED,

@@ -9,9 +9,11 @@ from docsite import lecture as site
 from quorate.cli import run
 from quorate.kernel import Context, Header, NodeId, Trace
 from quorate.protocols import names
-from quorate.protocols.paxos import Promise, Proposer
+from quorate.protocols.paxos.paxos import Promise, Proposer
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants import paxos, swapped, two_phase_commit
+from quorate.workbench.mutants import swapped
+from quorate.workbench.mutants.commit import two_phase_commit
+from quorate.workbench.mutants.paxos import paxos
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.claim import Example
 from quorate.workbench.studies.lecture.outline import CHAPTERS, HEADINGS, SHOWN_BY

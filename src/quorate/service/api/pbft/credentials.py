@@ -7,9 +7,9 @@ import contextlib
 from collections.abc import Callable
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.messages import Group
-from quorate.protocols.pbft.shipped import shipped_group
+from quorate.protocols.byzantine.pbft.clock import Clock
+from quorate.protocols.byzantine.pbft.messages import Group
+from quorate.protocols.byzantine.pbft.shipped import shipped_group
 from quorate.runtime import Authenticator, Cluster, Keys
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.transport import Transport

@@ -20,8 +20,8 @@ Invariants:
   before it sent the request, and relies on only 90 % of the TTL (`lease`). The store counts from
   after it received the request. Under Paxos, the store never counts faster than real time
   (`replication/paxos/lease_clock.py`); under PBFT, it adds a margin for the error of its clock
-  (`protocols/pbft/clock.py`). While their assumptions about clocks hold, a lock ends sooner only if
-  somebody revokes its lease or deletes its key.
+  (`protocols/byzantine/pbft/clock.py`). While their assumptions about clocks hold, a lock ends
+  sooner only if somebody revokes its lease or deletes its key.
 - **A lock has at most `permits` holders in the store:** those with the oldest keys in its queue.
 - **Fencing tokens increase from holder to holder,** because a token is derived from the revision
   that created the holder's key. A paused process can still act after its lease has expired, so

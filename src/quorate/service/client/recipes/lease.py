@@ -7,7 +7,7 @@ always end first:
     store           receive ------------------- at least ttl -------------------| expires
 
 The store's half of this argument is in `replication/paxos/lease_clock.py` for Paxos, and in
-`protocols/pbft/clock.py` for PBFT.
+`protocols/byzantine/pbft/clock.py` for PBFT.
 
 Source: Gray and Cheriton, Leases, SOSP 1989.
 """

@@ -1,6 +1,7 @@
 """Replication with Multi-Paxos, which tolerates crashes of a minority of the replicas.
 
-The protocol itself is in `quorate.protocols.reconfigurable_paxos`. `replicator` connects it to:
+The protocol itself is in `quorate.protocols.paxos.reconfigurable_paxos`. `replicator` connects it
+to:
 
 - `proposals`, which batches writes into log entries, and responds once they are applied;
 - `read_index`, which makes reads linearizable without writing to the log;

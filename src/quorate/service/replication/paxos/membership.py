@@ -9,8 +9,8 @@ import time
 from collections.abc import Callable
 
 from quorate.kernel import Message, NodeId
-from quorate.protocols import reconfigurable_paxos
-from quorate.protocols.reconfigurable_paxos import Member
+from quorate.protocols.paxos import reconfigurable_paxos
+from quorate.protocols.paxos.reconfigurable_paxos import Member
 from quorate.runtime import Node
 from quorate.service.addresses import address
 from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable

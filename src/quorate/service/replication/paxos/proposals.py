@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 import msgspec
 
 from quorate.kernel import Message
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.service.api.errors import (
     Code,
     OutcomeUnknown,

@@ -18,7 +18,7 @@ from collections.abc import Callable
 
 from quorate._util.histogram import Histogram
 from quorate.kernel import Message
-from quorate.protocols import multi_paxos
+from quorate.protocols.paxos import multi_paxos
 from quorate.service.api.messages import ErrorResponse, Query, Watch
 from quorate.service.replication.paxos.batching import Batcher
 from quorate.service.replication.requester import Requester, not_leader

@@ -14,7 +14,7 @@ from typing import Any
 from quorate.errors import DataLost, StorageError
 from quorate.kernel import Actor, Flexible, Majority, Message, NodeId, Output
 from quorate.properties.log import Decided
-from quorate.protocols import multi_paxos, reconfigurable_paxos
+from quorate.protocols.paxos import multi_paxos, reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull, error_for

@@ -11,7 +11,7 @@ from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
 from quorate.errors import QuorateError
 from quorate.kernel import Message, NodeId
-from quorate.protocols import reconfigurable_paxos
+from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotTransfer
 from quorate.service.replication.operator_events import OperatorEvents

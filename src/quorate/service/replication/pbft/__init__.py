@@ -1,6 +1,7 @@
 """Replication of the store with PBFT, which tolerates f faulty replicas and any faulty clients.
 
-`protocols.pbft` orders opaque operations. This package is its *host*, which gives them a meaning:
+`protocols.byzantine.pbft` orders opaque operations. This package is its *host*, which gives them a
+meaning:
 
 - `replicator` connects the protocol's outputs with the parts below.
 - `admission` limits what clients may send.

@@ -10,7 +10,7 @@ from __future__ import annotations
 from quorate._util.msgpack_scan import CONTAINER_S, array_header, scan
 from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId
-from quorate.protocols.pbft.messages import Read, Request
+from quorate.protocols.byzantine.pbft.messages import Read, Request
 from quorate.runtime.client_frames import ClientPolicy
 from quorate.service.api.messages import ELEMENTS_MAX
 from quorate.service.api.pbft.credentials import (

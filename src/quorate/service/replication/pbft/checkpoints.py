@@ -15,8 +15,8 @@ from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNeeded
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.messages import Executed, Ordered, Restored, StateNeeded
+from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces

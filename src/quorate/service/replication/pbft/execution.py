@@ -18,9 +18,9 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.msgpack_scan import array_header, scan
 from quorate.errors import BadMessage
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.clock import TICK
-from quorate.protocols.pbft.messages import Ordered
-from quorate.protocols.pbft.state import Operation, Stamp, digest
+from quorate.protocols.byzantine.pbft.clock import TICK
+from quorate.protocols.byzantine.pbft.messages import Ordered
+from quorate.protocols.byzantine.pbft.state import Operation, Stamp, digest
 from quorate.service.api import messages, store_format, store_ids
 from quorate.service.api.errors import (
     Code,

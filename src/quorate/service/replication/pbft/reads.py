@@ -13,7 +13,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Read, ReadReply
+from quorate.protocols.byzantine.pbft.messages import Read, ReadReply
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.pbft.reads import without_revision

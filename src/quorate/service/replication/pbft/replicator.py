@@ -12,10 +12,10 @@ from collections.abc import Callable
 from msgspec.structs import replace
 
 from quorate.kernel import Actor, Message, NodeId, Output
-from quorate.protocols.pbft.checkpoint_votes import checkpoint_ids
-from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
-from quorate.protocols.pbft.replica import Replica
-from quorate.protocols.pbft.shipped import shipped_replica
+from quorate.protocols.byzantine.pbft.checkpoint_votes import checkpoint_ids
+from quorate.protocols.byzantine.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
+from quorate.protocols.byzantine.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.shipped import shipped_replica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import token_id

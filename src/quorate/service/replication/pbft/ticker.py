@@ -12,7 +12,7 @@ import math
 import time
 from collections.abc import Callable
 
-from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.byzantine.pbft.clock import Clock
 from quorate.service.store.state_machine import StateMachine
 
 REPEAT_MS = 100

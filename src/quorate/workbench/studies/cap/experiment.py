@@ -21,7 +21,7 @@ from quorate.properties.history.sequential import check_sequential
 from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import Conflict
 from quorate.properties.sessions import Sessions
-from quorate.protocols import bayou
+from quorate.protocols.replication import bayou
 from quorate.workbench.sim import Faults
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import split

@@ -25,7 +25,8 @@ from quorate.kernel import (
 )
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.log import Decided
-from quorate.protocols import bayou, multi_paxos, read_one_write_all
+from quorate.protocols.paxos import multi_paxos
+from quorate.protocols.replication import bayou, read_one_write_all
 
 WARM_MS = 1_500
 """The time of the first call, by which a leader is elected."""

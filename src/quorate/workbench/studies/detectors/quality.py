@@ -20,7 +20,7 @@ from quorate._util import terminal
 from quorate.kernel import NodeId, Output, World
 from quorate.properties.detection import Suspected, Trusted
 from quorate.protocols import build_world
-from quorate.protocols.failure_detector import REST_MS, TRIES
+from quorate.protocols.detectors.failure_detector import REST_MS, TRIES
 from quorate.workbench.sim.fault_options import Timing
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.studies.output_recorder import recorded

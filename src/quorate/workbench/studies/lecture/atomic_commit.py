@@ -10,7 +10,7 @@ from quorate.kernel import always
 from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world, find
-from quorate.protocols.paxos import Proposer
+from quorate.protocols.paxos.paxos import Proposer
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Delivery, Moment, Partition

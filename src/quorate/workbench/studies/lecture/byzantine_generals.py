@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from quorate.kernel import Header, Network, NodeId, Trace
 from quorate.protocols import build_world
-from quorate.protocols.byzantine_generals import Says, paths
+from quorate.protocols.byzantine.byzantine_generals import Says, paths
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.studies.lecture import examples

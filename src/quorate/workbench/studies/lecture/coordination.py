@@ -6,7 +6,7 @@ from itertools import combinations
 
 from quorate.kernel import QuorumSystem
 from quorate.protocols import build_world, find
-from quorate.protocols.quorum_register import Client
+from quorate.protocols.replication.quorum_register import Client
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated

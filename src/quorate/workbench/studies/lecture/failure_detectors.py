@@ -6,7 +6,7 @@ import math
 
 from quorate.kernel import Header
 from quorate.protocols import find
-from quorate.protocols.failure_detector import REST_MS, TRIES
+from quorate.protocols.detectors.failure_detector import REST_MS, TRIES
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.detectors.classes import CLASSIFIED, MODELS, NONE, classify
 from quorate.workbench.studies.detectors.quality import DETECTORS as GRADED

@@ -10,7 +10,7 @@ import msgspec
 from quorate.kernel import Header, Trace, View, always, forces, sometimes
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world, find
-from quorate.protocols.paxos import Acceptor
+from quorate.protocols.paxos.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted

@@ -9,8 +9,8 @@ import msgspec
 from quorate.kernel import Byzantine, Network, NodeId, Threshold, World
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world, find
-from quorate.protocols.pbft.client import Client
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.client import Client
+from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
 from quorate.workbench.sim.fault_script import (

@@ -13,7 +13,7 @@ from __future__ import annotations
 from itertools import product
 
 from quorate.kernel import NodeId
-from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Path, majority, names
+from quorate.protocols.byzantine.byzantine_generals import ATTACK, RETREAT, Path, majority, names
 
 Orders = tuple[tuple[NodeId, str], ...]
 """The order that each of some loyal lieutenants was told, or obeys, by name."""

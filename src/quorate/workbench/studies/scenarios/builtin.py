@@ -11,8 +11,8 @@ from quorate.errors import UsageError
 from quorate.kernel import NodeId, World
 from quorate.properties.bank import balance
 from quorate.properties.register import atomic
-from quorate.protocols.bank import CashMachine
-from quorate.protocols.two_generals import General
+from quorate.protocols.commit.bank import CashMachine
+from quorate.protocols.links.two_generals import General
 from quorate.workbench.sim.fault_schedule import RECEIVER, SENDER, Act, Action, Scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.swarm import has_reliable_links

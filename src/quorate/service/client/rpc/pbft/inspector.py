@@ -10,9 +10,9 @@ from collections.abc import Callable
 from typing import Self
 
 from quorate.kernel import NodeId, Signed, messages_of
-from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Reply, Request
-from quorate.protocols.pbft.state import Operation
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft.messages import Reply, Request
+from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport

@@ -22,8 +22,8 @@ from quorate._util.msgpack_scan import Extent, TooManyElements, containers_at_mo
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
-from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Invoke, ReadAccepted
+from quorate.protocols.byzantine import pbft
+from quorate.protocols.byzantine.pbft.messages import Invoke, ReadAccepted
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES

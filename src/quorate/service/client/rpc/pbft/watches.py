@@ -20,7 +20,7 @@ from msgspec.structs import replace
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage
 from quorate.kernel import Message, NodeId
-from quorate.protocols.pbft.messages import Group
+from quorate.protocols.byzantine.pbft.messages import Group
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
 from quorate.service.api.pbft.watch_messages import (

@@ -1,0 +1,116 @@
+"""The start of a new view: a pure function of the view changes of a quorum.
+
+Source: Castro and Liskov, TOCS 20(4) 2002, section 4.5 (view changes with MACs). Without signatures
+there are no certificates: a value is chosen if enough replicas vouch for it that one of them is
+correct. The thresholds matter for liveness too: with 2f + 1 in place of f + 1 replicas that list a
+checkpoint, there may never be anything to choose.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from quorate.kernel import NodeId
+from quorate.protocols.byzantine.pbft.messages import Group, ViewChange, ViewChangeBody, ViewStart
+from quorate.protocols.byzantine.pbft.state import NULL, Vote
+
+ViewChangeBodies = Mapping[NodeId, ViewChangeBody]
+"""The set S of the paper: the content of each replica's view change."""
+
+
+def bodies_of(votes: Iterable[ViewChange]) -> ViewChangeBodies:
+    """The content of these view changes, by author."""
+    return {vote.sealed.author: vote.sealed.content for vote in votes}
+
+
+def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
+    """The start of the new view, or None while more view changes are needed.
+
+    The view changes of all correct replicas suffice.
+    """
+    start = checkpoint(group, bodies)
+    if start is None:
+        return None
+    seqs = [seq for body in bodies.values() for seq, _ in body.prepared]
+    chosen = []
+    for seq in range(start[0] + 1, max(seqs, default=0) + 1):
+        digest = request(group, bodies, seq)
+        if digest is None:
+            return None
+        chosen.append(digest)
+    # Trailing null requests are dropped, unless they were prepared and so may have been executed.
+    nulls = {seq for body in bodies.values() for seq, vote in body.prepared if vote.digest == NULL}
+    while chosen and chosen[-1] == NULL and start[0] + len(chosen) not in nulls:
+        chosen.pop()
+    return ViewStart(*start, tuple(chosen))
+
+
+def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | None:
+    """The highest checkpoint that f + 1 replicas list, and above which 2f + 1 still have their
+    log."""
+    candidates = []
+    for listed in {each for body in bodies.values() for each in body.checkpoints}:
+        have = frozenset(node for node, body in bodies.items() if listed in body.checkpoints)
+        with_log = frozenset(node for node, body in bodies.items() if body.stable <= listed[0])
+        # f + 1 replicas must list the checkpoint, or a faulty one could invent the state from which
+        # the view starts. A quorum must still have its log above the checkpoint, or `request`
+        # could not find out what was committed there.
+        if group.weak.won(have) and group.strong.won(with_log):
+            candidates.append(listed)
+    return max(candidates, default=None)
+
+
+def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
+    """The digest chosen for a sequence number, or None while more view changes are needed."""
+    with_log = {node: body for node, body in bodies.items() if body.stable < seq}
+    votes = {node: dict(body.prepared).get(seq) for node, body in bodies.items()}
+    for vote in sorted({vote for vote in votes.values() if vote is not None}, reverse=True):
+        # Condition A1: a quorum has prepared nothing else in this view or a later one. Suppose that
+        # r2 and r3 committed batch A in view 0, and the faulty r1 claims to have prepared B. Every
+        # quorum includes r2 or r3, so B cannot take A's place.
+        # Condition A2: f + 1 replicas, and so a correct one, have pre-prepared the batch. Otherwise
+        # r1 could claim an invented digest in a view later than A's, and pass A1. Or it could name
+        # a batch that nobody has, and execution would wait for that batch forever.
+        unopposed = frozenset(node for node in with_log if _allows(votes[node], vote))
+        vouch = frozenset(node for node, body in bodies.items() if _vouches(body, seq, vote))
+        if group.strong.won(unopposed) and group.weak.won(vouch):
+            return vote.digest
+    # Condition B: a quorum has prepared nothing, so nothing was committed. The null request fills
+    # the gap.
+    nothing = frozenset(node for node in with_log if votes[node] is None)
+    return NULL if group.strong.won(nothing) else None
+
+
+def _allows(mine: Vote | None, vote: Vote) -> bool:
+    return mine is None or mine.view < vote.view or mine == vote
+
+
+def _vouches(body: ViewChangeBody, seq: int, vote: Vote) -> bool:
+    mine = (known for at, known in body.pre_prepared if at == seq)
+    return any(known.digest == vote.digest and known.view >= vote.view for known in mine)
+
+
+def are_valid(group: Group, bodies: ViewChangeBodies, view: int) -> bool:
+    """Return whether correct replicas can have sent these view changes as they left for a view."""
+    return all(
+        node in group.nodes and body.view == view and is_well_formed(group, body)
+        for node, body in bodies.items()
+    )
+
+
+def is_well_formed(group: Group, body: ViewChangeBody) -> bool:
+    """Return whether a correct replica can have sent this: all votes are of earlier views and
+    within the window, with at most one prepared for each number and one pre-prepared for each
+    digest."""
+    top = body.stable + group.window
+    votes = (*body.prepared, *body.pre_prepared)
+    unique_keys: tuple[list[object], ...] = (
+        [seq for seq, _ in body.checkpoints],
+        [seq for seq, _ in body.prepared],
+        [(seq, vote.digest) for seq, vote in body.pre_prepared],
+    )
+    return (
+        all(body.stable < seq <= top and 0 <= vote.view < body.view for seq, vote in votes)
+        and all(0 <= body.stable <= seq for seq, _ in body.checkpoints)
+        and all(len(set(keys)) == len(keys) for keys in unique_keys)
+    )

@@ -1,0 +1,525 @@
+"""A member of a group: multicast within a view, view changes, and joining.
+
+In a view change the members stop, report their multicasts, and agree by Paxos on the next view
+together with the remaining multicasts of the current one (the flush). With n members that takes
+5·(n - 1) messages, 2·n forced writes, 5 message delays and 4 write delays.
+
+Source: Birman and Joseph, SOSP 1987, section 4; Ricciardi and Birman, PODC 1991; stability: Birman,
+Schiper and Stephenson, TOCS 9(3) 1991, section 7; Lamport, Paxos Made Simple 2001, section 2.2.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from functools import reduce
+from typing import Generic
+
+from quorate.kernel import Actor, Ballot, Context, Map, NodeId, Stable, Timer
+from quorate.properties.views import Installed, View
+from quorate.protocols.groups.views.messages import (
+    Ack,
+    Agree,
+    Alive,
+    Change,
+    Data,
+    Group,
+    Held,
+    Install,
+    Join,
+    P,
+    Pledge,
+    Propose,
+    Report,
+    S,
+    Settled,
+    Vote,
+    Wedge,
+    Welcome,
+)
+
+BEAT_MS = (40, 60)
+SILENCE_MS = (400, 600)
+"""How long a member may be silent before it is suspected."""
+SILENCE = "silence"
+
+
+class Member(Actor, Generic[P, S]):
+    """A member of a group, or a node that wants to join it: the base of the protocols on top.
+
+    A subclass that overrides `on_start`, `on_timer` or `enter` has to call the inherited method.
+    """
+
+    group: Group
+    view: View | None = None
+
+    # Multicast within the view.
+    outbox: tuple[P, ...] = ()  # payloads to send once the view is open
+    held: Map[NodeId, Held[P]] = Map()  # the stored multicasts of each sender
+    has: Map[tuple[NodeId, NodeId], int] = Map()  # by member and sender: how many it has received
+    settled: Map[NodeId, int] = Map()  # how many of each sender are stable: all members have them
+    passed: Map[NodeId, int] = Map()  # how many of each sender were delivered to the layer above
+    # The promise and vote in a view change. If it is about the current view, the member is wedged.
+    pledge: Stable[Pledge[P]] = Pledge()  # otherwise two views could follow the same one
+    pumping: bool = False  # the layer above may multicast while it is handed a payload
+
+    # Membership.
+    incarnation: Stable[int] = 0  # otherwise a restarted node could be taken for the member it was
+    leaving: bool = False
+    suspects: frozenset[NodeId] = frozenset()
+    joining: Map[NodeId, int] = Map()  # the nodes that want to join, with their incarnations
+
+    # As the leader of a view change.
+    ballot: Ballot = Ballot()
+    reports: Map[NodeId, Report[P]] = Map()
+    proposal: Change[P] | None = None
+    agreed: frozenset[NodeId] = frozenset()  # the members that have accepted the proposal
+
+    entry: S | None = None  # the state at the start of the current view, for new members
+
+    @property
+    def is_wedged(self) -> bool:
+        return self.view is not None and self.view.number == self.pledge.view
+
+    @property
+    def others(self) -> tuple[NodeId, ...]:
+        assert self.view is not None
+        return tuple(node for node in self.view.members if node != self.me)
+
+    @property
+    def nodes(self) -> tuple[NodeId, ...]:
+        """All other nodes of the group, members or not."""
+        return tuple(node for node in self.group.nodes if node != self.me)
+
+    @property
+    def reached(self) -> int:
+        """The latest view that this node took part in."""
+        return self.pledge.view if self.view is None else self.view.number
+
+    @property
+    def leads(self) -> bool:
+        """Return whether this member leads the view change that it takes part in."""
+        return self.is_wedged and self.pledge.ballot == self.ballot
+
+    # The interface to the protocol above: it calls `multicast`, and overrides the others.
+
+    def multicast(self, ctx: Context, payload: P) -> None:
+        """Send a payload to all members of the view, this one included, in FIFO order. During a
+        view change it is queued for the next view; payloads queued before this node joins are
+        dropped."""
+        self.outbox += (payload,)
+        self.pump(ctx)
+
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: P) -> None:
+        """Deliver a multicast of `src`: once, and in FIFO order."""
+        raise NotImplementedError
+
+    def arrived(self, ctx: Context, src: NodeId, payload: P) -> None:
+        """Called when a multicast of `src`, which may be this node, is received, possibly before it
+        is delivered. Not called for messages recovered at the end of a view."""
+
+    def ended(self, ctx: Context) -> None:
+        """Called when all multicasts of the view are delivered, at every member that goes on to the
+        next. The state transferred to new members is the one after this call."""
+
+    def installed(self, ctx: Context, view: View) -> None:
+        """Called when this node has entered `view`."""
+
+    def state(self) -> S:
+        """The state for a new member, as of the start of the current view."""
+        raise NotImplementedError
+
+    def adopt(self, ctx: Context, state: S) -> None:
+        """Replace this node's state by that of a member, since it joins; `installed` is called
+        next."""
+        raise NotImplementedError
+
+    # Starting, and entering a view.
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        if recovered:
+            self.incarnation += 1
+        elif self.me in self.group.first().members:
+            self.entry = self.state()
+            self.enter(ctx, self.group.first())
+        self.beat(ctx)
+
+    def on_timer(self, ctx: Context, timer: Timer) -> None:
+        if timer == "beat":
+            self.beat(ctx)
+        else:
+            self.suspects |= {timer[1]}
+        self.review(ctx)
+
+    def enter(self, ctx: Context, view: View) -> None:
+        """Enter a new view, without any multicasts."""
+        joining = self.joining
+        self.view = view
+        self.held = Map()
+        self.has = Map()
+        self.settled = Map()
+        self.passed = Map()
+        self.joining = Map()
+        self.suspects = frozenset()
+        self.use_ballot(Ballot())
+        ctx.output(Installed(view))
+        self.installed(ctx, view)
+        self.pump(ctx)
+        for node in self.nodes:
+            if node in view.members and not self.is_last(view):
+                ctx.set_timer((SILENCE, node), SILENCE_MS)
+            else:
+                ctx.cancel_timer((SILENCE, node))
+        if self.me == view.members[0]:
+            self.welcome(ctx, tuple(node for node in self.others if node in joining))
+
+    # Multicast and delivery.
+
+    def is_open(self, ctx: Context, src: NodeId, number: int) -> bool:
+        """Return whether a message of `src` belongs to the open view; if not, ignore it."""
+        if self.view is None or self.view.number != number or src not in self.view.members:
+            ctx.ignore("from another view")
+        elif self.is_wedged:
+            ctx.ignore("wedged: missing messages come with the next view, or never")
+        else:
+            return True
+        return False
+
+    def pump(self, ctx: Context) -> None:
+        """Send and deliver all that is possible, unless a caller up the stack does."""
+        if self.pumping or self.view is None or self.is_wedged:
+            return
+        self.pumping = True
+        while self.send_next(ctx) or self.pass_next_up(ctx):
+            pass
+        self.pumping = False
+
+    def send_next(self, ctx: Context) -> bool:
+        if not self.outbox:
+            return False
+        payload, *rest = self.outbox
+        self.outbox = tuple(rest)
+        number = self.hold(self.me, payload)
+        assert self.view is not None
+        ctx.broadcast(self.others, Data(self.view.number, number, payload))
+        self.settle(ctx, self.me)
+        self.arrived(ctx, self.me, payload)
+        return True
+
+    def hold(self, sender: NodeId, payload: P) -> int:
+        """Store the next multicast of a sender, and return its number."""
+        held = self.held_of(sender)
+        self.held = self.held.put(sender, Held(held.base, (*held.messages, payload)))
+        for node in {self.me, sender}:
+            self.note(node, sender, held.count + 1)
+        return held.count + 1
+
+    def held_of(self, sender: NodeId) -> Held[P]:
+        return self.held.get(sender) or Held()
+
+    def note(self, node: NodeId, sender: NodeId, count: int) -> bool:
+        """Record how many multicasts of a sender a member has; return whether that is new."""
+        is_news = count > (self.has.get((node, sender)) or 0)
+        if is_news:
+            self.has = self.has.put((node, sender), count)
+        return is_news
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data[P]) -> None:
+        if not self.is_open(ctx, src, m.view):
+            return
+        if m.number != self.held_of(src).count + 1:
+            return ctx.ignore("not its turn")
+        self.hold(src, m.payload)
+        if self.group.uniform:
+            to = self.others if self.group.direct else (src,)
+            ctx.broadcast(to, Ack(m.view, src, m.number))
+        self.settle(ctx, src)
+        self.arrived(ctx, src, m.payload)
+        self.pump(ctx)
+
+    def on_ack(self, ctx: Context, src: NodeId, m: Ack) -> None:
+        if self.is_open(ctx, src, m.view):
+            self.note(src, m.sender, m.number)
+            self.settle(ctx, m.sender)
+            self.pump(ctx)
+
+    def on_settled(self, ctx: Context, src: NodeId, m: Settled) -> None:
+        if self.is_open(ctx, src, m.view):
+            self.settled = self.settled.put(src, max(m.number, self.settled.get(src) or 0))
+            self.pump(ctx)
+
+    def settle(self, ctx: Context, sender: NodeId) -> None:
+        """Update the number of stable multicasts of a sender, and announce it if that is this
+        node."""
+        assert self.view is not None
+        count = min(self.has.get((node, sender)) or 0 for node in self.view.members)
+        if count <= (self.settled.get(sender) or 0):
+            return
+        self.settled = self.settled.put(sender, count)
+        if sender == self.me and self.group.uniform and not self.group.direct:
+            ctx.broadcast(self.others, Settled(self.view.number, count))
+        self.trim(sender)
+
+    def trim(self, sender: NodeId) -> None:
+        """Drop multicasts that are stable and delivered."""
+        done = min(self.settled.get(sender) or 0, self.passed.get(sender) or 0)
+        self.held = self.held.put(sender, self.held_of(sender).without(done))
+
+    def pass_next_up(self, ctx: Context) -> bool:
+        """Deliver one multicast to the layer above, if one is ready."""
+        assert self.view is not None
+        for sender in self.view.members:
+            held = self.held_of(sender)
+            passed = self.passed.get(sender) or 0
+            ready = (self.settled.get(sender) or 0) if self.group.uniform else held.count
+            if passed < ready:
+                self.pass_up(ctx, sender, held.messages[passed - held.base])
+                return True
+        return False
+
+    def pass_up(self, ctx: Context, sender: NodeId, payload: P) -> None:
+        self.passed = self.passed.put(sender, (self.passed.get(sender) or 0) + 1)
+        self.trim(sender)
+        self.handle_multicast(ctx, sender, payload)
+
+    # Heartbeats and suspicion.
+
+    def beat(self, ctx: Context) -> None:
+        """Send a heartbeat, or repeat the messages of a view change or of joining."""
+        if self.view is None:
+            if not self.leaving:
+                ctx.broadcast(self.nodes, Join(self.incarnation, self.reached))
+        elif self.is_wedged:
+            ctx.broadcast(self.others, Wedge(self.view.number, self.pledge.ballot))
+            if self.leads and self.proposal is not None:
+                ctx.broadcast(self.others, Propose(self.view.number, self.ballot, self.proposal))
+        elif self.group.beats:
+            counts = tuple(self.held_of(sender).count for sender in self.view.members)
+            ctx.broadcast(self.nodes, Alive(self.view.number, counts))
+        if self.group.beats:
+            ctx.set_timer("beat", BEAT_MS)
+
+    def hears(self, ctx: Context, src: NodeId, number: int) -> bool:
+        """Restart the timeout of a member. Return False if its view is later than this node's,
+        which then joins again."""
+        if self.view is not None and number > self.view.number:
+            if self.leaving:
+                self.view = None
+            else:
+                ctx.send(src, Join(self.incarnation, self.reached))
+            return False
+        if self.view is not None and number == self.view.number and self.group.beats:
+            self.suspects -= {src}
+            ctx.set_timer((SILENCE, src), SILENCE_MS)
+        return True
+
+    def on_alive(self, ctx: Context, src: NodeId, m: Alive) -> None:
+        """Resend this node's multicasts that the sender of a heartbeat lacks."""
+        if not self.hears(ctx, src, m.view) or not self.is_open(ctx, src, m.view):
+            return
+        assert self.view is not None
+        mine = self.held_of(self.me)
+        for sender, count in zip(self.view.members, m.counts, strict=True):
+            if self.note(src, sender, count):
+                self.settle(ctx, sender)
+            if sender == self.me:
+                for number in range(max(count, mine.base) + 1, mine.count + 1):
+                    payload = mine.messages[number - mine.base - 1]
+                    ctx.send(src, Data(m.view, number, payload))
+        self.pump(ctx)
+
+    # View changes.
+
+    def review(self, ctx: Context) -> None:
+        """Start or continue a view change if it is necessary and possible, and no member of higher
+        rank does."""
+        if self.view is None:
+            return
+        trusted = [node for node in self.view.members if node not in self.suspects]
+        if self.me != trusted[0] or not self.may_continue({*trusted, *self.joining}):
+            return
+        if self.leads:
+            self.propose(ctx)  # members it waited for may be suspected by now
+        elif self.is_wedged or self.suspects or self.joining:
+            self.begin(ctx)
+
+    def answers_ballot(self, m: Report[P] | Agree) -> bool:
+        """Return whether this answers the open ballot of this member."""
+        return self.leads and (m.view, m.ballot) == (self.pledge.view, self.ballot)
+
+    def may_continue(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
+        """Return whether the group may go on with these members of the view."""
+        assert self.view is not None
+        return not self.group.primary or self.view.continues(stay, left)
+
+    def is_last(self, view: View) -> bool:
+        return 0 < self.group.views <= view.number
+
+    # Phase 1: all members stop, and report their multicasts and votes.
+
+    def begin(self, ctx: Context) -> None:
+        """Start a view change at an unused ballot."""
+        assert self.view is not None
+        round = self.pledge.ballot.round + 1 if self.is_wedged else 1
+        if self.is_last(self.view) or 0 < self.group.rounds < round:
+            return ctx.ignore("no views or rounds left")
+        self.use_ballot(Ballot(round, self.me))
+        wedge = Wedge(self.view.number, self.ballot)
+        ctx.broadcast(self.others, wedge)
+        self.on_report(ctx, self.me, self.promise(wedge))
+
+    def use_ballot(self, ballot: Ballot) -> None:
+        """Lead at `ballot` from now on, and forget the answers to earlier ones."""
+        self.ballot = ballot
+        self.reports = Map()
+        self.proposal = None
+        self.agreed = frozenset()
+
+    def on_wedge(self, ctx: Context, src: NodeId, m: Wedge) -> None:
+        if not self.hears(ctx, src, m.view):
+            return
+        if self.view is not None and self.view.number != m.view:
+            return ctx.ignore("from another view")
+        if m.view < self.pledge.view:
+            return ctx.ignore("that change is over")
+        promised = self.pledge.ballot if m.view == self.pledge.view else Ballot()
+        if m.ballot < promised:
+            return ctx.send(src, Wedge(m.view, promised))
+        if m.ballot == promised and src != m.ballot.proposer:
+            return ctx.ignore("already reported")
+        ctx.send(m.ballot.proposer, self.promise(m))
+
+    def promise(self, m: Wedge) -> Report[P]:
+        """Promise a ballot, stop delivering in this view, and report its multicasts; none, if this
+        node has crashed since or has not joined yet."""
+        vote = self.pledge.vote if self.pledge.view == m.view else None
+        self.pledge = Pledge(m.view, m.ballot, vote)
+        held = None
+        if self.view is not None:
+            held = tuple(self.held_of(member) for member in self.view.members)
+        return Report(m.view, m.ballot, self.incarnation, held, vote, self.leaving)
+
+    def on_report(self, ctx: Context, src: NodeId, m: Report[P]) -> None:
+        if not self.answers_ballot(m) or self.proposal is not None:
+            return ctx.ignore("not the current ballot")
+        self.reports = self.reports.put(src, m)
+        self.propose(ctx)
+
+    # Phase 2: a majority accepts a change.
+
+    def propose(self, ctx: Context) -> None:
+        """Propose a change, once all members that are not suspected have reported."""
+        assert self.view is not None
+        if self.proposal is not None or set(self.view.members) - self.suspects - {*self.reports}:
+            return
+        self.proposal = self.conclude()
+        if self.proposal is not None:
+            proposal = Propose(self.view.number, self.ballot, self.proposal)
+            ctx.broadcast(self.others, proposal)
+            self.on_agree(ctx, self.me, self.agree(proposal))
+
+    def conclude(self) -> Change[P] | None:
+        """The change that follows from the reports: the latest one voted for, if any, since it may
+        be chosen; nodes missing from it join again. None if too few members go on."""
+        assert self.view is not None
+        view = self.view
+        reports = dict(self.reports.sorted())
+        left = {node for node, report in reports.items() if report.leaves}
+        if not self.may_continue(reports.keys() - left, left):
+            return None
+        votes = [report.vote for report in reports.values() if report.vote is not None]
+        if votes and self.group.primary:
+            return max(votes, key=lambda vote: vote.ballot).change
+        had = {node: report.held for node, report in reports.items() if report.held is not None}
+        incarnations = {
+            node: view.incarnation(node) for node in view.members if node in had.keys() - left
+        }
+        if not incarnations:
+            return None  # no member that goes on has the state
+        blank = {node: report.incarnation for node, report in reports.items() if node not in had}
+        joining = {**dict(self.joining.sorted()), **blank}
+        for node in sorted(joining.keys() - incarnations - left):
+            incarnations[node] = joining[node]
+        of_senders = zip(*had.values(), strict=True)
+        rest = tuple(reduce(Held.union, of_sender) for of_sender in of_senders)
+        return Change(rest, self.group.next(view, self.me, incarnations))
+
+    def on_propose(self, ctx: Context, src: NodeId, m: Propose[P]) -> None:
+        if self.view is not None and self.view.number != m.view:
+            return ctx.ignore("from another view")
+        if (m.view, m.ballot) < (self.pledge.view, self.pledge.ballot):
+            return ctx.ignore("promised a later ballot")
+        ctx.send(src, self.agree(m))
+
+    def agree(self, m: Propose[P]) -> Agree:
+        self.pledge = Pledge(m.view, m.ballot, Vote(m.ballot, m.change))
+        return Agree(m.view, m.ballot)
+
+    def on_agree(self, ctx: Context, src: NodeId, m: Agree) -> None:
+        if not self.answers_ballot(m) or self.proposal is None:
+            return ctx.ignore("not the current ballot")
+        assert self.view is not None
+        self.agreed |= {src}
+        if self.may_continue(self.agreed):
+            ctx.broadcast(self.others, Install(self.view.number, self.proposal))
+            self.install(ctx, self.proposal)
+
+    # Phase 3: all members that go on end the view in the same way.
+
+    def on_install(self, ctx: Context, src: NodeId, m: Install[P]) -> None:
+        if self.view is None or m.view != self.view.number:
+            return ctx.ignore("from another view")
+        self.install(ctx, m.change)
+
+    def install(self, ctx: Context, change: Change[P]) -> None:
+        """Deliver the remaining multicasts of the view, and enter the next one."""
+        assert self.view is not None
+        if self.me not in change.view.members:
+            if self.leaving:  # otherwise it learns of the next view later, and joins again
+                self.view = None
+            return
+        self.pumping = True  # payloads sent from now on belong to the next view
+        for sender, held in zip(self.view.members, change.rest, strict=True):
+            for payload in held.without(self.passed.get(sender) or 0).messages:
+                self.handle_multicast(ctx, sender, payload)
+        self.ended(ctx)
+        self.entry = self.state()
+        self.pumping = False
+        self.enter(ctx, change.view)
+
+    # Joining and leaving.
+
+    def on_join(self, ctx: Context, src: NodeId, m: Join) -> None:
+        if self.view is None:
+            return ctx.ignore("not a member")
+        listed = self.view.incarnation(src) if src in self.view.members else -1
+        if m.incarnation < listed:
+            return ctx.ignore("from an earlier incarnation")
+        if m.incarnation == listed and m.after < self.view.number:
+            return self.welcome(ctx, (src,))
+        self.joining = self.joining.put(src, m.incarnation)
+        if src in self.view.members:
+            self.suspects |= {src}
+        self.review(ctx)
+
+    def welcome(self, ctx: Context, nodes: tuple[NodeId, ...]) -> None:
+        """Admit nodes to the current view, with the state at its start."""
+        if self.view is not None and self.entry is not None:
+            ctx.broadcast(nodes, Welcome(self.view, self.entry))
+
+    def on_welcome(self, ctx: Context, src: NodeId, m: Welcome[S]) -> None:
+        if (
+            self.leaving
+            or m.view.number <= self.reached
+            or m.view.incarnation(self.me) != self.incarnation
+        ):
+            return ctx.ignore("too late to begin in that view")
+        self.entry = m.state
+        self.outbox = ()
+        self.adopt(ctx, m.state)
+        self.enter(ctx, m.view)
+
+    def leave(self, ctx: Context) -> None:
+        """Leave the group by a view change."""
+        self.leaving = True
+        if self.view is not None:
+            self.begin(ctx)

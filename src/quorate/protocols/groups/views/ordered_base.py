@@ -1,0 +1,156 @@
+"""The common base of the ordered multicasts: members that send messages and record deliveries."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from quorate.kernel import Context, Message, NodeId, Property, Timer, Weighted, World, WorldMaker
+from quorate.properties.delivery import (
+    Delivered,
+    Entered,
+    Multicast,
+    delivery,
+    uniform_agreement,
+    uniform_total_order,
+)
+from quorate.properties.views import View, succeeded
+from quorate.protocols.groups.views.member import Member
+from quorate.protocols.groups.views.messages import Group, P
+
+SAY_MS = (0, 2_000)
+
+
+class Payload(Message, frozen=True):
+    """An application message."""
+
+    message: str
+
+
+class Log(Message, frozen=True):
+    """The messages that a member has delivered: the state transferred to a new one."""
+
+    messages: tuple[str, ...]
+
+
+class Speaker(Member[P, Log]):
+    """A member with messages to multicast: the base of the ordered multicasts, each of which
+    defines how a message is sent and when one is delivered."""
+
+    messages: tuple[str, ...] = ()  # messages still to be sent
+    leaves: bool = False
+    log: tuple[str, ...] = ()
+    joins: bool = False
+
+    def say(self, ctx: Context, message: str) -> None:
+        """Multicast a message."""
+        raise NotImplementedError
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        if self.messages or self.leaves:
+            ctx.set_timer("say", SAY_MS)
+        super().on_start(ctx, recovered)
+
+    def on_timer(self, ctx: Context, timer: Timer) -> None:
+        if timer != "say":
+            return super().on_timer(ctx, timer)
+        if self.view is None:
+            return ctx.set_timer("say", SAY_MS)
+        if not self.messages:
+            return self.leave(ctx)
+        message, *rest = self.messages
+        self.messages = tuple(rest)
+        if self.incarnation:
+            message = f"{message}/{self.incarnation}"  # unlike those before the crash
+        ctx.output(Multicast(message))
+        self.say(ctx, message)
+        if rest or self.leaves:
+            ctx.set_timer("say", SAY_MS)
+
+    def deliver(self, ctx: Context, message: str) -> None:
+        assert self.view is not None
+        self.log += (message,)
+        ctx.output(Delivered(self.view.number, len(self.log), message))
+
+    def installed(self, ctx: Context, view: View) -> None:
+        ctx.output(Entered(view.number, self.log, self.joins))
+        self.joins = False
+
+    def state(self) -> Log:
+        return Log(self.log)
+
+    def adopt(self, ctx: Context, state: Log) -> None:
+        self.log = state.messages
+        self.joins = True
+
+
+def crash_tolerant_votes(nodes: int, crashing: int) -> Weighted:
+    """Votes of n1…, of which the first `crashing` together have fewer than any other node: their
+    crashes leave a majority, and one of the others has every message."""
+    names = tuple(NodeId(f"n{i}") for i in range(1, nodes + 1))
+    weights = tuple(1 if at < crashing else crashing + 1 for at in range(nodes))
+    return Weighted(names, weights, sum(weights) - crashing)
+
+
+def multicast_world(
+    role: type[Speaker[Any]],
+    properties: tuple[Property, ...],
+    group: Group,
+    messages: int,
+    speakers: int,
+    crashing: int,
+    crashes: int = 0,
+    leavers: int = 0,
+) -> World:
+    """A world in which `speakers` members multicast `messages` each: the first ones, the last
+    ones if negative, all if 0. The first `crashing` may crash, and the first `leavers` leave."""
+    members = tuple(role(name, group) for name in group.nodes)
+    for member in members[:leavers]:
+        member.leaves = True
+    for member in members[:speakers] if speakers > 0 else members[speakers:]:
+        member.messages = tuple(f"{member.me}.{i}" for i in range(1, messages + 1))
+    broken = {succeeded.name} if group.views == 1 else set()
+    if not (group.uniform and group.primary) and group.views != 1:
+        # Each side of a partition is unaware of the other's deliveries.
+        broken |= {uniform_agreement.name, uniform_total_order.name}
+    if not group.beats and group.views != 1:
+        broken.add(delivery.name)  # a member suspected by mistake never learns of it
+    return World(
+        processes=members,
+        properties=tuple(prop for prop in properties if prop.name not in broken),
+        crashable=frozenset(group.nodes[:crashing]),
+        crashes=crashes,
+        synchronous=not group.beats and group.views == 1,  # there are no retransmissions
+    )
+
+
+def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[str, WorldMaker]:
+    """The worlds of an ordered multicast: `main`, and `small` for the checker."""
+
+    def main(
+        nodes: int = 3,
+        messages: int = 5,
+        speakers: int = 0,
+        crashing: int = 1,
+        uniform: bool = False,
+        direct: bool = False,
+        beats: bool = True,
+        views: int = 0,
+    ) -> World:
+        group = Group(crash_tolerant_votes(nodes, crashing), nodes, uniform, direct, beats, views)
+        return multicast_world(role, properties, group, messages, speakers, crashing)
+
+    def small(
+        nodes: int = 3,
+        members: int = 3,
+        messages: int = 1,
+        speakers: int = 0,
+        uniform: bool = False,
+        views: int = 1,
+        crashing: int = 0,
+        crashes: int = 0,
+    ) -> World:
+        votes = crash_tolerant_votes(nodes, crashing)
+        group = Group(votes, members, uniform, beats=False, views=views, rounds=1)
+        return multicast_world(role, properties, group, messages, speakers, crashing, crashes)
+
+    return {"main": main, "small": small}

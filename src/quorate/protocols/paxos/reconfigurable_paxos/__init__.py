@@ -1,0 +1,186 @@
+"""Reconfigurable Multi-Paxos: a replicated log whose members can change.
+
+Nodes join, leave and lose their disks, and no decided value is lost. Each change of members is a
+value of the log, and adds or removes one vote at most. A node votes only while the members name the
+disk that it runs on. A leader is replaced only if a majority misses it.
+
+Source: Lamport, Malkhi and Zhou, Reconfiguring a State Machine, SIGACT News 41(1) 2010; Ongaro,
+Consensus: Bridging Theory and Practice, 2014, chapter 4 and section 9.6.
+
+Differences: a change takes effect in the next slot, since slots are decided in order.
+
+Parts: `replica` extends the replica of `multi_paxos` with the admission of disks, bootstrapping,
+membership changes, pre-votes and snapshots that the host transfers. `messages` holds the additional
+messages and the list of members. The Quorate service runs this replica.
+
+Invariants, beyond those of Multi-Paxos: a disk that may have forgotten a promise or a vote does not
+vote until the log has admitted it again. Successive lists of members differ by at most one voter,
+so their majorities intersect. Each slot is decided by a majority of the voters as of that slot.
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate.kernel import Ballot, Flexible, Majority, Map, NodeId, Process, World
+from quorate.kernel.cost import Cost
+from quorate.properties.log import log_agreement, log_growth, log_progress, log_validity
+from quorate.protocols import Protocol
+from quorate.protocols.paxos.multi_paxos import Accept, Accepted, Client, Snapshot, Vote
+from quorate.protocols.paxos.reconfigurable_paxos.messages import (
+    AddLearner,
+    Begin,
+    CheckProgress,
+    Following,
+    Greet,
+    Member,
+    Members,
+    MembersChanged,
+    Outdated,
+    PreVote,
+    PreVoteGranted,
+    ProgressAck,
+    RemoveMember,
+    SnapshotNeeded,
+    SnapshotRestored,
+    TimeoutNow,
+    TransferLeadership,
+    Welcome,
+    members_in,
+    value_of,
+)
+from quorate.protocols.paxos.reconfigurable_paxos.replica import Replica
+
+__all__ = [
+    "AddLearner",
+    "Begin",
+    "CheckProgress",
+    "Client",
+    "Following",
+    "Greet",
+    "Member",
+    "Members",
+    "MembersChanged",
+    "Outdated",
+    "PreVote",
+    "PreVoteGranted",
+    "ProgressAck",
+    "RemoveMember",
+    "Replica",
+    "SnapshotNeeded",
+    "SnapshotRestored",
+    "TimeoutNow",
+    "TransferLeadership",
+    "Welcome",
+    "members_in",
+    "value_of",
+]  # fmt: skip
+
+PROPERTIES = (log_agreement, log_validity, log_growth, log_progress)
+
+
+def replicas(names: tuple[NodeId, ...], members: tuple[Member, ...] = ()) -> tuple[Replica, ...]:
+    """A replica for each of `names`. With `members` they form a cluster; without, they have
+    yet to bootstrap one."""
+    quorum = Majority(names)
+    state = value_of(Members(1, members)) if members else b""
+    return tuple(
+        Replica(
+            name,
+            Flexible(quorum, quorum),
+            snapshot=Snapshot(0, state),
+            fixed_incarnation=f"disk of {name}",
+        )
+        for name in names
+    )
+
+
+def world(nodes: int = 3, clients: int = 2, values: int = 20, truncate: int = 8) -> World:
+    """Members n1…, and clients c1…, each of which proposes `values`, one after the other."""
+    names = tuple(f"n{i}" for i in range(1, nodes + 1))
+    proposers = [Client(f"c{i}", names, values, truncate) for i in range(1, clients + 1)]
+    return World(
+        processes=(*replicas(names, tuple(Member(n, f"disk of {n}") for n in names)), *proposers),
+        properties=PROPERTIES,
+        crashable=frozenset(names),
+    )
+
+
+def bootstrap(nodes: int = 3) -> World:
+    """A new cluster, bootstrapped once all nodes have met: never, if one of them stops before
+    that."""
+    base = world(nodes)
+    names = tuple(process.me for process in base.processes if isinstance(process, Replica))
+    processes = (*replicas(names), *base.processes[nodes:])
+    return msgspec.structs.replace(base, processes=processes, properties=PROPERTIES[:2])
+
+
+def replaced(nodes: int = 3) -> World:
+    """The disk of the last node was emptied: it must be admitted again before it votes."""
+    base = world(nodes)
+    last = base.processes[nodes - 1]
+    blank = msgspec.structs.replace(last, snapshot=Snapshot(), fixed_incarnation="a new disk")
+    processes = (*base.processes[: nodes - 1], blank, *base.processes[nodes:])
+    return msgspec.structs.replace(base, processes=processes, properties=PROPERTIES[:3])
+
+
+def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: int = 1) -> World:
+    """n1 and n3 have decided a value, then the disk of n3 was emptied. n2 has not heard of the
+    value, and may lead `rounds` rounds with one of its own.
+
+    `copied`: n3 runs on a copy of its disk that is older than the value, and others know of a later
+    incarnation; `moved`: n3 itself knows that its disk is a copy; `versions`: the most versions of
+    the members.
+    """
+    names = ("n1", "n2", "n3")
+    nodes = replicas(names, tuple(Member(name, f"disk of {name}") for name in names))
+    peer_incarnations = Map({"n3": ("disk of n3", "a later incarnation")})
+    first, second, third = (
+        msgspec.structs.replace(
+            each,
+            backoff_max=0,
+            rounds_max=rounds,
+            versions_max=versions,
+            ready=each.me != "n3",
+            peer_incarnations=peer_incarnations if copied else Map(),
+        )
+        for each in nodes
+    )
+    ballot = Ballot(1, "n1")
+    first.promised = ballot
+    first.votes = Map({1: Vote(ballot, b"a")})
+    first.decided = 1
+    if moved:
+        third.disk = "disk of n3"
+        third.storage = "a disk"
+        third.current_storage = "another"
+    elif not copied:
+        third = msgspec.structs.replace(third, snapshot=Snapshot(), fixed_incarnation="a new disk")
+    return World(
+        processes=(first, Process("h2", (second, Client("c2", ("n2",), 1, 0, True))), third),
+        properties=(log_agreement,),
+        bounds=(f"nobody leads more than {rounds} rounds", f"{versions - 1} changes of members"),
+    )
+
+
+def cost(nodes: int) -> Cost:
+    """for each value, once there is a leader"""
+    return Cost(
+        messages=2 * (nodes - 1),
+        delays=2,
+        forced_writes=nodes,
+        write_delays=1,
+        counted=(Accept, Accepted),
+    )
+
+
+PROTOCOL = Protocol(
+    __name__,
+    model="asynchronous; crash-recovery; fair-loss links; disks may be emptied or restored",
+    quorum="a majority of the members that vote",
+    roles=(Replica, Client),
+    properties=PROPERTIES,
+    worlds={"main": world, "bootstrap": bootstrap, "replaced": replaced, "small": small},
+    cost=cost,
+    failure_free={"clients": 1, "values": 1, "truncate": 0},
+)

@@ -1,0 +1,170 @@
+"""Bayou: write to any reachable replica; all replicas converge on one order of the writes.
+
+The store can be read and written while a single replica is reachable, also by disconnected users.
+Writes are tentative until the primary commits them; conflicts are found by dependency checks and
+resolved by merge procedures. Session guarantees hide the replicas' differences from a client.
+
+Source: Terry et al., Managing Update Conflicts in Bayou, a Weakly Connected Replicated Storage
+System, SOSP 1995; Petersen et al., Flexible Update Propagation for Weakly Consistent Replication,
+SOSP 1997; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994.
+
+Differences: a merge procedure is a list of changes, each with its check; anti-entropy is pulled,
+from all others at once; an update is one message; a write repeated at another replica takes effect
+once; the primary never changes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import NodeId, World
+from quorate.kernel.cost import Cost
+from quorate.properties.convergence import (
+    Dot,
+    converged,
+    for_good,
+    moved,
+    no_gaps,
+    one_order,
+    placed,
+    reordered,
+    same,
+)
+from quorate.properties.linearizable import History
+from quorate.properties.register import atomic, finished, seen
+from quorate.properties.sessions import (
+    Sessions,
+    anomaly,
+    monotonic_reads,
+    monotonic_writes,
+    read_your_writes,
+    writes_follow_reads,
+)
+from quorate.protocols import Protocol
+from quorate.protocols.replication.bayou.log import Base, Change, Have, Log, Update, Vector, Write
+from quorate.protocols.replication.bayou.replica import Accepted, Get, Got, Put, Refused, Replica
+from quorate.protocols.replication.bayou.session import ALL, Guarantees, Session, Task
+
+__all__ = [
+    "Accepted", "Base", "Change", "Dot", "Get", "Got", "Guarantees", "Have", "Log", "Put",
+    "Refused", "Replica", "Session", "Task", "Update", "Vector", "Write", "atomic", "placed",
+]  # fmt: skip
+
+
+REPLICAS = one_order, for_good, no_gaps, same
+SESSIONS = read_your_writes, monotonic_reads, writes_follow_reads, monotonic_writes
+PROPERTIES = (*REPLICAS, *SESSIONS, seen, reordered, finished, converged)
+
+
+def world(
+    tasks: str = "wrwrwr wrwrwr wrwrwr",
+    replicas: int = 3,
+    near: int = 0,
+    keep: int = 4,
+    batch: int = 8,
+    ryw: bool = True,
+    mr: bool = True,
+    wfr: bool = True,
+    mw: bool = True,
+) -> World:
+    """Replicas s1…, of which s1 is the primary, and a session c1… for each word of `tasks`: w for a
+    write, r for a read, all of one key.
+
+    `near`: the number of replicas that a session uses, nearest first; 0: all. `keep`: committed
+    writes kept in a log; `batch`: writes in an update. `ryw`, `mr`, `wfr`, `mw`: the session
+    guarantees asked for; each of the others is violated in some run.
+    """
+    words = enumerate(tasks.split(), start=1)
+    turned = tuple(_tasks(f"c{index}", word) for index, word in words)
+    return store(turned, replicas, near, keep, batch, Guarantees(ryw, mr, wfr, mw))
+
+
+def small(
+    tasks: str = "wr w",
+    replicas: int = 2,
+    near: int = 1,
+    keep: int = 4,
+    batch: int = 1,
+    ryw: bool = True,
+    mr: bool = True,
+    wfr: bool = True,
+    mw: bool = True,
+) -> World:
+    """Few operations, so that the checker can explore all states."""
+    return world(tasks, replicas, near, keep, batch, ryw, mr, wfr, mw)
+
+
+def _tasks(name: NodeId, word: str) -> tuple[Task, ...]:
+    if set(word) - {"w", "r"}:
+        raise UsageError(f"tasks must consist of the letters w and r, got {word!r}")
+    return tuple(
+        Task("x", (Change("x", f"{name}.{number}"),) if letter == "w" else ())
+        for number, letter in enumerate(word, start=1)
+    )
+
+
+def rooms(
+    sessions: int = 2, replicas: int = 3, hours: int = 3, near: int = 0, merge: bool = True
+) -> World:
+    """Sessions book a meeting room at nine, or at the next free hour; without `merge`, at nine or
+    not at all."""
+    tasks = []
+    for me in (f"c{i}" for i in range(1, sessions + 1)):
+        slots = [f"{hour}:00" for hour in range(9, 9 + hours)]
+        changes = tuple(Change(slot, me, query=slot) for slot in slots)
+        tasks.append((Task("9:00", changes if merge else changes[:1]),))
+    base = store(tasks, replicas, near)
+    merging = (moved,) if merge else ()
+    properties = (*REPLICAS, *merging, finished, converged, placed)
+    return msgspec.structs.replace(base, properties=properties)
+
+
+def store(
+    tasks: Sequence[tuple[Task, ...]],
+    replicas: int = 3,
+    near: int = 0,
+    keep: int = 4,
+    batch: int = 8,
+    guarantees: Guarantees = ALL,
+) -> World:
+    """A world with a session for each of these lists of tasks."""
+    if replicas < 2:
+        raise UsageError(f"replicas must be at least 2, got {replicas}")
+    if batch < 1:
+        raise UsageError(f"batch must be at least 1, got {batch}")
+    names = tuple(f"s{i}" for i in range(1, replicas + 1))
+    processes: list[Replica | Session] = []
+    for name in names:
+        peers = tuple(other for other in names if other != name)
+        processes.append(Replica(name, peers, name == names[0], keep, batch))
+    for index, mine in enumerate(tasks):
+        turned = names[index % replicas :] + names[: index % replicas]
+        processes.append(Session(f"c{index + 1}", turned[: near or None], mine, guarantees))
+    asked = zip(SESSIONS, msgspec.structs.astuple(guarantees), strict=True)
+    promises = tuple(each if is_asked else anomaly(each) for each, is_asked in asked)
+    return World(
+        processes=tuple(processes),
+        observers=(History("history"), Sessions("sessions")),
+        properties=(*REPLICAS, *promises, seen, reordered, finished, converged),
+        crashable=frozenset(names),
+    )
+
+
+def cost() -> Cost:
+    """until a write returns"""
+    return Cost(messages=2, delays=2, forced_writes=1, write_delays=1, counted=(Put, Accepted))
+
+
+PROTOCOL = Protocol(
+    __name__,
+    model="asynchronous; crash-recovery; fair-loss links",
+    quorum="none: one replica answers; the primary commits",
+    roles=(Replica, Session),
+    properties=PROPERTIES,
+    worlds={"main": world, "small": small, "rooms": rooms},
+    cost=cost,
+    failure_free={"tasks": "w"},
+)

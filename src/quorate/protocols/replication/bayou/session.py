@@ -1,0 +1,116 @@
+"""A session of Bayou: the operations of one client, at replicas that satisfy its guarantees.
+
+It keeps two version vectors: of the writes it made, and of those it may have read. An operation is
+refused by a replica that does not hold the writes in the vector that its guarantee needs:
+
+- read your writes: a read needs the writes made
+- monotonic reads: a read needs the writes read
+- writes follow reads: a write needs the writes read
+- monotonic writes: a write needs the writes made
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate.kernel import Actor, Context, NodeId
+from quorate.properties.linearizable import Called
+from quorate.properties.sessions import Read, Wrote
+from quorate.protocols.replication.bayou.log import Change, Vector, joined
+from quorate.protocols.replication.bayou.replica import Accepted, Get, Got, Put, Refused
+
+PAUSE_MS = (0, 300)
+TIMEOUT_MS = (80, 120)
+BEHIND_MS = (20, 60)
+
+
+class Task(msgspec.Struct, frozen=True, cache_hash=True):
+    """A read of `key`, or a write: the first of `changes`, which is of that key, whose check
+    succeeds."""
+
+    key: str
+    changes: tuple[Change, ...] = ()
+
+
+class Guarantees(msgspec.Struct, frozen=True, cache_hash=True):
+    """The session guarantees that a session asks for."""
+
+    read_your_writes: bool = True
+    monotonic_reads: bool = True
+    writes_follow_reads: bool = True
+    monotonic_writes: bool = True
+
+
+ALL = Guarantees()
+
+
+class Session(Actor):
+    """Runs a client's operations in order, at replicas that satisfy its session guarantees."""
+
+    replicas: tuple[NodeId, ...]
+    tasks: tuple[Task, ...]
+    guarantees: Guarantees = ALL
+    number: int = 0
+    open: bool = False
+    at: int = 0
+    written: Vector = ()
+    read: Vector = ()
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.pause(ctx)
+
+    def pause(self, ctx: Context) -> None:
+        if self.number < len(self.tasks):
+            ctx.set_timer("call", PAUSE_MS)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "call":
+            self.number += 1
+            self.open = True
+            task = self.tasks[self.number - 1]
+            written = task.changes[0].value if task.changes else None
+            ctx.output(Called("write" if task.changes else "read", written, task.key))
+        else:
+            self.at = (self.at + 1) % len(self.replicas)
+        self.ask(ctx)
+
+    def ask(self, ctx: Context) -> None:
+        task = self.tasks[self.number - 1]
+        of = self.guarantees
+        reads = of.monotonic_reads
+        writes = of.read_your_writes
+        if task.changes:
+            reads = of.writes_follow_reads
+            writes = of.monotonic_writes
+        needs = joined(self.read if reads else (), self.written if writes else ())
+        ask = Put(self.number, needs, task.changes) if task.changes else None
+        ctx.send(self.replicas[self.at], ask or Get(self.number, needs, task.key))
+        ctx.set_timer("elsewhere", TIMEOUT_MS)
+
+    def on_refused(self, ctx: Context, src: NodeId, m: Refused) -> None:
+        if not self.is_open(m.number):
+            return ctx.ignore("not the current operation")
+        ctx.set_timer("elsewhere", BEHIND_MS)
+
+    def on_got(self, ctx: Context, src: NodeId, m: Got) -> None:
+        if not self.is_open(m.number):
+            return ctx.ignore("not the current operation")
+        self.read = joined(self.read, m.vector)
+        ctx.output(Read(m.value, m.number, src, m.held, m.committed))
+        self.end(ctx)
+
+    def on_accepted(self, ctx: Context, src: NodeId, m: Accepted) -> None:
+        if not self.is_open(m.number):
+            return ctx.ignore("not the current operation")
+        time, replica = m.dot
+        self.written = joined(self.written, ((replica, time),))
+        ctx.output(Wrote(None, m.number, m.dot))
+        self.end(ctx)
+
+    def is_open(self, number: int) -> bool:
+        return self.open and number == self.number
+
+    def end(self, ctx: Context) -> None:
+        self.open = False
+        ctx.cancel_timer("elsewhere")
+        self.pause(ctx)

@@ -1,0 +1,1 @@
+"""The mutants of `quorate.protocols.byzantine`, in one module for each protocol."""

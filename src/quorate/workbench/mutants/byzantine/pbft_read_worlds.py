@@ -1,0 +1,184 @@
+"""Worlds in which the checker tries reads that are not ordered, and forwarding of decisions.
+
+r1 is a Byzantine primary. No view changes, because the replicas that it serves are content.
+"""
+
+from __future__ import annotations
+
+from itertools import product
+
+from msgspec.structs import replace
+
+from quorate.kernel import (
+    Actor,
+    Context,
+    Message,
+    NodeId,
+    Signed,
+    View,
+    World,
+    always,
+    sometimes,
+)
+from quorate.properties.linearizable import History, linearizable_counter
+from quorate.properties.replication import Accepted, Learned, replica_agreement, replica_progress
+from quorate.protocols.byzantine.pbft.client import Client
+from quorate.protocols.byzantine.pbft.messages import (
+    Commit,
+    Decision,
+    Invoke,
+    PrePrepare,
+    Read,
+    ReadAccepted,
+    ReadReply,
+    Reply,
+    Request,
+    group_of,
+)
+from quorate.protocols.byzantine.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.state import Operation, batch_digest
+
+GROUP = replace(group_of(4, True, 4, 4, 1, False), reads=True)
+BACKUPS = GROUP.nodes[1:]
+OTHER = (Signed("r1", Operation("r1", 1, b"a")),)
+BOUNDS = ("view 0 alone", "one sequence number")
+
+Lies = tuple[tuple[NodeId, Message], ...]
+
+
+class Patient(Replica):
+    """Never suspects the primary."""
+
+    def start_timer(self, ctx: Context) -> None:
+        pass
+
+
+class Asker(Patient):
+    """Looks again and again whether it has stalled, and resends nothing."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.send_status(ctx)
+
+    def send_status(self, ctx: Context) -> None:
+        if not self.state.seq:
+            self.ask_if_stalled(ctx)
+            ctx.set_timer("status", (1, 1))
+
+
+class Reader(Client):
+    """Abandons a read that would have to be ordered, and has no timeout."""
+
+    def invoke(self, ctx: Context, m: Invoke) -> None:
+        Client.invoke(self, ctx, m)
+        ctx.cancel_timer("retry")
+
+    def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
+        if not self.is_reading:
+            Client.send_request(self, ctx, operation, to)
+
+
+class Isolator(Actor):
+    """A primary that orders the first request without r4, and then tells its `lies`."""
+
+    lies: Lies
+
+    def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
+        batch = (m.sealed,)
+        ctx.broadcast(("r2", "r3"), PrePrepare(0, 1, batch_digest(batch), batch))
+        ctx.broadcast(("r2", "r3"), Commit(0, 1, batch_digest(batch)))
+        for to, lie in self.lies:
+            ctx.send(to, lie)
+
+
+def stale_reads() -> World:
+    """c1 adds one, and then reads. r1 claims that the counter is 0, or 1. r2 may crash, and so
+    forget that it has executed the addition."""
+    replies = Reply(0, 1, b"1"), ReadReply(2, b"0"), ReadReply(2, b"1")
+    primary = Isolator("r1", tuple(("c1", reply) for reply in replies))
+    return World(
+        processes=(primary, *(Patient(name, GROUP) for name in BACKUPS), Reader("c1", GROUP, 2)),
+        properties=(linearizable_counter, read_returns),
+        observers=(History("history"),),
+        crashes=1,
+        crashable=frozenset({"r2"}),
+        bounds=BOUNDS,
+    )
+
+
+read_returns = sometimes(
+    "a read returns without being ordered",
+    lambda view: any(accepted.timestamp == 2 for _, accepted in view.outputs(Accepted)),
+)
+
+
+def isolation() -> World:
+    """r1 leaves r4 out, sends it a false decision, and does not reply to c1."""
+    primary = Isolator("r1", (("r4", Decision(1, OTHER)),))
+    backups = Patient("r2", GROUP), Patient("r3", GROUP), Asker("r4", GROUP)
+    return World(
+        processes=(primary, *backups, Reader("c1", GROUP, 1)),
+        properties=(replica_agreement, decision_learned, replica_progress),
+        delivers=True,
+        bounded=lambda view: False,  # only r4 would suspect r1, and one is too few
+        bounds=BOUNDS,
+    )
+
+
+decision_learned = sometimes("a decision is forwarded", lambda view: bool(view.outputs(Learned)))
+
+
+# The client's choice of a version. A key is absent, except at version 1.
+
+RESULTS = (b"absent", b"present", b"absent", b"absent")
+COMMITTED = 2
+"""The version when the read begins."""
+
+
+class Store(Actor):
+    """Replies to a read at a version of its host's choice, but not before `oldest`."""
+
+    oldest: int
+    has_responded: bool = False
+
+    def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        if not self.has_responded:
+            self.has_responded = True
+            ctx.choose("version", tuple(range(self.oldest, len(RESULTS))))
+
+    def on_choice(self, ctx: Context, key: str, value: int | str) -> None:
+        version = int(value)
+        ctx.send("c1", ReadReply(1, RESULTS[version], version))
+
+
+class VersionReader(Reader):
+    """Reads once, and needs the version."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.invoke(ctx, Invoke(1, b"get", read_only=True, needs_version=True))
+
+
+def versions() -> World:
+    """r2 and r3 are fresh, and r4 may be at any version. r1 claims any result at any version."""
+    claims = product(sorted(set(RESULTS)), range(len(RESULTS) + 1))
+    stores = (Store(name, 0 if name == "r4" else COMMITTED) for name in GROUP.nodes)
+    return World(
+        processes=(*stores, VersionReader("c1", replace(GROUP, served=True), 0)),
+        properties=(true_version, fresh_version, version_accepted),
+        byzantine={"r1": tuple(("c1", ReadReply(1, *claim)) for claim in claims)},
+    )
+
+
+def _accepted(view: View) -> list[ReadAccepted]:
+    return [read for _, read in view.outputs(ReadAccepted)]
+
+
+true_version = always(
+    "a result holds at its version",
+    lambda view: all(
+        RESULTS[it.version : it.version + 1] == (it.result,) for it in _accepted(view)
+    ),
+)
+fresh_version = always(
+    "a version is not stale", lambda view: all(it.version >= COMMITTED for it in _accepted(view))
+)
+version_accepted = sometimes("a version is accepted", lambda view: bool(_accepted(view)))

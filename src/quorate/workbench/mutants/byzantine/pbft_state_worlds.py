@@ -1,0 +1,203 @@
+"""Worlds in which the checker tries the state transfer of a replica whose host has the state.
+
+Only r4 takes steps. The others send what they are given, at any time and in any order: r2 and r3
+nothing but the truth, and r1, the primary, also lies.
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate.kernel import Context, Map, Message, NodeId, Output, Signed, World, always, sometimes
+from quorate.protocols.byzantine.pbft import resend_limit
+from quorate.protocols.byzantine.pbft.checkpoint_votes import CheckpointVotes, checkpoint_id
+from quorate.protocols.byzantine.pbft.messages import (
+    Checkpoint,
+    PrePrepare,
+    Read,
+    Restored,
+    State,
+    StateNeeded,
+    Status,
+    group_of,
+)
+from quorate.protocols.byzantine.pbft.replica import Replica
+from quorate.protocols.byzantine.pbft.state import Operation, Snapshot, Vote, batch_digest
+
+GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
+TRUE_STATES = {2: b"second", 4: b"fourth"}
+RESPONSES_MAX = resend_limit.PERIOD_BYTES // resend_limit.RESPONSE_BYTES
+
+
+class Arrived(Message, frozen=True):
+    """The host has all pieces of a state."""
+
+    request_id: int
+    store: bytes
+
+
+class Applied(Output, frozen=True):
+    """The host is given batch `seq` while it has this state."""
+
+    seq: int
+    store: bytes
+
+
+class Consulted(Output, frozen=True):
+    """The host is given a read after batch `seq` while it has this state."""
+
+    seq: int
+    store: bytes
+
+
+class Truncated(Output, frozen=True):
+    """The log is dropped up to a checkpoint that so many correct replicas have."""
+
+    holders: int
+
+
+class Left(Output, frozen=True):
+    """The replica would leave the view."""
+
+    restoring: bool
+
+
+class Answered(Output, frozen=True):
+    """The replica has responded to this many statuses within one period."""
+
+    count: int
+
+
+class Hosted(Replica):
+    """A replica with its host, which takes any time to fetch a state and to say that it has it."""
+
+    store: bytes = b""
+    installed: int = 0  # the id of the request that `store` was restored for
+    responses: int = 0
+
+    def restore(self, ctx: Context, snapshot: Snapshot) -> None:
+        Replica.restore(self, ctx, snapshot)
+        if self.host.restoring:
+            ctx.send(self.me, Arrived(self.host.request_id, snapshot.service))
+
+    def on_arrived(self, ctx: Context, src: NodeId, m: Arrived) -> None:
+        if m.request_id < self.installed:
+            return ctx.ignore("the host has a later state")
+        self.store = m.store
+        self.installed = m.request_id
+        ctx.send(self.me, Restored(m.request_id))
+
+    def execute_batch(self, ctx: Context, chosen: bytes) -> None:
+        ctx.output(Applied(self.state.seq + 1, self.store))
+        Replica.execute_batch(self, ctx, chosen)
+
+    def serve_read(self, ctx: Context, client: NodeId, read: Read) -> None:
+        ctx.output(Consulted(self.state.seq, self.store))
+
+    def stabilize(self, ctx: Context) -> None:
+        former = self.stable_seq
+        Replica.stabilize(self, ctx)
+        if self.stable_seq > former:
+            others = self.holders(checkpoint_id(self.checkpoints[self.stable_seq])) & {"r2", "r3"}
+            ctx.output(Truncated(len(others) + (self.store == TRUE_STATES.get(self.stable_seq))))
+
+    def start_view_change(self, ctx: Context, view: int) -> None:
+        ctx.output(Left(self.host.restoring))
+
+    def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
+        self.responses += 1
+        ctx.output(Answered(self.responses))
+
+
+true_states = always(
+    "only true states are restored",
+    lambda view: all(TRUE_STATES[it.seq] == it.digest for _, it in view.outputs(StateNeeded)),
+)
+right_order = always(
+    "each batch finds the state before it",
+    lambda view: all(TRUE_STATES[it.seq - 1] == it.store for _, it in view.outputs(Applied)),
+)
+fresh_reads = always(
+    "each read finds the state of the last batch",
+    lambda view: all(TRUE_STATES.get(it.seq, b"") == it.store for _, it in view.outputs(Consulted)),
+)
+late_read = sometimes(
+    "a restored state is read", lambda view: any(it.seq for _, it in view.outputs(Consulted))
+)
+safe_truncation = always(
+    "f + 1 correct replicas have each stable checkpoint",
+    lambda view: all(it.holders > GROUP.strong.faults for _, it in view.outputs(Truncated)),
+)
+some_truncation = sometimes("the window moves", lambda view: bool(view.outputs(Truncated)))
+no_blame = always(
+    "a replica keeps its view while it restores",
+    lambda view: not any(it.restoring for _, it in view.outputs(Left)),
+)
+caught_up = sometimes("a restored replica goes on", lambda view: bool(view.outputs(Applied)))
+few_responses = always(
+    "resending is bounded",
+    lambda view: all(it.count <= RESPONSES_MAX for _, it in view.outputs(Answered)),
+)
+some_response = sometimes("a status is answered", lambda view: bool(view.outputs(Answered)))
+
+
+def misled() -> World:
+    """r4 has an empty disk. The others have checkpoint 2, and r1 also claims a false one."""
+    true = State(Snapshot(2, service=TRUE_STATES[2]))
+    false = State(Snapshot(2, service=b"false"))
+    claim = Checkpoint(*true.checkpoint_id)
+    return World(
+        processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
+        properties=(true_states, safe_truncation, some_truncation),
+        byzantine={
+            "r1": _to_r4(Checkpoint(*false.checkpoint_id), false, claim),
+            "r2": _to_r4(claim, true),
+            "r3": _to_r4(claim),
+        },
+        bounds=("view 0 alone", "one checkpoint"),
+    )
+
+
+def overtaken() -> World:
+    """r4 has heard of checkpoints 2 and 4, and of the others' votes for batch 5. It has yet to get
+    the states and the batch, in any order."""
+    states = [State(Snapshot(seq, service=store)) for seq, store in TRUE_STATES.items()]
+    batch = (Signed("r1", Operation("r1", 1, b"a")),)
+    name = batch_digest(batch)
+    others = GROUP.nodes[:3]
+    votes = Map.fromkeys([(5, node) for node in others], Vote(0, name))
+    claims = CheckpointVotes(Map.fromkeys(others, tuple(state.checkpoint_id for state in states)))
+    returned = Hosted("r4", GROUP, checkpoint_votes=claims, prepares=votes, commits=votes)
+    return World(
+        processes=(*(Hosted(node, GROUP) for node in others), returned),
+        properties=(right_order, no_blame, caught_up),
+        byzantine={"r1": _to_r4(PrePrepare(0, 5, name, batch)), "r2": _to_r4(*states), "r3": ()},
+        bounds=("view 0 alone", "two checkpoints"),
+    )
+
+
+def early_read() -> World:
+    """r4 has heard of checkpoint 2, and has yet to get the state. A read arrives at any time."""
+    group = msgspec.structs.replace(GROUP, reads=True)
+    state = State(Snapshot(2, service=TRUE_STATES[2]))
+    claims = CheckpointVotes(Map.fromkeys(group.nodes[:3], (state.checkpoint_id,)))
+    return World(
+        processes=tuple(Hosted(name, group, checkpoint_votes=claims) for name in group.nodes),
+        properties=(fresh_reads, late_read),
+        byzantine={"r1": _to_r4(Read(1)), "r2": _to_r4(state), "r3": ()},
+        bounds=("view 0 alone", "one checkpoint"),
+    )
+
+
+def greed() -> World:
+    """r1 sends its status to r4 as often as it likes, within one period."""
+    return World(
+        processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
+        properties=(few_responses, some_response),
+        byzantine={"r1": _to_r4(Status(0, False, 0, 0, ())), "r2": (), "r3": ()},
+        bounds=("one period",),
+    )
+
+
+def _to_r4(*messages: Message) -> tuple[tuple[NodeId, Message], ...]:
+    return tuple(("r4", message) for message in messages)

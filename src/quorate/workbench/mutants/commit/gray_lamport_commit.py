@@ -1,0 +1,117 @@
+"""Mutants of Gray and Lamport's two-phase commit."""
+
+from __future__ import annotations
+
+from quorate.kernel import Context, NodeId
+from quorate.properties.commit import Outcome
+from quorate.protocols.commit import gray_lamport_commit
+from quorate.protocols.commit.gray_lamport_commit import (
+    AT_ONCE,
+    Coordinator,
+    Inquire,
+    Participant,
+    Prepare,
+    Prepared,
+)
+from quorate.workbench.mutants import mutant
+
+
+@mutant(breaks="AC2 stability")
+class CoordinatorForgets(Coordinator):
+    """The coordinator's decision does not survive a crash."""
+
+    outcome: Outcome | None = None
+
+
+@mutant(breaks="AC3 unanimity")
+class PresumesCommit(Coordinator):
+    """A restarted coordinator without a decision commits."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        if recovered and self.outcome is None:
+            return self.decide(ctx, Outcome.COMMITTED)
+        Coordinator.on_start(self, ctx, recovered)
+
+
+@mutant(breaks="AC3 unanimity")
+class DoesNotWait(Coordinator):
+    """The coordinator commits as soon as one participant is prepared."""
+
+    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
+        Coordinator.on_prepared(self, ctx, src, m)
+        if self.outcome is None:
+            ctx.set_timer("commit", AT_ONCE)
+
+
+@mutant(breaks="AC3 unanimity")
+class CountsTwice(Coordinator):
+    """The coordinator counts Prepared messages, not participants."""
+
+    count: int = 0
+
+    def on_prepared(self, ctx: Context, src: NodeId, m: Prepared) -> None:
+        Coordinator.on_prepared(self, ctx, src, m)
+        if self.outcome is None:
+            self.count += 1
+            if self.count == len(self.participants):
+                ctx.set_timer("commit", AT_ONCE)
+
+
+@mutant(breaks="AC2 stability")
+class ChangesItsMind(Coordinator):
+    """The coordinator's timeout stays active after a commit."""
+
+    def decide(self, ctx: Context, outcome: Outcome) -> None:
+        Coordinator.decide(self, ctx, outcome)
+        if outcome is Outcome.COMMITTED:
+            ctx.set_timer("abort", AT_ONCE)  # the timeout was never called off
+
+
+@mutant(breaks="AC4 commit is reachable")
+class AlwaysAborts(Coordinator):
+    """The coordinator aborts although all participants are prepared."""
+
+    def decide(self, ctx: Context, outcome: Outcome) -> None:
+        Coordinator.decide(self, ctx, Outcome.ABORTED)
+
+
+@mutant(breaks="AC5 termination", found_by="seeds", world=gray_lamport_commit.world, participants=2)
+class DoesNotRespond(Coordinator):
+    """The coordinator announces its decision only once."""
+
+    def on_inquire(self, ctx: Context, src: NodeId, m: Inquire) -> None:
+        if self.outcome is None:
+            return Coordinator.on_inquire(self, ctx, src, m)
+        ctx.ignore("already told")
+
+
+@mutant(breaks="AC1 agreement")
+class ParticipantForgets(Participant):
+    """A prepared participant aborts after a crash."""
+
+    prepared: bool = False
+
+
+@mutant(breaks="AC1 agreement")
+class WorksOn(Participant):
+    """A participant that lost its work in a crash still prepares."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        Participant.on_start(self, ctx, recovered and self.prepared)
+
+
+@mutant(breaks="AC1 agreement")
+class PreparesAfterAll(Participant):
+    """An aborted participant prepares when it is asked to."""
+
+    def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
+        if not self.prepared:
+            self.prepare(ctx)
+
+
+@mutant(breaks="AC1 agreement", world=gray_lamport_commit.world, participants=2)
+class GivesUp(Participant):
+    """A prepared participant that receives nothing aborts."""
+
+    def inquire(self, ctx: Context) -> None:
+        self.end(ctx, Outcome.ABORTED)

@@ -1,0 +1,59 @@
+"""Mutants of atomic broadcast by a sequencer."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from quorate.kernel import Context, NodeId
+from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES, Member, Next, Payload
+from quorate.workbench import mutants
+from quorate.workbench.mutants.groups.causal_multicast import CHANGING, meeting
+
+mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"messages": 3})
+
+
+@mutant(breaks="uniform total order")
+class DeliversAsItComes(Member):
+    """Messages are delivered on arrival, not in the sequencer's order."""
+
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
+        if isinstance(payload, Payload):
+            self.deliver(ctx, payload.message)
+
+
+@mutant(breaks="uniform total order")
+class SkipsWhatIsMissing(Member):
+    """A member skips a message that is next in order but has not arrived."""
+
+    def deliver_next(self, ctx: Context) -> bool:
+        said = self.first_of(self.sequencer)
+        if isinstance(said, Next) and self.first_of(said.sender) is None:
+            self.take(self.sequencer, said)
+            return True
+        return Member.deliver_next(self, ctx)
+
+
+@mutant(breaks="delivery")
+class ChoosesNothing(Member):
+    """The sequencer orders only its own messages."""
+
+    def may_choose(self) -> bool:
+        return False
+
+
+@mutant(breaks="delivery", nodes=2, members=2)
+class AllChoose(Member):
+    """Every member acts as the sequencer."""
+
+    def may_choose(self) -> bool:
+        return True
+
+
+@mutant(breaks="total order", speakers=-2, views=2, at_large=CHANGING)
+class EndsAsItCame(Member):
+    """At the end of a view, messages without a place are delivered in order of arrival."""
+
+    def ended(self, ctx: Context) -> None:
+        for _, payload in self.waiting:
+            if isinstance(payload, Payload):
+                self.deliver(ctx, payload.message)

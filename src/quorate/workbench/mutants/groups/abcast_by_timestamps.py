@@ -1,0 +1,55 @@
+"""Mutants of atomic broadcast by timestamps."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from quorate.kernel import Context, NodeId
+from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES
+from quorate.protocols.groups.abcast_by_timestamps import Member, Offer, Payload, Place
+from quorate.workbench import mutants
+from quorate.workbench.mutants.groups.causal_multicast import CHANGING, meeting
+
+mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES))
+
+
+@mutant(breaks="uniform total order")
+class TakesTheFirstOffer(Member):
+    """The first timestamp that another member proposes becomes final."""
+
+    def on_offer(self, ctx: Context, src: NodeId, m: Offer) -> None:
+        assert self.view is not None
+        for node in self.view.members:
+            if src != self.me and (m.message, node) not in self.offers:
+                self.offers = self.offers.put((m.message, node), m.time)
+        Member.on_offer(self, ctx, src, m)
+
+
+@mutant(breaks="uniform total order")
+class DeliversWhatHasAPlace(Member):
+    """A message is delivered although others may still get an earlier timestamp."""
+
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
+        if isinstance(payload, Place):
+            self.waiting = self.waiting.drop([payload.message])
+            self.deliver(ctx, payload.message)
+
+
+@mutant(breaks="uniform total order")
+class KeepsItsClock(Member):
+    """A final timestamp does not advance a member's clock."""
+
+    def place(self, payload: Place, deliverable: bool = False) -> None:
+        clock = self.clock
+        Member.place(self, payload, deliverable)
+        self.clock = clock
+
+
+@mutant(breaks="total order", speakers=-2, views=2, at_large=CHANGING)
+class EndsByItsOwnOffers(Member):
+    """At the end of a view, messages without a final timestamp are ordered by the member's own
+    proposals."""
+
+    def ended(self, ctx: Context) -> None:
+        for _, message in sorted((entry.time, message) for message, entry in self.waiting.items()):
+            self.deliver(ctx, message)

@@ -1,0 +1,1 @@
+"""The mutants of `quorate.protocols.leases`, in one module for each protocol."""

@@ -1,0 +1,110 @@
+"""Mutants of the reliable link."""
+
+from __future__ import annotations
+
+from quorate.kernel import Context, NodeId, World
+from quorate.properties.link import Delivered
+from quorate.protocols.links import reliable_link
+from quorate.protocols.links.reliable_link import Ack, Data, Receiver, Sender
+from quorate.workbench.mutants import mutant, swapped
+
+
+def modulo(senders: int = 1, items: int = 3, window: int = 1) -> World:
+    """The receiver expects numbers modulo 2."""
+    return swapped(reliable_link.small(senders, items, window), ReceiverWrapsAround)
+
+
+@mutant(breaks="no duplication")
+class DeliversAgain(Receiver):
+    """The receiver delivers an item again."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        count = self.delivered.get(src) or 0
+        if m.number <= count < 5:
+            m = Data(count + 1, m.item)
+        Receiver.on_data(self, ctx, src, m)
+
+
+@mutant(breaks="fifo order")
+class DeliversInAnyOrder(Receiver):
+    """The receiver delivers items in order of arrival."""
+
+    seen: frozenset[Data] = frozenset()
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        if m not in self.seen:
+            self.seen |= {m}
+            ctx.output(Delivered(src, len(self.seen), m.item))
+            ctx.send(src, Ack(len(self.seen)))
+
+
+@mutant(breaks="delivery")
+class Skips(Receiver):
+    """The receiver delivers an item although an earlier one is missing."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        count = self.delivered.get(src) or 0
+        if m.number > count:
+            self.delivered = self.delivered.put(src, m.number - 1)
+        Receiver.on_data(self, ctx, src, m)
+
+
+@mutant(breaks="no creation", senders=2, items=1)
+class MixesLinks(Receiver):
+    """The receiver assigns all items to the same sender."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        Receiver.on_data(self, ctx, "s1", m)
+
+
+@mutant(breaks="delivery", found_by="seeds")
+class AcknowledgesGaps(Receiver):
+    """The receiver acknowledges items that it does not deliver."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        if m.number > (self.delivered.get(src) or 0) + 1:
+            return ctx.send(src, Ack(m.number))
+        Receiver.on_data(self, ctx, src, m)
+
+
+@mutant(breaks="delivery", found_by="seeds")
+class CountsAnyAck(Sender):
+    """The sender takes any acknowledgement as one for its next item."""
+
+    def on_ack(self, ctx: Context, src: NodeId, m: Ack) -> None:
+        if self.acknowledged < self.sent:
+            Sender.on_ack(self, ctx, src, Ack(self.acknowledged + 1))
+
+
+class ReceiverWrapsAround(Receiver):
+    """The receiver of the alternating bit protocol."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        due = (self.delivered.get(src) or 0) + 1
+        number = due if m.number == due % 2 else due - 1
+        Receiver.on_data(self, ctx, src, Data(number, m.item))
+
+
+@mutant(breaks="no duplication", world=modulo)
+class WrapsAround(Sender):
+    """Sequence numbers are reused while messages may still be in transit (the alternating bit)."""
+
+    def send(self, ctx: Context, number: int) -> None:
+        ctx.send(self.to, Data(number % (self.window + 1), self.items[number - 1]))
+
+
+@mutant(breaks="delivery", found_by="seeds")
+class AcknowledgesOnce(Receiver):
+    """The receiver does not acknowledge an item again if it arrives again."""
+
+    def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
+        if m.number > (self.delivered.get(src) or 0):
+            Receiver.on_data(self, ctx, src, m)
+
+
+@mutant(breaks="delivery", found_by="seeds")
+class SendsOnce(Sender):
+    """The sender does not retransmit."""
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        ctx.ignore("it has been sent")

@@ -1,0 +1,306 @@
+"""Mutants of Bayou."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Self
+
+import msgspec
+
+from quorate.kernel import Context, NodeId
+from quorate.protocols.replication import bayou
+from quorate.protocols.replication.bayou import (
+    Base,
+    Change,
+    Log,
+    Put,
+    Replica,
+    Session,
+    Update,
+    Write,
+)
+from quorate.protocols.replication.bayou.log import Request
+from quorate.workbench import mutants
+
+REGISTER = {"tasks": "wrwr wrwr wrwr", "replicas": 3, "near": 0, "keep": 2, "batch": 4}
+ROOMS = {"sessions": 2, "replicas": 2, "hours": 3, "near": 0}
+
+mutant = partial(mutants.mutant, properties=bayou.PROPERTIES, at_large=REGISTER)
+rooms = partial(mutants.mutant, world=bayou.rooms, replicas=2, hours=2, near=1, at_large=ROOMS)
+
+
+@mutant(breaks="durability", tasks="w", crashes=1)
+class Forgets(Replica):
+    """A replica's log does not survive a crash."""
+
+    log: Log = Log()
+
+
+@mutant(breaks="one commit order", tasks="w w")
+class EveryoneCommits(Replica):
+    """Replicas other than the primary commit writes."""
+
+    def grow(self, ctx: Context, log: Log) -> None:
+        Replica.grow(self, ctx, log.commit())
+
+
+@mutant(breaks="writes follow reads", found_by="seeds", tasks="r ww rw", replicas=3)
+class OwnClock(Log, frozen=True):
+    """The timestamp of a new write ignores those of writes that the replica already has."""
+
+    def accept(self, me: NodeId, request: Request, changes: tuple[Change, ...]) -> Self:
+        write = Write((dict(self.vector).get(me, 0) + 1, me), request, changes)
+        return msgspec.structs.replace(self, writes=(*self.writes, write))
+
+
+@mutant(breaks="strong convergence", tasks="r w w", replicas=3)
+class InOrderOfArrival(Log, frozen=True):
+    """Tentative writes are kept in order of arrival, not of their timestamps."""
+
+    def learn(self, update: Update) -> Self:
+        learned = Log.learn(self, update)
+        place = {write.dot: at for at, write in enumerate(self.writes)}
+        tentative = learned.writes[learned.committed :]
+        arrived = sorted(tentative, key=lambda w: (place.get(w.dot, len(place)), w.dot))
+        committed = learned.writes[: learned.committed]
+        return msgspec.structs.replace(learned, writes=(*committed, *arrived))
+
+
+@mutant(breaks="prefix property", tasks="r ww")
+class LatestFirst(Log, frozen=True):
+    """The latest of the writes that another replica lacks are sent first."""
+
+    def missing(self, have: bayou.Have, most: int) -> Update | None:
+        update = Log.missing(self, have, len(self.writes) + 1)
+        if update is None or update.committed or not update.tentative:
+            return Log.missing(self, have, most)
+        return msgspec.structs.replace(update, tentative=update.tentative[-most:])
+
+
+@mutant(
+    breaks="prefix property",
+    found_by="seeds",
+    tasks="w ww",
+    replicas=3,
+    at_large=REGISTER | {"tasks": "wwww wwww wwww", "batch": 1},
+)
+class TentativeToo(Log, frozen=True):
+    """Tentative writes are sent before committed ones that precede them."""
+
+    def missing(self, have: bayou.Have, most: int) -> Update | None:
+        update = Log.missing(self, have, most)
+        everything = Log.missing(self, have, len(self.writes) + 1)
+        if update is None or everything is None:
+            return update
+        return msgspec.structs.replace(update, tentative=everything.tentative)
+
+
+@mutant(
+    breaks="eventual consistency",
+    tasks="w",
+    keep=0,
+    at_large=REGISTER | {"tasks": "w", "replicas": 2, "keep": 0},
+)
+class NoBase(Log, frozen=True):
+    """A truncated log is sent without the state that replaces its beginning."""
+
+    def missing(self, have: bayou.Have, most: int) -> Update | None:
+        update = Log.missing(self, have, most)
+        if update is None or update.base is None:
+            return update
+        return msgspec.structs.replace(update, base=None, after=have.committed)
+
+
+@mutant(breaks="durability", tasks="ww", keep=0)
+class TakesAnyBase(Log, frozen=True):
+    """A replica replaces its log by a received state that has fewer committed writes."""
+
+    def learn(self, update: Update) -> Self:
+        behind = self
+        if update.base is not None:
+            behind = msgspec.structs.replace(self, base=Base(), committed=0)
+        return Log.learn(behind, update)
+
+
+@mutant(breaks="one commit order", tasks="r w", keep=0)
+class KeepsCovered(Log, frozen=True):
+    """Tentative writes stay in the log although a received state already includes them."""
+
+    def learn(self, update: Update) -> Self:
+        learned = Log.learn(self, update)
+        if update.base is None or learned.base.count != update.base.count:
+            return learned
+        held = {write.dot for write in learned.writes}
+        covered = [w for w in self.writes[self.committed :] if w.dot not in held]
+        return msgspec.structs.replace(learned, writes=(*learned.writes, *covered))
+
+
+@mutant(breaks="durability", tasks="w w", keep=0)
+class DropsTentative(Log, frozen=True):
+    """Tentative writes are lost with a log that a received state replaces."""
+
+    def learn(self, update: Update) -> Self:
+        if update.base is not None and update.base.count > self.csn:
+            return Log.learn(msgspec.structs.replace(self, writes=(), committed=0), update)
+        return Log.learn(self, update)
+
+
+@mutant(breaks="one commit order", tasks="r w")
+class TakesAgain(Log, frozen=True):
+    """A committed write that arrives again becomes tentative."""
+
+    def learn(self, update: Update) -> Self:
+        learned = Log.learn(self, update)
+        here = {write.dot for write in learned.writes[learned.committed :]}
+        again = [write for write in update.tentative if write.dot not in here]
+        return msgspec.structs.replace(learned, writes=(*learned.writes, *again))
+
+
+@rooms(breaks="every booking has one place", sessions=1, near=2)
+class DoesItTwice(Log, frozen=True):
+    """An operation that two replicas have accepted is executed twice."""
+
+    @staticmethod
+    def replay(base: Base, writes: Sequence[Write]) -> Base:
+        for write in writes:
+            others = tuple(each for each in base.done if each[0] != write.request)
+            base = Log.replay(msgspec.structs.replace(base, done=others), (write,))
+        return base
+
+
+@rooms(breaks="every booking has one place")
+class IgnoresChecks(Log, frozen=True):
+    """Dependency checks are ignored."""
+
+    def accept(self, me: NodeId, request: Request, changes: tuple[Change, ...]) -> Self:
+        first = msgspec.structs.replace(changes[0], query=None)
+        return Log.accept(self, me, request, (first,))
+
+
+@mutant(breaks="read your writes", tasks="wr", near=2)
+class ReadsAnyway(Replica):
+    """A replica serves reads although it lacks writes of the session."""
+
+    def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
+        Replica.on_get(self, ctx, src, msgspec.structs.replace(m, needs=()))
+
+
+@mutant(breaks="monotonic writes", tasks="ww", near=2)
+class WritesAnyway(Replica):
+    """A replica accepts writes although it lacks earlier writes of the session."""
+
+    def on_put(self, ctx: Context, src: NodeId, m: Put) -> None:
+        Replica.on_put(self, ctx, src, msgspec.structs.replace(m, needs=()))
+
+
+@mutant(
+    breaks="read your writes",
+    tasks="wr",
+    near=2,
+    ryw=False,
+    at_large=REGISTER | {"tasks": "wrwr wrwr"},
+)
+class ReadsWithoutOwn:
+    """Reads do not require the replica to have what the session wrote."""
+
+
+@mutant(
+    breaks="monotonic reads",
+    tasks="w rr",
+    near=2,
+    mr=False,
+    at_large=REGISTER | {"tasks": "www rrrr rrrr"},
+)
+class ReadsWithoutRead:
+    """Reads do not require the replica to have what the session read."""
+
+
+@mutant(
+    breaks="writes follow reads",
+    tasks="w rw",
+    near=2,
+    wfr=False,
+    at_large=REGISTER | {"tasks": "wrwr wrwr"},
+)
+class WritesWithoutRead:
+    """Writes do not require the replica to have what the session read."""
+
+
+@mutant(
+    breaks="monotonic writes",
+    tasks="ww",
+    near=2,
+    mw=False,
+    at_large=REGISTER | {"tasks": "wwww wwww"},
+)
+class WritesWithoutOwn:
+    """Writes do not require the replica to have what the session wrote."""
+
+
+@mutant(breaks="read your writes", tasks="wr", near=2)
+class ForgetsWritten(Session):
+    """A session does not record its writes."""
+
+    def on_accepted(self, ctx: Context, src: NodeId, m: bayou.Accepted) -> None:
+        Session.on_accepted(self, ctx, src, m)
+        self.written = ()
+
+
+@mutant(breaks="monotonic reads", tasks="w rr", near=2)
+class ForgetsRead(Session):
+    """A session does not record its reads."""
+
+    def on_got(self, ctx: Context, src: NodeId, m: bayou.Got) -> None:
+        Session.on_got(self, ctx, src, m)
+        self.read = ()
+
+
+@mutant(breaks="monotonic writes", tasks="ww", near=2)
+class ListensToAll(Session):
+    """A reply to an earlier operation completes the current one."""
+
+    def is_open(self, number: int) -> bool:
+        return self.open
+
+
+@mutant(breaks="a written value is read", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
+class HasNothing(Replica):
+    """A replica serves reads from an empty database."""
+
+    def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
+        Replica.on_get(self, ctx, src, msgspec.structs.replace(m, key=""))
+
+
+@mutant(
+    breaks="a tentative write is reordered",
+    tasks="w w",
+    near=2,
+    at_large=REGISTER | {"tasks": "w w", "replicas": 2},
+)
+class OnlyPrimaryAccepts(Replica):
+    """Replicas other than the primary reject writes."""
+
+    def on_put(self, ctx: Context, src: NodeId, m: Put) -> None:
+        if not self.primary:
+            return ctx.send(src, bayou.Refused(m.number))
+        Replica.on_put(self, ctx, src, m)
+
+
+@mutant(breaks="every operation ends", at_large=REGISTER | {"tasks": "wr", "replicas": 2})
+class WantsNoMore(Replica):
+    """A replica rejects reads of a session unless it has exactly the writes that the session
+    requires."""
+
+    def on_get(self, ctx: Context, src: NodeId, m: bayou.Get) -> None:
+        if self.log.vector != m.needs:
+            return ctx.send(src, bayou.Refused(m.number))
+        Replica.on_get(self, ctx, src, m)
+
+
+@mutant(breaks="eventual consistency")
+class NeverAsks(Replica):
+    """Replicas do not ask each other for missing writes."""
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        ctx.ignore("they will ask")

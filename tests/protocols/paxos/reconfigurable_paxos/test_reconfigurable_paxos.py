@@ -1,0 +1,401 @@
+"""Reconfigurable Multi-Paxos, rule by rule: who votes, who leads, and how members change."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+import msgspec
+import pytest
+
+from quorate.kernel import (
+    Ballot,
+    Flexible,
+    Ignore,
+    Majority,
+    Map,
+    Receive,
+    Send,
+    Start,
+)
+from quorate.protocols.paxos.multi_paxos import (
+    Accept,
+    CatchUp,
+    Heartbeat,
+    InstallSnapshot,
+    Learn,
+    Prepare,
+    Propose,
+    ReadIndex,
+    ReplicaState,
+    Snapshot,
+    Truncate,
+    Vote,
+)
+from quorate.protocols.paxos.reconfigurable_paxos import (
+    AddLearner,
+    Begin,
+    CheckProgress,
+    Greet,
+    Member,
+    Members,
+    MembersChanged,
+    Outdated,
+    PreVote,
+    PreVoteGranted,
+    ProgressAck,
+    RemoveMember,
+    Replica,
+    SnapshotNeeded,
+    SnapshotRestored,
+    TimeoutNow,
+    TransferLeadership,
+    Welcome,
+    members_in,
+    replicas,
+    value_of,
+)
+from support.protocols.manual_network import Cast
+from support.protocols.paxos_cluster import settle, with_leader, world
+
+FIRST = Ballot(1, "n1")
+
+
+def versions(cast: Cast) -> list[int]:
+    return [actor.members.version for actor in cast.actors.values()]
+
+
+def test_a_cluster_is_created_once_all_nodes_have_met() -> None:
+    cast = Cast(world("bootstrap"))
+    cast.actors = {name: actor for name, actor in cast.actors.items() if name[0] == "n"}
+    cast.run(lost=lambda src, to, _: "n3" in (src, to))
+    assert versions(cast) == [0, 0, 0]
+    cast.ring("n1", "greet")  # n3 learns which node is to create the cluster
+    cast.run()
+    assert versions(cast) == [1, 1, 1]
+    assert all(actor.ready for actor in cast.actors.values())
+    roster = cast.actors["n2"].members.all
+    assert [member.disk for member in roster] == ["disk of n1", "disk of n2", "disk of n3"]
+
+
+def test_an_existing_cluster_is_not_created_again() -> None:
+    """All nodes that have met so far are blank, and another one has the data."""
+    new_cluster = world("bootstrap")
+    nodes = [actor for actor in new_cluster.processes if isinstance(actor, Replica)]
+    blank = tuple(msgspec.structs.replace(node, may_bootstrap=False) for node in nodes)
+    cast = Cast(msgspec.structs.replace(new_cluster, processes=blank))
+    cast.run()
+    for name in cast.actors:
+        cast.ring(name, "greet")
+    cast.run()
+    assert versions(cast) == [0, 0, 0]
+
+
+def test_a_bootstrapping_node_that_lost_its_disk_asks_the_others_again() -> None:
+    first = world("bootstrap").processes[0]
+    assert isinstance(first, Replica)
+    first, _ = first.step(Receive("n1", Begin("first disk")))
+    late = Greet("disk of n2", (), "s", "", 0, "an earlier disk")
+    _, (asked,) = first.step(Receive("n2", late))
+    assert isinstance(asked, Send)
+    assert asked.msg == Greet("first disk", (), "first disk", "", 0, "first disk")
+
+
+def test_a_node_that_has_not_started_ignores_greetings() -> None:
+    node = msgspec.structs.replace(world("bootstrap").processes[1], fixed_incarnation="")
+    greet = Greet("d", (), "s", "", 0, "")
+    assert node.step(Receive("n1", greet))[1] == (Ignore("has not begun"),)
+
+
+def test_a_disk_that_is_not_admitted_has_no_vote() -> None:
+    blank = world("replaced").processes[2]
+    for message in (Prepare(FIRST, 0), Accept(FIRST, 1, b"v", 0)):
+        assert blank.step(Receive("n1", message)) == (blank, (Ignore("has no vote"),))
+    learner, effects = blank.step(Receive("n1", Heartbeat(FIRST, 0, 0)))
+    assert learner.leader == "n1"
+    assert not [effect for effect in effects if isinstance(effect, Send)]  # no vote
+    later = msgspec.structs.replace(blank, promised=Ballot(2, "n2"))
+    assert later.step(Receive("n1", Heartbeat(FIRST, 0, 0)))[1] == (Ignore("an earlier leader"),)
+
+
+def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
+    cast = with_leader()
+    cast.say("c1", "n1", Propose(b"kept"))
+    cast.run()
+    cast.actors["n3"] = msgspec.structs.replace(
+        cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk"
+    )
+    cast.take("n3", Start())
+    for _ in range(16):  # it greets until it may vote
+        cast.run()
+        cast.ring("n1", "heartbeat")
+        cast.run()
+        if not cast.actors["n3"].ready:
+            cast.ring("n3", "greet")
+    assert cast.actors["n3"].ready
+    assert cast.actors["n3"].decided >= 1
+    member = cast.actors["n1"].members.get("n3")
+    assert member == Member("n3", "a new disk", True, "")
+    changes = [
+        members_in(output.members) for node, output in cast.outputs(MembersChanged) if node == "n1"
+    ]
+    votes = [len(members.voters) for members in changes if members]
+    assert all(abs(a - b) <= 1 for a, b in pairwise(votes))  # one vote at a time
+    # A node that lags behind does not know this yet, and must not take the new disk for a copy.
+    again = Greet(
+        "a new disk", ("a new disk",), "a later start", "", cast.actors["n3"].members.version, ""
+    )
+    assert with_leader().say("n3", "n2", again) == (Ignore("may be a member by now"),)
+
+
+def test_a_node_that_cannot_vote_yet_catches_up_from_others() -> None:
+    """Members may have changed since, and the node that knows may need this vote to be elected."""
+    node = with_leader().actors["n3"]
+    node = msgspec.structs.replace(node, ready=False, confirmed=frozenset(), leader="")
+    welcome = Receive("n1", Welcome(node.incarnation, b""))
+    ready, effects = node.step(welcome)
+    assert ready.ready
+    assert Send("n1", CatchUp(node.decided)) not in effects
+    former = Majority(("n2", "n3"))
+    late, effects = msgspec.structs.replace(node, quorums=Flexible(former, former)).step(welcome)
+    assert not late.ready
+    assert Send("n1", CatchUp(node.decided)) in effects
+
+
+def test_a_restored_disk_is_distinguished_from_its_original() -> None:
+    cast = with_leader()
+    copy = Greet("disk of n3", ("an old start",), "a new start", "", 1, "")
+    cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a later start")})
+    assert Send("n3", Outdated("a new start")) in cast.say("n3", "n1", copy)
+    node = msgspec.structs.replace(cast.actors["n3"], incarnation="a new start")
+    outdated, _ = node.step(Receive("n1", Outdated(node.incarnation)))
+    assert (outdated.ready, outdated.confirmed) == (False, frozenset())
+    assert outdated.step(Receive("n1", Outdated(node.incarnation)))[1] == (Ignore("already known"),)
+    assert node.step(Receive("n1", Welcome("another start", b"")))[1] == (
+        Ignore("meant for an earlier incarnation"),
+    )
+
+
+def started(cast: Cast, node: str, start: str, storage: str) -> None:
+    """Restart a node after a crash."""
+    cast.initials[node] = msgspec.structs.replace(cast.initials[node], fixed_incarnation="")
+    cast.restart(node)
+    cast.say(node, node, Begin(start, storage))
+
+
+def test_a_node_that_restarts_often_is_not_taken_for_a_copy() -> None:
+    cast = with_leader()
+    for number in range(5):
+        started(cast, "n3", f"start {number}", "")
+        cast.run(lost=lambda src, to, _: "n1" in (src, to))
+        assert cast.actors["n3"].ready
+    started(cast, "n3", "the last start", "")
+    cast.run(lost=lambda src, to, _: "n2" in (src, to))
+    assert cast.actors["n3"].ready
+
+
+def test_a_copied_disk_votes_only_if_no_original_is_in_use() -> None:
+    cast = with_leader()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"start of {node}", f"{node}, as it was")
+    cast.run()
+    started(cast, "n3", "a copy", "elsewhere")
+    cast.run()
+    copy = cast.actors["n3"]
+    assert (copy.ready, copy.disk) == (False, "disk of n3")  # the others may become copies, too
+    for node, timer in (("n1", "election"), ("n3", "greet"), ("n3", "greet")):
+        cast.ring(node, timer)
+        cast.run()
+    copy = cast.actors["n3"]
+    assert copy.disk == "a copy"  # the leader admitted it as a new disk
+
+    cast = with_leader()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"start of {node}", f"{node}, as it was")
+    cast.run()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"copy of {node}", "elsewhere")
+    cast.run(lost=lambda src, to, _: "n1" in (src, to))
+    assert not cast.actors["n3"].ready
+    for node in ("n1", "n2", "n3"):
+        cast.ring(node, "greet")
+    cast.run()
+    assert [cast.actors[node].ready for node in ("n1", "n2", "n3")] == [True] * 3
+    assert cast.actors["n3"].disk == "disk of n3"
+
+
+def test_copied_disks_can_restart_while_only_one_of_them_votes() -> None:
+    """That one has not voted yet, so the others may still replace the originals."""
+    cast = with_leader()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"start of {node}", f"{node}, as it was")
+    cast.run()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"copy of {node}", "elsewhere")
+    while not any(actor.ready for actor in cast.actors.values()):
+        cast.say(*cast.post.pop(0))
+    cast.post.clear()
+    for node in ("n1", "n2", "n3"):
+        started(cast, node, f"again {node}", "elsewhere")
+    cast.run()
+    assert [cast.actors[node].ready for node in ("n1", "n2", "n3")] == [True] * 3
+
+
+def copied(version: int, listed: frozenset[str], *learners: str) -> Replica:
+    """The only voter of a cluster, on a copy of its disk."""
+    roster = (Member("n1", "disk of n1"), *[Member(name, votes=False) for name in learners])
+    (node,) = replicas(("n1",), (Member("n1", "disk of n1"),))
+    snapshot = Snapshot(1, value_of(Members(version, roster)))
+    node = msgspec.structs.replace(
+        node,
+        fixed_incarnation="",
+        disk="disk of n1",
+        storage="here",
+        snapshot=snapshot,
+        configured=listed,
+    )
+    return node.step(Start(True))[0].step(Receive("n1", Begin("a copy", "elsewhere")))[0]
+
+
+def test_a_copy_from_before_others_joined_does_not_lead_alone() -> None:
+    assert copied(1, frozenset({"n1"})).ready
+    node = copied(1, frozenset({"n1", "n2"}))
+    assert not node.ready
+    blank = Greet("disk of n2", (), "disk of n2", "", 0, "")
+    assert node.step(Receive("n2", blank))[0].ready  # n2 has not been in use
+    roster = (Member("n1", "disk of n1"), Member("n2", votes=False))
+    later, _ = node.step(Receive("n1", SnapshotRestored(2, value_of(Members(2, roster)))))
+    assert (later.ready, later.disk) == (False, "a copy")  # its former promises are unknown
+
+
+def test_a_copy_from_before_others_voted_does_not_lead_alone() -> None:
+    """For example, a copy of a folder from before other nodes joined, used after the original."""
+    node = copied(3, frozenset(), "n2", "n3")
+    assert not node.ready
+    later = Greet("disk of n2", (), "a start", "", 5, "")
+    assert not node.step(Receive("n2", later))[0].ready
+    blank = Greet("disk of n2", (), "disk of n2", "", 0, "")
+    assert node.step(Receive("n2", blank))[0].ready  # n3 cannot have continued alone
+
+
+def test_a_copy_does_not_wait_for_former_members() -> None:
+    """The file of its host may still name them."""
+    assert copied(3, frozenset({"n1", "n2"})).ready
+
+
+def test_a_leader_that_others_can_hear_is_not_replaced() -> None:
+    cast = with_leader()
+    assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Ignore("still hears from the leader"),)
+    cast.actors["n3"].leader = ""
+    assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Send("n2", PreVoteGranted(FIRST)),)
+    assert cast.say("n3", "n2", PreVoteGranted(FIRST)) == (Ignore("an earlier pre-vote"),)
+
+
+def test_a_node_without_a_link_to_the_leader_learns_from_others() -> None:
+    cast = with_leader()
+    cast.say("c1", "n1", Propose(b"v"))
+    cast.run()
+    cast.ring("n1", "heartbeat")
+    cast.run()
+    (answer,) = cast.say("n2", "n3", PreVote(FIRST, 0))
+    assert isinstance(answer, Send)
+    assert answer.msg.values == ((1, b"v"),)  # type: ignore[attr-defined]
+
+
+def test_leadership_is_transferred() -> None:
+    cast = with_leader()
+    assert cast.say("n1", "n1", TransferLeadership("n9")) == (
+        Ignore("not the leader, or not a voter"),
+    )
+    assert cast.say("n2", "n3", TimeoutNow(FIRST)) == (Ignore("not from the leader"),)
+    cast.say("n1", "n1", TransferLeadership("n2"))
+    cast.run()
+    assert cast.actors["n2"].state is ReplicaState.LEADER
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER
+
+
+def test_members_are_added_and_removed_by_the_log() -> None:
+    cast = with_leader()
+    cast.say("n1", "n1", AddLearner("n4", "address"))
+    settle(cast)
+    assert cast.actors["n1"].members.names == ("n1", "n2", "n3", "n4")
+    assert cast.actors["n1"].members.voters == ("n1", "n2", "n3")
+    cast.say("n1", "n1", RemoveMember("n2"))
+    cast.say("n1", "n1", RemoveMember("n1"))  # in place of the other change
+    settle(cast)
+    assert cast.actors["n2"].members.voters == ("n2", "n3")
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER  # it has removed itself
+    assert cast.say("n1", "n2", Greet("d", (), "s", "", 1, "")) == (Ignore("not a member"),)
+
+
+def test_a_change_waits_until_a_majority_of_the_new_voters_has_the_log() -> None:
+    cast = with_leader()
+    cast.say("n1", "n1", RemoveMember("n3"))
+    cast.post = []
+    assert cast.say("n2", "n1", ProgressAck(99)) == (Ignore("no change is under way"),)
+    assert cast.actors["n1"].pending_members is not None
+    assert cast.say("n1", "n2", CheckProgress(7)) == (Ignore("lags behind"),)
+    cast.say("n1", "n1", ProgressAck(0))
+    assert cast.actors["n1"].pending_members is not None
+    cast.say("n2", "n1", ProgressAck(0))
+    assert cast.say("n1", "n1", RemoveMember("n2")) == (
+        Ignore("not the leader, or changing members already"),
+    )
+    cast.run()
+    assert cast.actors["n1"].members.voters == ("n1", "n2")
+
+
+def test_a_new_leader_completes_an_open_change_of_members() -> None:
+    cast = with_leader()
+    members = cast.actors["n1"].members
+    change = Vote(FIRST, value_of(members.without("n3")))
+    beyond = Vote(FIRST, b"beyond")
+    n2 = cast.actors["n2"]
+    n2.votes, n2.leader = n2.votes.put(1, change).put(2, beyond), ""
+    cast.actors["n1"].leader = cast.actors["n3"].leader = ""
+    cast.actors["n1"].state = ReplicaState.FOLLOWER
+    cast.ring("n2", "election")
+    cast.run(lost=lambda src, to, msg: isinstance(msg, Accept))
+    assert n2.inherited_change == 0
+    leader = cast.actors["n2"]
+    assert (leader.inherited_change, len(leader.in_flight)) == (1, 1)
+    for message in (Propose(b"x"), ReadIndex(1)):
+        assert cast.say("n2", "n2", message) == (Ignore("a change of members comes first"),)
+    ballot = leader.promised
+    cast.ring("n2", "heartbeat")
+    cast.run()
+    again = cast.actors["n2"]
+    assert again.members.voters == ("n1", "n2")
+    assert again.promised > ballot
+
+
+@pytest.mark.parametrize("served", [False, True])
+def test_the_host_fetches_a_state_that_replaces_the_log(served: bool) -> None:
+    lagging = msgspec.structs.replace(with_leader().actors["n3"], served=served)
+    state = value_of(Members(2, lagging.members.all))
+    after, effects = lagging.step(Receive("n1", InstallSnapshot(9, state)))
+    if not served:
+        assert (after.decided, after.members.version) == (9, 2)
+        return
+    assert (after.decided, after.fetching) == (0, True)
+    assert SnapshotNeeded(9, "n1") in [getattr(effect, "output", None) for effect in effects]
+    late = after.step(Receive("n1", Heartbeat(after.promised, 12, 0)))[1]
+    assert Ignore("its host is fetching a state") in late
+    welcome = Welcome(
+        after.incarnation, b""
+    )  # otherwise, others would send it much of the log in vain
+    joining = msgspec.structs.replace(after, ready=False, disk="a new disk")
+    assert CatchUp(0) not in [
+        getattr(e, "msg", None) for e in joining.step(Receive("n2", welcome))[1]
+    ]
+    # Otherwise, it would ask and get the same answer as fast as the link allows.
+    assert after.step(Receive("n1", Learn(after.promised, ((10, b"x"),), 12)))[1] == ()
+    done, _ = after.step(Receive("n3", SnapshotRestored(9, state)))
+    assert (done.decided, done.fetching, done.snapshot) == (9, False, Snapshot(9, state))
+    assert done.step(Receive("n1", InstallSnapshot(9, state)))[1] == (
+        Ignore("nothing new in this state"),
+    )
+
+
+def test_without_a_host_the_log_keeps_the_latest_change_of_members() -> None:
+    node = msgspec.structs.replace(with_leader().actors["n1"], last_change=5, decided=6)
+    assert node.step(Receive("n1", Truncate(4, b"")))[1] == (Ignore("members have changed since"),)
