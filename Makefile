@@ -48,6 +48,7 @@ check-code: $(READY)
 	.venv/bin/ruff format --check $(CODE)
 	.venv/bin/ruff check $(CODE)
 	.venv/bin/mypy
+	.venv/bin/lint-imports
 	$(PY) scripts/lint_docstrings.py
 check-changes: $(READY)
 	$(PY) -m pytest -q -n 2 --dist worksteal --changed
@@ -144,8 +145,8 @@ nightly-postgres: $(READY)
 	bash scripts/postgres-versions
 	for version in oldest newest; do \
 		QUORATE_TEST_POSTGRES=$(CURDIR)/build/postgres-$$version/bin $(LARGE) \
-		tests/service/conformance tests/service/client/postgres/live \
-		tests/service/client/postgres/test_database.py tests/cli/service/test_postgres.py \
+		tests/service/conformance tests/service/transports/postgres/live \
+		tests/service/transports/postgres/test_database.py tests/cli/service/test_postgres.py \
 		-k "postgres-calm or pgbouncer-calm or not conformance" || exit; \
 	done
 	$(call record,postgres-soak,$(PY) -m campaigns.postgres.soak 600)

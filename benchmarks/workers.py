@@ -34,7 +34,7 @@ import quorate
 from benchmarks import baseline
 from benchmarks.machine import describe_machine
 from quorate.service.api.messages import KeepAlive
-from quorate.service.client.core import ClientCore
+from quorate.service.recipes.core import ClientCore
 from support.servers.postgres import Postgres
 
 FLEETS = [(workers, jobs) for workers in (3, 30, 100) for jobs in (20, 1000)]
@@ -216,7 +216,7 @@ def new_store(kind: str) -> Iterator[tuple[str, Callable[[], int] | None]]:
 def measure(kind: str, workers: int, jobs: int, *, has_jitter: bool = True) -> dict[str, Any]:
     worker = dbos_worker if kind == "DBOS" else quorate_worker
     sys.path.append(str(Path(__file__).parent / "peers" / "dbos"))
-    importlib.import_module("dbos" if kind == "DBOS" else "quorate.service.client.jobs.singleton")
+    importlib.import_module("dbos" if kind == "DBOS" else "quorate.service.recipes.jobs.singleton")
     gc.freeze()  # or else each forked worker would copy the pages of all objects
     windows = []
     for is_idle in True, False:

@@ -23,7 +23,7 @@ from pathlib import Path
 PACKAGE = "quorate.service.client"
 FOLDER = Path(__file__).parents[1] / "src" / PACKAGE.replace(".", "/")
 FILES = {
-    FOLDER / f"sync_{name}.py": FOLDER / f"async_{name}.py"
+    FOLDER / f"blocking/{name}.py": FOLDER / f"async_{name}.py"
     for name in ("client", "jobs", "lease", "users")
 }
 """The file of each blocking class, and the file of its asyncio twin."""

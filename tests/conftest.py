@@ -18,7 +18,7 @@ from hypothesis import settings
 
 from quorate.protocols import names
 from quorate.service.admin import local_cluster_configs, supervisor
-from quorate.service.config import ETCD_PORT_OFFSET
+from quorate.service.config.files import ETCD_PORT_OFFSET
 from support.changes import ChangedTests, changed_files
 from support.servers.ports import own_block
 from support.waiting import HANG_S

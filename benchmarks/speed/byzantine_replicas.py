@@ -33,8 +33,8 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Members, Protocol, load_members
+from quorate.service.config.files import Members, Protocol, load_members
+from quorate.service.transports.native.admin import status
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from quorate.kernel import NodeId
 from quorate.runtime.disk import Disk
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.rpc.admin import status
+from quorate.service.transports.native.admin import status
 from quorate.testing.cluster import FaultyCluster
 
 ROOT = Path(__file__).resolve().parents[2]

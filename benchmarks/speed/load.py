@@ -14,7 +14,7 @@ import msgspec
 
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 
 KEYS = 1000
 WARM_S = 1.0

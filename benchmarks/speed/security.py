@@ -23,7 +23,7 @@ from benchmarks.speed.service import load_etcd, load_quorate, started_etcd
 from quorate._util import terminal
 from quorate._util.parameters import Option
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
 
 SHAPES = ((1, 1), (16, 16), (64, 1))
 """The numbers of callers and of connections."""

@@ -24,7 +24,7 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
+from quorate.service.transports.native.admin import status
 
 FILLERS = 256
 CALLERS = 16

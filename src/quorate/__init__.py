@@ -63,66 +63,66 @@ if TYPE_CHECKING:
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
-    from quorate.service.client.fencing.files import fence_file as fence_file
-    from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
-    from quorate.service.client.fencing.tokens import Fenceable as Fenceable
-    from quorate.service.client.fencing.tokens import fence_headers as fence_headers
-    from quorate.service.client.health.problems import Health as Health
-    from quorate.service.client.health.problems import HealthProblem as HealthProblem
-    from quorate.service.client.health.problems import HealthReason as HealthReason
-    from quorate.service.client.jobs.context import JobRun as JobRun
-    from quorate.service.client.jobs.context import SingletonRun as SingletonRun
-    from quorate.service.client.jobs.status import JobKind as JobKind
-    from quorate.service.client.jobs.status import JobStatus as JobStatus
-    from quorate.service.client.jobs.status import RunOutcome as RunOutcome
-    from quorate.service.client.jobs.status import RunRecord as RunRecord
+    from quorate.service.client.blocking.client import Client as Client
+    from quorate.service.client.blocking.jobs import Jobs as Jobs
+    from quorate.service.client.blocking.lease import Lease as Lease
+    from quorate.service.client.blocking.lock import Lock as Lock
+    from quorate.service.client.blocking.transaction import Transaction as Transaction
+    from quorate.service.client.blocking.users import Users as Users
+    from quorate.service.client.blocking.watch import ChangeStream as ChangeStream
     from quorate.service.client.operations import Condition as Condition
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import nested_txn as nested_txn
-    from quorate.service.client.recipes.async_lock import AsyncLock as AsyncLock
-    from quorate.service.client.recipes.lock_queue import Holder as Holder
-    from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
-    from quorate.service.client.recipes.mirror import Mirror as Mirror
-    from quorate.service.client.recipes.transaction import AsyncTransaction as AsyncTransaction
-    from quorate.service.client.rpc.watch import AsyncChangeStream as AsyncChangeStream
-    from quorate.service.client.sync_client import Client as Client
-    from quorate.service.client.sync_jobs import Jobs as Jobs
-    from quorate.service.client.sync_lease import Lease as Lease
-    from quorate.service.client.sync_lock import Lock as Lock
-    from quorate.service.client.sync_transaction import Transaction as Transaction
-    from quorate.service.client.sync_users import Users as Users
-    from quorate.service.client.sync_watch import ChangeStream as ChangeStream
+    from quorate.service.health.problems import Health as Health
+    from quorate.service.health.problems import HealthProblem as HealthProblem
+    from quorate.service.health.problems import HealthReason as HealthReason
+    from quorate.service.recipes.fencing.files import fence_file as fence_file
+    from quorate.service.recipes.fencing.middleware import FenceMiddleware as FenceMiddleware
+    from quorate.service.recipes.fencing.tokens import Fenceable as Fenceable
+    from quorate.service.recipes.fencing.tokens import fence_headers as fence_headers
+    from quorate.service.recipes.jobs.context import JobRun as JobRun
+    from quorate.service.recipes.jobs.context import SingletonRun as SingletonRun
+    from quorate.service.recipes.jobs.status import JobKind as JobKind
+    from quorate.service.recipes.jobs.status import JobStatus as JobStatus
+    from quorate.service.recipes.jobs.status import RunOutcome as RunOutcome
+    from quorate.service.recipes.jobs.status import RunRecord as RunRecord
+    from quorate.service.recipes.locks.async_lock import AsyncLock as AsyncLock
+    from quorate.service.recipes.locks.lock_queue import Holder as Holder
+    from quorate.service.recipes.locks.lock_queue import QueueEntry as QueueEntry
+    from quorate.service.recipes.mirror import Mirror as Mirror
+    from quorate.service.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.sql.fence import create_fence as create_fence
     from quorate.service.sql.fence import fence as fence
+    from quorate.service.transports.watch import AsyncChangeStream as AsyncChangeStream
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
     "quorate.service.sql.fence": ("create_fence", "fence"),
-    "quorate.service.client.fencing.files": ("fence_file",),
-    "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
-    "quorate.service.client.fencing.tokens": ("Fenceable", "fence_headers"),
-    "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
-    "quorate.service.client.health.problems": ("Health", "HealthProblem", "HealthReason"),
-    "quorate.service.client.jobs.context": ("JobRun", "SingletonRun"),
-    "quorate.service.client.jobs.status": (
+    "quorate.service.recipes.fencing.files": ("fence_file",),
+    "quorate.service.recipes.fencing.middleware": ("FenceMiddleware",),
+    "quorate.service.recipes.fencing.tokens": ("Fenceable", "fence_headers"),
+    "quorate.service.recipes.transaction": ("AsyncTransaction",),
+    "quorate.service.health.problems": ("Health", "HealthProblem", "HealthReason"),
+    "quorate.service.recipes.jobs.context": ("JobRun", "SingletonRun"),
+    "quorate.service.recipes.jobs.status": (
         "JobKind",
         "JobStatus",
         "RunOutcome",
         "RunRecord",
     ),
-    "quorate.service.client.recipes.async_lock": ("AsyncLock",),
-    "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
-    "quorate.service.client.recipes.mirror": ("Mirror",),
-    "quorate.service.client.rpc.watch": ("AsyncChangeStream",),
-    "quorate.service.client.sync_client": ("Client",),
-    "quorate.service.client.sync_lock": ("Lock",),
+    "quorate.service.recipes.locks.async_lock": ("AsyncLock",),
+    "quorate.service.recipes.locks.lock_queue": ("Holder", "QueueEntry"),
+    "quorate.service.recipes.mirror": ("Mirror",),
+    "quorate.service.transports.watch": ("AsyncChangeStream",),
+    "quorate.service.client.blocking.client": ("Client",),
+    "quorate.service.client.blocking.lock": ("Lock",),
     "quorate.service.client.async_jobs": ("AsyncJobs",),
-    "quorate.service.client.sync_jobs": ("Jobs",),
+    "quorate.service.client.blocking.jobs": ("Jobs",),
     "quorate.service.client.async_lease": ("AsyncLease",),
-    "quorate.service.client.sync_lease": ("Lease",),
-    "quorate.service.client.sync_transaction": ("Transaction",),
-    "quorate.service.client.sync_watch": ("ChangeStream",),
+    "quorate.service.client.blocking.lease": ("Lease",),
+    "quorate.service.client.blocking.transaction": ("Transaction",),
+    "quorate.service.client.blocking.watch": ("ChangeStream",),
     "quorate.service.client.operations": ("Condition", "Key", "KeyRange", "nested_txn"),
     "quorate.service.api.messages": ("Operation",),
     "quorate.service.api.values": ("Duration",),
@@ -155,7 +155,7 @@ _EXPORTS = {
     "quorate.service.api.items": ("Change", "Item", "Items", "KeyEvent"),
     "quorate.service.api.users": ("Identity", "LeaseInfo", "Role", "Token", "Usage", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
-    "quorate.service.client.sync_users": ("Users",),
+    "quorate.service.client.blocking.users": ("Users",),
     "quorate.errors": ("InvalidType", "InvalidValue", "QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

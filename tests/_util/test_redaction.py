@@ -12,9 +12,9 @@ from quorate.runtime import Cluster
 from quorate.service.admin.cluster_init import NewCluster
 from quorate.service.api.messages import ForwardedIdentity, Hello
 from quorate.service.client.async_users import NewToken
-from quorate.service.config import Members
-from quorate.service.connection_string import ConnectionString
-from quorate.service.etcd_url import EtcdUrl
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import Members
+from quorate.service.transports.etcd.url import EtcdUrl
 from support.meta.source import files, label, tree
 
 SECRET = "open-sesame-0123456789"

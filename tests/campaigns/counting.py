@@ -15,7 +15,7 @@ from pathlib import Path
 
 from quorate._platform.file_locks import holder
 from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 from support.servers.process import Process, ProcessFault
 from support.waiting import HANG_S, seconds_until, wait_until
 

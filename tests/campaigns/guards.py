@@ -17,12 +17,13 @@ from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.protocols.paxos.multi_paxos import CatchUp, Learn
 from quorate.runtime import disk, node, wal
 from quorate.service.api import messages
-from quorate.service.client.recipes import lease, lock_queue
-from quorate.service.client.rpc import connection, dispatcher, session
-from quorate.service.client.rpc import watch as watching
+from quorate.service.recipes import lease
+from quorate.service.recipes.locks import lock_queue
 from quorate.service.replication import watchers
 from quorate.service.replication.paxos import lease_clock
 from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
+from quorate.service.transports import watch as watching
+from quorate.service.transports.native import connection, dispatcher, session
 from support.service.patches import Patch, nothing, replaced_by, returns
 
 

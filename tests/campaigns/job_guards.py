@@ -10,10 +10,10 @@ from typing import Any
 
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
-from quorate.service.client.jobs import spec
-from quorate.service.client.jobs.state import Definition, JobState, Run
-from quorate.service.client.jobs.versions import JobVersions
-from quorate.service.client.jobs.worker import LockHold, Worker
+from quorate.service.recipes.jobs import spec
+from quorate.service.recipes.jobs.state import Definition, JobState, Run
+from quorate.service.recipes.jobs.versions import JobVersions
+from quorate.service.recipes.jobs.worker import LockHold, Worker
 from support.service.patches import Patch, nothing, replaced_by, returns
 
 

@@ -19,7 +19,7 @@ SHIPPED = (
     "protocols/paxos/reconfigurable_paxos",
     "runtime",
     "service/api",
-    "service/client/rpc",
+    "service/transports/native",
     "service/replication",
     "service/server",
     "service/store",

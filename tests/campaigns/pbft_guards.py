@@ -23,16 +23,16 @@ from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.transport import Transport
 from quorate.service.api import messages
 from quorate.service.api.pbft import credentials, signed_config
-from quorate.service.client.rpc.connection import ReplicaConnection
-from quorate.service.client.rpc.pbft import untrusted_status
-from quorate.service.client.rpc.pbft.watch_quorum import WatchQuorum
-from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.fetcher import Fetcher
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.state_chunks import PieceServer
 from quorate.service.replication.pbft.ticker import Ticker
+from quorate.service.transports import untrusted_status
+from quorate.service.transports.native.connection import ReplicaConnection
+from quorate.service.transports.pbft.watch_quorum import WatchQuorum
+from quorate.service.transports.pbft.watches import QuorumWatches
 from support.service.patches import Patch, patched, replaced_by, returns
 
 

@@ -23,8 +23,8 @@ from functools import partial
 from typing import Any
 
 from quorate.service.api.messages import Report
-from quorate.service.config import Members
-from quorate.service.etcd_url import EtcdUrl
+from quorate.service.config.files import Members
+from quorate.service.transports.etcd.url import EtcdUrl
 from quorate.testing import FaultKind, Run, World, run_seed
 from quorate.testing.service import RESTART_S, run_replica
 from support.service.members import ADDRESSES

@@ -29,10 +29,10 @@ from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
-from quorate.service.client.rpc.pbft.quorum_connection import QuorumConnection
-from quorate.service.config import Clocks
+from quorate.service.config.files import Clocks
 from quorate.service.replication.pbft import state_chunks
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.pbft.quorum_connection import QuorumConnection
 from quorate.testing import FaultKind, World, run_seed
 from support.service.liars import adversaries, forgery, operations, reads, state, watches
 from support.service.liars import time as time_liars

@@ -23,7 +23,7 @@ from unittest import mock
 from quorate import AsyncClient, ServiceError
 from quorate.kernel import Event
 from quorate.runtime import Node
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 from quorate.testing import World, run_seed, start_service
 from support.service.simulated_pbft import NAMES, SimulatedCluster
 

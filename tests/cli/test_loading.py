@@ -105,7 +105,7 @@ import asyncio, tempfile
 from msgspec.structs import replace
 from quorate import AsyncClient
 from quorate.service.admin.cluster_init import replicas_on, with_keys
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 from quorate.service.server.replica import Server
 
 async def main(endpoint, directory):

@@ -18,10 +18,10 @@ from quorate.service.admin.restore import restore
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import QuotaExceeded, StoreRetired
-from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
+from quorate.service.config.files import CLUSTER_FILE, Auth, Replica, load_config, save_config
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 from quorate.testing import World
 from support.compatibility.formats import ROOT_TOKEN
 from support.compatibility.stores import WAIT_S, beside_cluster, connection_of, describe

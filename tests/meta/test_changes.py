@@ -24,12 +24,12 @@ def test_each_source_file_selects_tests_that_import_it() -> None:
         (
             PACKAGE / "protocols/paxos/paxos.py",
             "protocols/paxos/test_paxos.py",
-            "protocols/test_catalogue.py",
+            "workbench/studies/test_point_of_no_return.py",
         ),
         (
-            PACKAGE / "service/client/postgres/sql_table.py",
+            PACKAGE / "service/transports/postgres/sql_table.py",
             None,
-            "service/client/postgres/test_table.py",
+            "service/transports/postgres/test_table.py",
         ),
         (PACKAGE / "contrib/django/locks.py", None, "contrib/django/test_django_locks.py"),
         (TESTS / "support/service/results.py", None, "service/store/test_sessions.py"),

@@ -80,7 +80,10 @@ def test_an_example_prints_what_it_shows(
     test = doctest.DocTestParser().get_doctest(OBJECTS[name].__doc__, {}, name, None, 0)
     source = "".join(example.source for example in test.examples)
     is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith(
-        ("quorate.service.client", "quorate.service.sql.fence")
+        tuple(
+            f"quorate.service.{part}"
+            for part in ("client", "health", "recipes", "transports", "sql.fence")
+        )
     )
     runner = asyncio.Runner()
 

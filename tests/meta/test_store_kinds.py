@@ -1,4 +1,4 @@
-"""Only `service/targets` and `admin/store_admin` decide what to do by the kind of store."""
+"""Only `service/transports` and `admin/store_admin` decide what to do by the kind of store."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ SCOPE = (
     "service/admin/",
     "service/client/",
     "service/dashboard/",
+    "service/recipes/",
     "service/sql/",
 )
 KIND_TEST = re.compile(
@@ -49,9 +50,6 @@ ALLOWED = {
     "service/admin/store_admin.py": 1,
     # The source of `quorate import` must be etcd.
     "cli/service/etcd_import.py": 1,
-    # The handshake, in which the credentials decide how a replica is verified.
-    "service/client/rpc/connection.py": 2,
-    "service/client/rpc/tls_verification.py": 1,
 }
 """How many tests of the kind each file may have. Add a method to a target or its admin instead."""
 

@@ -16,13 +16,13 @@ import pytest
 
 from quorate import InvalidArgument
 from quorate.cli import run as quorate
-from quorate.service.addresses import address
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.sync_client import Client
-from quorate.service.config import save_config
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.addresses import address
+from quorate.service.config.files import save_config
 from support.servers.ports import free_port
 from support.service.reports import wait_for_report
 from support.waiting import HANG_S

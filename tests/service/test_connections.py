@@ -13,10 +13,10 @@ import pytest
 
 from quorate.service.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc import leader as search
-from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.connection import ReplicaConnection, connect
 from quorate.service.server import replica as server
+from quorate.service.transports.native import leader as search
+from quorate.service.transports.native.admin import status
+from quorate.service.transports.native.connection import ReplicaConnection, connect
 from quorate.testing import World, run_seed, simulate, start_service
 from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 

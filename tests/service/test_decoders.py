@@ -33,7 +33,6 @@ from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1, Reassembler
 from quorate.runtime.wal import Wal
-from quorate.service.admin import backup_file
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
@@ -42,17 +41,13 @@ from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
 from quorate.service.api.users import Role, User
-from quorate.service.client.jobs.roster import Version
-from quorate.service.client.jobs.state import Definition, JobState
-from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
-from quorate.service.client.postgres import entries
-from quorate.service.client.recipes.lock_queue import Holder, holder_in
-from quorate.service.client.rpc import connection
-from quorate.service.client.rpc.pbft.watches import QuorumWatches
-from quorate.service.config import Members, Tls, load_config
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import Members, Tls, load_config
 from quorate.service.etcd import grpc, schema
-from quorate.service.etcd_url import EtcdUrl
+from quorate.service.recipes.jobs.roster import Version
+from quorate.service.recipes.jobs.state import Definition, JobState
+from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
+from quorate.service.recipes.locks.lock_queue import Holder, holder_in
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.execution import Executor, _decode_requests
 from quorate.service.replication.pbft.reads import FastReads
@@ -63,8 +58,13 @@ from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.etcd import call_dispatch, json_messages, protobuf_scan
 from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls
+from quorate.service.store import backup_file
 from quorate.service.store.log_entry import Entry, decode_entry
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.transports.etcd.url import EtcdUrl
+from quorate.service.transports.native import connection
+from quorate.service.transports.pbft.watches import QuorumWatches
+from quorate.service.transports.postgres import entries
 from support.meta.source import ROOT
 from support.service.etcd_wire import Front, grpc_headers, post
 from support.service.fakes import config_of, first_write
@@ -93,14 +93,14 @@ DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
-    "service/client/rpc/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
+    "service/transports/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
     "service/sql/drivers.py": "it passes the program's own URL on to a database driver",
     "service/sql/outbox/tasks.py": "it decodes what it has just encoded",
-    "service/client/postgres/link.py": "it decodes what it has just encoded",
-    "service/client/postgres/sql_table.py": "decodes only what our own SQL function has built",
-    "service/client/postgres/snapshots.py": "the parts are those of the snapshots fuzzed below",
+    "service/transports/postgres/link.py": "it decodes what it has just encoded",
+    "service/transports/postgres/sql_table.py": "decodes only what our own SQL function has built",
+    "service/transports/postgres/snapshots.py": "the parts are those of the snapshots fuzzed below",
     "service/admin/rotation.py": "reads only its own plan, beside the CA's key",
-    "service/trust.py": "reads only the certificates among the operator's own files",
+    "service/config/trust.py": "reads only the certificates among the operator's own files",
 }
 
 
@@ -169,7 +169,9 @@ def request_before_the_login(data: bytes, _: Path) -> None:
 DATABASE_ENTRY = entries.DatabaseEntry(entries.Action.WRITES, store_format.RELEASE, batches=[WRITE])
 
 
-@fuzzed("service/client/postgres/entries.py", lambda _: [pack(DATABASE_ENTRY)], IncompatibleVersion)
+@fuzzed(
+    "service/transports/postgres/entries.py", lambda _: [pack(DATABASE_ENTRY)], IncompatibleVersion
+)
 def entry_in_a_database(data: bytes, _: Path) -> None:
     entries.decode_entry(data)
 
@@ -242,7 +244,7 @@ def etcd_request_as_json(data: bytes, _: Path) -> None:
         json_messages.decode(raw, schema.TxnRequest)
 
 
-@fuzzed("service/client/rpc/connection.py", lambda _: [*map(pack, ANSWERS)])
+@fuzzed("service/transports/native/connection.py", lambda _: [*map(pack, ANSWERS)])
 def answer(data: bytes, _: Path) -> None:
     async def main() -> None:
         link = connection.ReplicaConnection(lambda *_: None)
@@ -280,7 +282,7 @@ def feed_frames(_: Path) -> list[bytes]:
     return [*map(pack, (changes, messages.Progress(2, 1), ANSWERS[2]))]
 
 
-@fuzzed("service/client/rpc/pbft/watches.py", feed_frames)
+@fuzzed("service/transports/pbft/watches.py", feed_frames)
 def pbft_feed(data: bytes, _: Path) -> None:
     async def main() -> None:
         group = group_of(4, signed=False, interval=1, window=1, views=0, resends=True)
@@ -351,17 +353,21 @@ tls={cert="n1.pem"}\nlisten={client="*:1"}\nreplicas.n1={peer="h:1",client="[::1
 STRINGS = [b"quorate://qrt_1@h:1,[::1]:2/c?ca_file=~/a&cert=b", b"h:1?insecure"]
 
 
-@fuzzed("service/connection_string.py", lambda _: STRINGS, UsageError)
+@fuzzed("service/config/connection_string.py", lambda _: STRINGS, UsageError)
 def connection_string(data: bytes, _: Path) -> None:
     str(ConnectionString.parse(data.decode(errors="replace")))
 
 
-@fuzzed("service/etcd_url.py", lambda _: [b"etcd://u:%25@h,[::1]:2?ca=~/a&cert=b&tls"], UsageError)
+@fuzzed(
+    "service/transports/etcd/url.py",
+    lambda _: [b"etcd://u:%25@h,[::1]:2?ca=~/a&cert=b&tls"],
+    UsageError,
+)
 def etcd_url(data: bytes, _: Path) -> None:
     str(EtcdUrl.parse(data.decode(errors="replace")))
 
 
-@fuzzed("service/config.py", lambda _: [CONFIG], UsageError)
+@fuzzed("service/config/files.py", lambda _: [CONFIG], UsageError)
 def configuration(data: bytes, directory: Path) -> None:
     (directory / "n1.toml").write_bytes(data)
     config = load_config(directory / "n1.toml")
@@ -369,7 +375,9 @@ def configuration(data: bytes, directory: Path) -> None:
     config.peer_listener()
 
 
-@fuzzed("service/environment.py", lambda _: [b'{"n1":{"peer":"h:1","client":"h:2"}}'], UsageError)
+@fuzzed(
+    "service/config/environment.py", lambda _: [b'{"n1":{"peer":"h:1","client":"h:2"}}'], UsageError
+)
 def environment(data: bytes, directory: Path) -> None:
     (directory / "n1.toml").write_bytes(CONFIG)
     load_config(directory / "n1.toml", {"QUORATE_REPLICAS": data.decode(errors="replace")})
@@ -466,7 +474,7 @@ def backup_records(directory: Path) -> list[bytes]:
     return [pack([backup_file.BackupInfo("c", 1, 1, 0.0), *records_of("*.state", directory)[1:]])]
 
 
-@fuzzed("service/admin/backup_file.py", backup_records, UsageError)
+@fuzzed("service/store/backup_file.py", backup_records, UsageError)
 def backup(data: bytes, directory: Path) -> None:
     content = backup_file.MAGIC + b"".join(map(framed, (*bodies_in(data), b"")))
     (directory / "backup").write_bytes(content + hashlib.sha256(content).digest())

@@ -14,7 +14,7 @@ from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
-from quorate.service.config import load_config
+from quorate.service.config.files import load_config
 from quorate.service.replication.paxos import replicator
 from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.server.main import serve

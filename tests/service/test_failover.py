@@ -9,7 +9,7 @@ from functools import partial
 import pytest
 
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")

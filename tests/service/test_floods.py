@@ -17,9 +17,9 @@ import pytest
 from quorate import Client, LocalCluster
 from quorate._platform.processes import raise_file_limit
 from quorate._util import tls
-from quorate.service.addresses import address
 from quorate.service.api import messages
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.addresses import address
+from quorate.service.config.connection_string import ConnectionString
 from quorate.service.server.connection_limits import UNAUTHENTICATED_MAX
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from quorate.service.api.messages import (
     VALUE_BYTES_MAX,
 )
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
+from quorate.service.transports.native.admin import status
 from quorate.testing import World
 from support.service.simulated import ENDPOINTS, NAMES, beside_replicas
 

@@ -12,16 +12,16 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, OutcomeUnknown, Unavailable, UsageError
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import ReplicaRole
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Members, Replica
+from quorate.service.config.files import Members, Replica
 from quorate.service.server import generation_check
 from quorate.service.server.main import serve
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
 from quorate.testing import Host, World, simulate
 from support.service.simulated import ENDPOINTS, NAMES
 from support.waiting import eventually

@@ -15,14 +15,14 @@ from quorate.errors import QuorateError
 from quorate.runtime.disk import used_mark
 from quorate.runtime.wal import Wal
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.admin.restore import restore
-from quorate.service.config import load_config
+from quorate.service.config.files import load_config
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.replica import initial_state, load_tls
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import config_of
 

@@ -16,10 +16,10 @@ from quorate.service.api.messages import (
     Reconfigure,
 )
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import send_request, status
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos.member_probe import HealthCheck
+from quorate.service.transports.native.admin import send_request, status
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
 from support.service.members import ADDRESSES, add, change, until

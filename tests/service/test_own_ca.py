@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, TlsError
 from quorate.service.admin.cluster_init import init_cluster
-from quorate.service.config import Tls, load_config
+from quorate.service.config.files import Tls, load_config
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
 

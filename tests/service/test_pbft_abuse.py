@@ -21,10 +21,10 @@ from quorate.runtime.node import HOST
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import node_credentials
 from quorate.service.api.pbft.watch_messages import Subscribe
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.replication.pbft import watch_streams
 from quorate.service.server.replica import Server
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.inspector import Inspector
 from quorate.testing import World
 from service.test_pbft_users import in_cluster, new_user
 from support.service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster

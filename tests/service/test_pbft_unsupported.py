@@ -16,8 +16,8 @@ from quorate.service.admin.pbft_rekey import OperatorFiles
 from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.api.pbft.signed_config import is_genuine
-from quorate.service.config import load_config
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import load_config
 
 GUIDE = Path(__file__).parents[2] / "docs/guides/byzantine-cluster.md"
 HOSTS = ["host1", "host2", "host3", "host4"]

@@ -14,11 +14,11 @@ from campaigns.pbft_guards import without
 from quorate import AsyncClient, PermissionDenied, TlsError, Unauthenticated, Unavailable
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import new_token, signing_key
-from quorate.service.client.rpc import connection
-from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.replication.pbft import access, replicator
+from quorate.service.transports.native import connection
+from quorate.service.transports.native.admin import status
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.inspector import Inspector
 from quorate.testing import World, run_seed
 from support.service.liars import operations
 from support.service.simulated_pbft import NAMES, Liar, SimulatedCluster

@@ -14,11 +14,11 @@ from pathlib import Path
 import pytest
 
 from quorate import AsyncClient, Client, LocalCluster, QuotaExceeded
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.replication import client_memory
 from quorate.service.replication.pbft import replicator
 from quorate.service.store import sessions, state_machine
+from quorate.service.store.backup_file import read_backup
 from quorate.testing import World, simulate
 from service.test_users import add_user, connect, start_secured
 from support.service.simulated_pbft import SimulatedCluster

@@ -14,10 +14,10 @@ from quorate.service.api.messages import (
     MemberAction,
 )
 from quorate.service.client.async_client import AsyncClient, core_of
-from quorate.service.client.recipes.transaction import AsyncTransaction
-from quorate.service.client.rpc.admin import status
+from quorate.service.recipes.transaction import AsyncTransaction
 from quorate.service.replication import log_compaction
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate
 from support.service.members import change, until
 from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas

@@ -12,11 +12,11 @@ import pytest
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.service import environment
 from quorate.service.admin.cluster_init import init_cluster
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Config, Limits, Timing, load_config, save_config
+from quorate.service.config import environment
+from quorate.service.config.files import Config, Limits, Timing, load_config, save_config
 from quorate.service.server.main import serve
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate
 from support.meta.source import ROOT
 from support.service.fakes import config_of

@@ -18,8 +18,8 @@ from msgspec.structs import replace
 from quorate import AsyncClient, HealthReason, LocalCluster, ServiceError, UsageError
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import VALUE_BYTES_MAX
-from quorate.service.config import Auth, Members, Replica, load_members
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import Auth, Members, Replica, load_members
 from quorate.service.server.main import serve
 from quorate.service.store.state_machine import RESERVE_BYTES
 from quorate.testing import World, simulate, start_service

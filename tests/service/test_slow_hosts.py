@@ -11,9 +11,9 @@ from unittest import mock
 import pytest
 
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction, read_responder
 from quorate.service.store import cursor
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, run_seed, simulate
 from quorate.testing.loop import Loop
 from support.service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas

@@ -20,19 +20,19 @@ from quorate._util import tls
 from quorate._util.files import write_file
 from quorate.cli import run
 from quorate.errors import UsageError
-from quorate.service.addresses import address
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api import messages
-from quorate.service.client.rpc.admin import collect_reports, send_request, status
-from quorate.service.client.rpc.connection import ReplicaConnection
-from quorate.service.config import Tls, load_config, save_config
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.config.addresses import address
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import Tls, load_config, save_config
 from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import HANDSHAKE_S
 from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls
+from quorate.service.transports.native.admin import collect_reports, send_request, status
+from quorate.service.transports.native.connection import ReplicaConnection
 from quorate.testing import World, run_seed, simulate, start_service
 from support.waiting import wait_until
 

@@ -19,8 +19,8 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.sync_client import Client
-from quorate.service.config import Members, load_members
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.files import Members, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES

@@ -17,7 +17,7 @@ import quorate
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import RevokeToken
-from quorate.service.config import Auth, Members, Replica
+from quorate.service.config.files import Auth, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
 from support.meta.source import ROOT

@@ -11,8 +11,8 @@ from typing import Any
 
 from quorate._version import __version__
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.jobs.context import JobRun, SingletonRun
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
+from quorate.service.recipes.jobs.context import JobRun, SingletonRun
 from quorate.service.sql.outbox.message import OutboxMessage
 
 try:

@@ -1,13 +1,18 @@
 """The coordination service: a replicated key-value store, and the client and recipes that use it.
 
-- `api` has the messages, errors and values that clients and replicas share.
-- `store` is the state machine. Its state is a function of the log alone.
-- `replication` orders that log with Paxos or PBFT, and `server` serves it to clients.
-- `client` has the public clients, locks and jobs. `targets` connects them to each kind of store.
-- `sql` has the outbox and two-phase commit, which use only the client.
-- `admin` and `dashboard` are for operators, and `etcd` has etcd's wire protocol.
+From the top down; a folder imports only those after it:
 
-The modules beside these packages parse configuration files, addresses and connection strings.
+- `dashboard` and `admin` are for operators.
+- `server` is a replica, which serves the store to clients.
+- `sql` has the outbox and two-phase commit.
+- `client` has the public clients, `Client` and `AsyncClient`.
+- `recipes` builds locks, jobs and more from keys, leases and watches, on any kind of store.
+- `transports` connects a client to each kind of store.
+- `replication` orders the store's log with Paxos or PBFT.
+- `store` is the state machine. Its state is a function of that log alone.
+- `health` collects the problems of background work, and `etcd` has etcd's wire protocol.
+- `api` has the messages, errors and values that clients and replicas share.
+- `config` parses configuration files, addresses and connection strings.
 
 A write travels from `client` through `server` to `replication`, which applies it to the `store` of
 every replica once the protocol has decided it. docs/explanation/one-write.md follows that path.

@@ -18,11 +18,11 @@ from quorate._util.contexts import needs_with
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.fault_proxy import FaultProxy, Link
-from quorate.service.addresses import address
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.supervisor import LEADER_TIMEOUT_S
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.config import save_config
+from quorate.service.config.addresses import address
+from quorate.service.config.files import save_config
 
 CLIENTS = "clients"
 TCP_SOCKETS = Path("/proc/net/tcp")

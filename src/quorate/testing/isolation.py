@@ -21,11 +21,11 @@ from quorate.service.client.async_client import (
     live_async_clients,
     scheduler_of,
 )
-from quorate.service.client.core import TEST_STORE_VARIABLE
-from quorate.service.client.recipes.mirror import restart_mirrors
-from quorate.service.client.rpc.folder_launcher import module_command
-from quorate.service.client.sync_client import live_clients, loop_of
+from quorate.service.client.blocking.client import live_clients, loop_of
+from quorate.service.recipes.core import TEST_STORE_VARIABLE
+from quorate.service.recipes.mirror import restart_mirrors
 from quorate.service.sql.two_phase.coordinator import reset_coordinators
+from quorate.service.transports.native.folder_launcher import module_command
 
 VARIABLES = (TEST_STORE_VARIABLE, "QUORATE")
 """The first redirects clients. The second is for commands that need none, such as `status`."""

@@ -11,16 +11,16 @@ from typing import Any, cast
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.store_ids import fencing_token, new_id
 from quorate.service.api.values import as_int, as_str
-from quorate.service.client.jobs.context import (
+from quorate.service.recipes.jobs.context import (
     JobRun,
     RunContext,
     SingletonRun,
     StopReason,
     StopSignal,
 )
-from quorate.service.client.jobs.schedule import timestamp_of
-from quorate.service.client.jobs.state import Run
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+from quorate.service.recipes.jobs.schedule import timestamp_of
+from quorate.service.recipes.jobs.state import Run
+from quorate.service.recipes.locks.lock_queue import Contender, LockSpec
 
 
 class _Tokens:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate.errors import ProtocolBug, QuorateError
-from quorate.service.config import Etcd, Limits, Members, Replica
+from quorate.service.config.files import Etcd, Limits, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing.host import Host
 from quorate.testing.world import World

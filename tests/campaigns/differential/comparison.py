@@ -16,7 +16,7 @@ from campaigns.differential import locks
 from campaigns.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from campaigns.differential.sequences import Step, sequence
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import load_config
+from quorate.service.config.files import load_config
 from quorate.service.server.replica import Server
 from support.servers.etcd import Etcd
 from support.service.etcd_wire import GrpcClient

@@ -42,11 +42,11 @@ from quorate.protocols.byzantine.pbft.state import Operation
 from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import MessageCodec
-from quorate.service.addresses import address
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.credentials import client_name, node_credentials
+from quorate.service.config.addresses import address
 from support.waiting import HANG_S, wait_until
 
 SOURCE = "127.0.0.2"

@@ -37,7 +37,7 @@ PARTS = {
         ("store",),
         (
             "store",
-            "client/rpc/test_session*.py",
+            "transports/native/test_session*.py",
             "replication/paxos/test_lease_clock*.py",
             "server/test_rights.py",
             "server/test_auth*.py",
@@ -50,18 +50,18 @@ PARTS = {
         ("replication/paxos",), ("replication/paxos", "replication/test_memory_limit.py")
     ),
     "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
-    "recipes": Part(("client/recipes",), ("client/recipes",)),
-    "jobs": Part(("client/jobs",), ("client/jobs",)),
-    "postgres": Part(("client/postgres",), ("client/postgres",)),
+    "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks")),
+    "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
+    "postgres": Part(("transports/postgres",), ("transports/postgres",)),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase",)),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
     # The client's side of sessions, authentication, and the fences.
     "rest": Part(
-        ("client/rpc/session.py", "server/auth.py", "client/fencing", "sql/fence.py"),
+        ("transports/native/session.py", "server/auth.py", "recipes/fencing", "sql/fence.py"),
         (
-            "client/rpc/test_session*.py",
-            "client/rpc/test_dispatcher.py",
-            "client/fencing",
+            "transports/native/test_session*.py",
+            "transports/native/test_dispatcher.py",
+            "recipes/fencing",
             "sql/test_fence*.py",
             "server/test_rights.py",
             "server/test_auth*.py",

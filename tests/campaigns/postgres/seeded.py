@@ -32,10 +32,10 @@ from unittest import mock
 from campaigns.seeded_faults import summary
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, RequestFailed, WritesLost
 from quorate.service.api import messages
-from quorate.service.client.postgres import snapshots
-from quorate.service.client.postgres.entries import decode_entry
+from quorate.service.transports.postgres import snapshots
+from quorate.service.transports.postgres.entries import decode_entry
 from quorate.testing import World, run_seed
-from support.service.client.postgres.model import ModelServer, Tables, clients_of
+from support.service.transports.postgres.model import ModelServer, Tables, clients_of
 from support.service.workload.clients import HOLDERS, Workload
 from support.service.workload.setting import Setting, Violated
 

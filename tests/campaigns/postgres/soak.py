@@ -21,7 +21,7 @@ import psutil
 
 from campaigns.live_faults import main
 from quorate import Client
-from quorate.service.client.postgres.schema import TABLES
+from quorate.service.transports.postgres.schema import TABLES
 from support.servers.postgres import Postgres, role_url
 from support.servers.server import Database
 from support.service.workload.setting import Violated

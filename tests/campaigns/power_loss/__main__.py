@@ -24,7 +24,7 @@ import psutil
 from campaigns.power_loss.disks import TOOLS, Disk, tool
 from campaigns.power_loss.ledger import Contents, Event, Ledger
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import Protocol
+from quorate.service.config.files import Protocol
 from support.waiting import wait_until
 
 Kind = Protocol | Literal["folder"]

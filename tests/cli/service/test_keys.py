@@ -16,7 +16,7 @@ from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.items import Change, Item, KeyEvent
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
 from support.waiting import HANG_S
 

@@ -19,7 +19,7 @@ import pytest
 from quorate._platform import watchdog
 from quorate.cli import run
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
 from support.waiting import HANG_S, wait_until
 

@@ -18,9 +18,9 @@ from quorate.service.admin import reconfigure
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Report
-from quorate.service.client.rpc import admin
-from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.config import Members, Replica, load_config, load_members, save_config
+from quorate.service.config.files import Members, Replica, load_config, load_members, save_config
+from quorate.service.transports.native import admin
+from quorate.service.transports.native.dispatcher import Dispatcher
 
 NAMES = ("n1", "n2", "n3")
 
@@ -201,7 +201,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
         versions = {"version": f"0.{node[1]}.0", "format": 1, "newest_format": int(node[1])}
         return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints, {}, members, **versions)
 
-    monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
+    monkeypatch.setattr("quorate.service.transports.native.admin.status", status)
     monkeypatch.setattr(Dispatcher, "read", AsyncMock(side_effect=Unavailable))
     monkeypatch.setattr(terminal, "width", lambda: 200)
     assert run(["status", "--endpoints", "host1"]) == 0
@@ -233,7 +233,7 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
             await asyncio.Event().wait()
         return Done()
 
-    monkeypatch.setattr("quorate.service.targets.native.survey_cluster", survey_cluster)
+    monkeypatch.setattr("quorate.service.transports.native.target.survey_cluster", survey_cluster)
     monkeypatch.setattr(reconfigure, "send_request", ask)
     monkeypatch.setattr(reconfigure, "LEADER_TIMEOUT_S", 0.0)
     monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)

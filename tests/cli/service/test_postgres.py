@@ -14,10 +14,10 @@ from msgspec.structs import replace
 from quorate import Client, LocalCluster, StoreRetired, UsageError, fence_file
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
-from quorate.service.postgres_url import PostgresUrl
+from quorate.service.store.backup_file import read_backup
+from quorate.service.transports.postgres.url import PostgresUrl
 from support.cli.runner import Quorate
 from support.servers.pgbouncer import PgBouncer
 from support.servers.ports import free_port

@@ -21,8 +21,8 @@ import pytest
 from quorate import Client, LocalCluster, TlsError, Unauthenticated
 from quorate.cli import run
 from quorate.service.api import messages
-from quorate.service.client.rpc.admin import send_request, status
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.transports.native.admin import send_request, status
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow

@@ -16,15 +16,15 @@ from quorate import AsyncClient, Client, Fenced, LocalCluster, Unavailable, fenc
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.admin.backup_file import BackupWriter, read_backup
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import Grant, MemberAction, Put, RaiseTokens
-from quorate.service.client.core import ClientCore
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Members, Replica
+from quorate.service.config.files import Members, Replica
+from quorate.service.recipes.core import ClientCore
 from quorate.service.server.data_directory import write_data_directory
 from quorate.service.store import cursor
-from quorate.service.targets.kinds import find_target
+from quorate.service.store.backup_file import BackupWriter, read_backup
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
 from support.servers.ports import free_port

@@ -12,9 +12,9 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.client.sync_client import Client
-from quorate.service.config import Replica, load_config, save_config
-from quorate.service.location import locate
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.files import Replica, load_config, save_config
+from quorate.service.config.location import locate
 from support.servers.ports import free_port
 from support.waiting import HANG_S
 

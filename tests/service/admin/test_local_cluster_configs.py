@@ -10,7 +10,7 @@ import pytest
 from quorate import LocalCluster
 from quorate.errors import UsageError
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import (
+from quorate.service.config.files import (
     Members,
     save_config,
 )

@@ -15,7 +15,6 @@ from quorate.cli import run as quorate
 from quorate.errors import UsageError
 from quorate.runtime import run
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
 from quorate.service.admin.restore import restore_new_cluster
 from quorate.service.admin.store_admin import admin_of
@@ -31,14 +30,15 @@ from quorate.service.api.messages import (
 from quorate.service.api.pbft import size_limits
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.users import Role, User
-from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
-from quorate.service.config import load_config
+from quorate.service.config.files import load_config
 from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.server.auth import Principal
 from quorate.service.server.replica import Server
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.pbft.quorum_connection import PbftConnector
 from quorate.testing import World, simulate
 from support.servers.ports import free_port
 from support.service.liars.state import FORGED, LIARS

@@ -23,7 +23,6 @@ from quorate.cli import run as quorate
 from quorate.kernel import Authenticated
 from quorate.protocols.byzantine.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
 from quorate.runtime.rejections import Rejection
-from quorate.service.addresses import address
 from quorate.service.admin import pbft_rekey
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.store_admin import admin_of
@@ -31,14 +30,15 @@ from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials, signed_config
 from quorate.service.api.pbft.credentials import Keyring
-from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.inspector import Inspector
-from quorate.service.config import Members, load_config, load_members
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.addresses import address
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import Members, load_config, load_members
 from quorate.service.server.replica import Server
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
+from quorate.service.transports.native.cluster_pin import ClusterPin
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.inspector import Inspector
 from quorate.testing import World, run_seed
 from support.servers.ports import free_port
 from support.service.audit_events import AuditEvents

@@ -17,21 +17,21 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.runtime import run
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.admin.restore import ClusterRestore
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import node_credentials
 from quorate.service.api.pbft.signed_config import encode_config
-from quorate.service.config import load_config, load_members, read_config
+from quorate.service.config.files import load_config, load_members, read_config
 from quorate.service.server import data_directory
 from quorate.service.server.generation_check import generation_in
 from quorate.service.server.replica import Server
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.permissions import Permissions
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 from quorate.testing import temporary_store
 from support.servers.ports import free_port
 from support.service.audit_events import AuditEvents

@@ -7,12 +7,12 @@ import asyncio
 import pytest
 
 from quorate import AsyncClient, HealthReason, StoreRetired, UsageError
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RETIRED_KEY, Put
 from quorate.service.store.audited_changes import Retirement
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 from quorate.testing import World, simulate
 from quorate.testing.service import start_service
 from support.service.audit_events import AuditEvents

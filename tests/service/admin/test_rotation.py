@@ -31,7 +31,7 @@ from quorate.service.admin.rollout import Rollout
 from quorate.service.admin.rotation import PLAN_FILE, Rotation, Step
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unsupported
-from quorate.service.config import Protocol, Replica, Tls, load_config, read_config
+from quorate.service.config.files import Protocol, Replica, Tls, load_config, read_config
 from quorate.service.server.auth import Principal
 from quorate.service.server.main import serve
 from quorate.service.store.state_machine import StateMachine

@@ -12,8 +12,8 @@ from quorate import IncompatibleVersion, OutcomeUnknown, Unavailable
 from quorate.service.admin.store_admin import RETRY_S, PbftAdmin, PostgresAdmin
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_format import FORMAT
-from quorate.service.client.postgres import admin
-from quorate.service.client.rpc.admin import ReplicaStatus
+from quorate.service.transports.postgres import admin
+from quorate.service.transports.replica_status import ReplicaStatus
 from support.service.newer_formats import NEWER, REPLICAS
 from support.virtual_time import in_virtual_time
 

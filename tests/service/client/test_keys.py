@@ -13,7 +13,7 @@ import pytest
 import quorate
 from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, nested_txn
 from quorate.service.api import messages
-from quorate.service.client.core import ClientCore
+from quorate.service.recipes.core import ClientCore
 from quorate.service.store import keyspace, work_limit
 from quorate.testing import World, simulate, start_service
 

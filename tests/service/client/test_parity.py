@@ -58,7 +58,7 @@ def test_the_generated_methods_are_up_to_date(file: Path) -> None:
 def test_a_new_asyncio_method_needs_no_other_change(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    blocking = generate_blocking.FOLDER / "sync_users.py"
+    blocking = generate_blocking.FOLDER / "blocking/users.py"
     twin = tmp_path / "async_users.py"
     method = '''
     async def total(self, *names: str, unit: Decimal) -> Decimal:

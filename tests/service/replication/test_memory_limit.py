@@ -18,12 +18,12 @@ from quorate.protocols.paxos import multi_paxos, reconfigurable_paxos
 from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, value_of
 from quorate.service.api.errors import Overloaded
 from quorate.service.api.messages import STORE_BYTES_MAX, Put, SetLimits, encode_body
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Limits
+from quorate.service.config.files import Limits
 from quorate.service.replication import memory_limit
 from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.pbft.execution import MEMORY_LIMIT_BYTES
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, run_seed, service, start_service
 from support.service.fakes import (
     FakeClient,

@@ -7,9 +7,9 @@ from unittest import mock
 
 from quorate import AsyncClient
 from quorate.service.api.messages import EventKind
-from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
 from quorate.service.replication.operator_events import BURST, INTERVAL_S, OperatorEvents
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")

@@ -14,9 +14,9 @@ from quorate import AsyncClient, Unavailable
 from quorate.service.api import messages
 from quorate.service.api.messages import Delete, Put
 from quorate.service.client.async_client import core_of
-from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.replication.paxos.read_index import PendingReads
 from quorate.service.replication.paxos.replicator import PaxosReplicator
+from quorate.service.transports.watch import WatchBuffer
 from quorate.testing import World, simulate, start_service
 from service.replication.test_watchers import Client, Leader, in_loop, no_time_limits, puts
 from support.service.profiling import CallCounter

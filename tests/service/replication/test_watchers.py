@@ -17,10 +17,10 @@ from hypothesis import strategies as st
 from quorate import Change, Compacted
 from quorate.service.api import messages
 from quorate.service.api.messages import Delete, Put, Txn
-from quorate.service.client.rpc import watch as client_watch
-from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec, WatchTable
 from quorate.service.replication import read_responder, watchers
 from quorate.service.replication.watchers import Watchers
+from quorate.service.transports import watch as client_watch
+from quorate.service.transports.watch import WatchBuffer, WatchSpec, WatchTable
 from support.service.profiling import CallCounter
 from support.service.store.machines import opened, write
 

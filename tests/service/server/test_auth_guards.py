@@ -13,7 +13,7 @@ import pytest
 from quorate import Code, Role, Unauthenticated, User
 from quorate.service.api import messages as m
 from quorate.service.api.errors import Overloaded
-from quorate.service.config import Auth
+from quorate.service.config.files import Auth
 from quorate.service.server import auth
 from quorate.service.server.auth import ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine

@@ -24,10 +24,6 @@ from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.errors import Code
 from quorate.service.api.pbft.credentials import REQUESTS_MAX
 from quorate.service.api.pbft.state_chunk_messages import Pieces
-from quorate.service.client.rpc.pbft import quorum_connection
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.inspector import Inspector
-from quorate.service.client.rpc.session import COMMANDS_PER_FRAME_MAX
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
@@ -36,6 +32,10 @@ from quorate.service.server import native
 from quorate.service.server.connection_limits import LOGIN_BYTES_MAX, Connections
 from quorate.service.server.etcd import http2, json_messages, kv_commands
 from quorate.service.server.etcd.protobuf_scan import FIELDS_MAX, check_field_count
+from quorate.service.transports.native.session import COMMANDS_PER_FRAME_MAX
+from quorate.service.transports.pbft import quorum_connection
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.inspector import Inspector
 from service.test_pbft_users import in_cluster
 from support.service.busy_clock import BusyClock
 from support.service.etcd_wire import (

@@ -14,7 +14,7 @@ from campaigns.hostile.fuzzer import load_corpus
 from campaigns.hostile.payloads import SHAPES, Wire
 from quorate.service.admin import local_cluster_configs
 from quorate.service.admin.cluster_init import with_keys
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 
 
 def test_the_corpus_has_attacks_for_every_port() -> None:

@@ -26,9 +26,9 @@ from quorate.errors import UsageError
 from quorate.service.api import folder_layout
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.folder_layout import LOCK_FILE, SOCKET
-from quorate.service.client.rpc import folder_launcher
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
+from quorate.service.transports.native import folder_launcher
 from support.servers.process import ProcessFault
 from support.waiting import HANG_S, wait_until
 

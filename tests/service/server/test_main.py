@@ -15,7 +15,7 @@ import pytest
 from quorate.errors import DataLost, StorageError
 from quorate.runtime.disk import Disk, open_directory
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import Config, Members, Replica
+from quorate.service.config.files import Config, Members, Replica
 from quorate.service.replication.snapshots import FETCHING_FILE
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.main import run_replica

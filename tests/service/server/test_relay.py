@@ -10,9 +10,9 @@ from quorate.service.admin.doctor.cluster import diagnose
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
-from quorate.service.client.rpc.admin import status
 from quorate.service.server.relay import relay
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
 from support.service.simulated import ENDPOINTS, NAMES, start_replicas

@@ -9,7 +9,7 @@ import pytest
 
 from quorate.errors import DataLost
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import Members, Replica, load_config, save_config
+from quorate.service.config.files import Members, Replica, load_config, save_config
 from quorate.service.server import replica
 from quorate.service.server.main import run_replica
 from support.service.fakes import (

@@ -26,16 +26,14 @@ from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import FeedLost, Push
 from quorate.service.api.results import RangeResult, StoreInfo
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.jobs.repository import JobRepository
-from quorate.service.client.jobs.roster import Version
-from quorate.service.client.jobs.state import JobState, Run
-from quorate.service.client.jobs.status import RunRecord
-from quorate.service.client.postgres import notifications, store_copy
-from quorate.service.client.postgres.entries import DatabaseEntry
-from quorate.service.client.recipes.lock_queue import Holder
-from quorate.service.config import Clocks, Members, Replica
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import Clocks, Members, Replica
+from quorate.service.recipes.fencing.tokens import storage_name
+from quorate.service.recipes.jobs.repository import JobRepository
+from quorate.service.recipes.jobs.roster import Version
+from quorate.service.recipes.jobs.state import JobState, Run
+from quorate.service.recipes.jobs.status import RunRecord
+from quorate.service.recipes.locks.lock_queue import Holder
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.replica import initial_state, replicator_class
@@ -45,6 +43,8 @@ from quorate.service.sql.two_phase import decision_log
 from quorate.service.sql.two_phase.ids import TransactionId, key_id
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import Header, SnapshotChunk
+from quorate.service.transports.postgres import notifications, store_copy
+from quorate.service.transports.postgres.entries import DatabaseEntry
 from support.compatibility.samples import RECEIVER, SENDER, Sampler
 from support.compatibility.versions import meaning
 

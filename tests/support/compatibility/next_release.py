@@ -78,20 +78,20 @@ _EDITS = [
         "                from quorate.service.store.log_entry import EntryKind\n"
         "                self._proposals._propose(EntryKind.MARK)",
     ),
-    ("service/client/postgres/entries.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
+    ("service/transports/postgres/entries.py", r"^    WRITES = 0$", r"    MARK = 98\n\g<0>"),
     (
-        "service/client/postgres/log_reader.py",
+        "service/transports/postgres/log_reader.py",
         r"DatabaseEntry\(Action.WRITES,",
         "DatabaseEntry(Action.MARK if writes and includes(copy.machine.format, Action.MARK) "
         "else Action.WRITES,",
     ),
     (
-        "service/client/postgres/log_reader.py",
+        "service/transports/postgres/log_reader.py",
         _END,
         "from quorate.service.api.store_format import includes\n",
     ),
     (
-        "service/client/postgres/store_copy.py",
+        "service/transports/postgres/store_copy.py",
         r"^        if entry.action is Action.EPOCH_CHANGE:$",
         "        if entry.action is Action.MARK:\n"
         "            machine.apply(Entry(0, 0, 0, [], EntryKind.MARK))\n"

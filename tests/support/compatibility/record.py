@@ -47,9 +47,8 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import QuotaExceeded
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client import async_users
-from quorate.service.client.postgres import snapshots
-from quorate.service.config import CLUSTER_FILE, Auth, Members, save_config
-from quorate.service.location import Where
+from quorate.service.config.files import CLUSTER_FILE, Auth, Members, save_config
+from quorate.service.config.location import Where
 from quorate.service.replication import log_compaction
 from quorate.service.replication.pbft import checkpoints
 from quorate.service.server.etcd.lock_queue import EtcdHolder, enqueue_command
@@ -59,7 +58,8 @@ from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, StatusPublisher
 from quorate.service.sql.two_phase.databases import TABLES
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.postgres import snapshots
 from quorate.testing import World
 from support.compatibility import formats
 from support.compatibility.stores import (

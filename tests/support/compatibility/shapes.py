@@ -18,9 +18,9 @@ from quorate.service.api import messages, users
 from quorate.service.api.pbft.credentials import OrderedRequest, Responses
 from quorate.service.api.results import RangeResult, StoreInfo
 from quorate.service.api.store_format import FORMAT
-from quorate.service.client.postgres.entries import DatabaseEntry
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import Header, SnapshotChunk
+from quorate.service.transports.postgres.entries import DatabaseEntry
 from support.paths import TESTS
 
 SHAPES = TESTS / "compatibility/formats"

@@ -11,8 +11,8 @@ from typing import Any, TypeVar
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.service.config import CLUSTER_FILE, load_config, load_members
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import CLUSTER_FILE, load_config, load_members
 from quorate.service.server.main import serve
 from quorate.service.sql.status import read_statuses
 from quorate.testing import World, run_seed

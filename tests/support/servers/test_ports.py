@@ -6,7 +6,7 @@ import subprocess
 import sys
 
 from quorate.service.admin import local_cluster_configs
-from quorate.service.config import ETCD_PORT_OFFSET
+from quorate.service.config.files import ETCD_PORT_OFFSET
 from support.paths import TESTS
 from support.servers.ports import OFFSETS, STRIDE, free_port, own_block
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from quorate.cli.service.serve import as_byzantine
 from quorate.kernel import NodeId
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
+from quorate.service.config.files import CLUSTER_FILE, Members, load_config, load_members
 from quorate.service.server.replica import Server
 from support.servers.ports import free_port
 

@@ -12,8 +12,8 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate.service.api.auth_tokens import hash_token
-from quorate.service.config import Auth, Members, Replica
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import Auth, Members, Replica
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError

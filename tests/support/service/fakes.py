@@ -12,7 +12,7 @@ from quorate.kernel import Message, NodeId
 from quorate.properties.log import Decided
 from quorate.protocols.paxos import multi_paxos
 from quorate.service.api import messages
-from quorate.service.config import Config, Members, Replica
+from quorate.service.config.files import Config, Members, Replica
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.store.log_entry import Entry, decode_entry
 

@@ -17,7 +17,7 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
 from quorate.service.api.pbft.credentials import Responses, client_name
 from quorate.service.api.users import Role, User
-from quorate.service.config import Auth
+from quorate.service.config.files import Auth
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.merkle import InnerNode
 from quorate.service.replication.pbft.replicator import PbftReplicator

@@ -13,8 +13,8 @@ from quorate.service.api.messages import (
     Reconfigure,
     Report,
 )
-from quorate.service.client.rpc.admin import send_request
-from quorate.service.config import Members, Replica
+from quorate.service.config.files import Members, Replica
+from quorate.service.transports.native.admin import send_request
 from quorate.testing import World
 from quorate.testing.service import run_replica
 from support.service.reports import reported

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from quorate.service.admin.local_cluster_configs import prepare
-from quorate.service.config import CONNECTION_FILE, load_config
+from quorate.service.config.files import CONNECTION_FILE, load_config
 from quorate.service.server.monitoring import serving
 from quorate.service.server.replica import Server
 from support.waiting import HANG_S

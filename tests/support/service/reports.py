@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable
 
 from quorate.service.api.messages import Report
-from quorate.service.client.rpc.admin import STATUS_TIMEOUT_S, collect_reports
+from quorate.service.transports.native.admin import STATUS_TIMEOUT_S, collect_reports
 from support.waiting import eventually
 
 Wanted = Callable[[Report], bool]

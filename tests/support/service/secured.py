@@ -16,7 +16,7 @@ from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
 from quorate.service.api.users import Role, User
-from quorate.service.config import Auth
+from quorate.service.config.files import Auth
 from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler
 from support.service.fakes import FakeClient, config_of, first_write, paxos_replicator

@@ -12,10 +12,10 @@ from unittest import mock
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos import divergence_check
 from quorate.service.store import history, keyspace
+from quorate.service.transports.native.admin import status
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 from support.service.workload.setting import Violated
 

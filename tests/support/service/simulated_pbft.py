@@ -15,8 +15,8 @@ from quorate.errors import UsageError
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.pbft.signed_config import new_private_key, signed_by
-from quorate.service.config import Auth, Members, Replica
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import Auth, Members, Replica
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.testing import SimulationError, World, run_seed

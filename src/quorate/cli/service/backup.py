@@ -21,17 +21,17 @@ from quorate.cli.service.init import Insecure, print_next_steps, print_replicas
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.service.addresses import URL, redact
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.admin.restore import ClusterRestore, lock_wait_s, restore, restore_new_cluster
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import RaiseTokens
-from quorate.service.client.core import ClientCore
-from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
-from quorate.service.location import split_endpoints
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.addresses import URL, redact
+from quorate.service.config.files import CLUSTER_FILE, DEFAULT_FOLDER, Protocol
+from quorate.service.config.location import split_endpoints
+from quorate.service.recipes.core import ClientCore
+from quorate.service.store.backup_file import BackupInfo, read_backup
+from quorate.service.transports.kinds import find_target
 
 DATED_NAME = "quorate-%Y%m%dT%H%M%SZ.backup"
 DATED_PATTERN = "quorate-????????T??????Z.backup"

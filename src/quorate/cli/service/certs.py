@@ -13,8 +13,12 @@ from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.service.admin import directory_audit
 from quorate.service.admin.cluster_init import checked_name, hosts_of
 from quorate.service.api.errors import Unsupported
-from quorate.service.config import CLUSTER_FILE, load_members, read_config
-from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
+from quorate.service.config.connection_string import (
+    NO_CLIENT_CERTIFICATES,
+    ConnectionString,
+    Credentials,
+)
+from quorate.service.config.files import CLUSTER_FILE, load_members, read_config
 from quorate.service.replication.audit_log import AuditEvent
 
 Directory = Annotated[Path, Option("--dir", help="The directory created by `quorate init`.")]

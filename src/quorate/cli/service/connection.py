@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.options import require_store
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 
 
 @contextlib.contextmanager

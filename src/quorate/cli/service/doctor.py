@@ -14,7 +14,7 @@ from quorate.cli.units import time_option
 from quorate.service.admin.doctor.findings import Finding, FindingCode, retired_finding
 from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.admin.store_admin import admin_of
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
 
 Url = Annotated[

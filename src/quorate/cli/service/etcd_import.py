@@ -12,9 +12,9 @@ from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_s
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.targets.etcd import EtcdCluster
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.transports.etcd.target import EtcdCluster
+from quorate.service.transports.kinds import find_target
 
 if TYPE_CHECKING:
     from quorate.service.admin.etcd_import import ImportReport

@@ -10,7 +10,7 @@ from click.exceptions import Exit
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 
 NOT_FOUND = 1
 UNKNOWN = 2  # the write may or may not have been applied

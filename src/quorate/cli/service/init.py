@@ -9,15 +9,15 @@ from quorate._platform import shell
 from quorate._util import terminal
 from quorate._util.parameters import Argument, Option
 from quorate.service.admin.cluster_init import init_cluster, is_local
-from quorate.service.config import (
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
     OPERATOR_KEY_FILE,
     Protocol,
     load_members,
 )
-from quorate.service.connection_string import ConnectionString
-from quorate.service.location import resolve, split_endpoints
+from quorate.service.config.location import resolve, split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
 Insecure = Annotated[

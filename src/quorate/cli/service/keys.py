@@ -30,9 +30,9 @@ from quorate.service.api.results import WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client import operations
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.watch import AsyncChangeStream
-from quorate.service.client.sync_client import Client
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.transports.watch import AsyncChangeStream
 
 Key = Annotated[str, Argument(help="The key.")]
 Prefix = Annotated[bool, Option("--prefix", help="Treat the key as a prefix.")]

@@ -15,7 +15,7 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.errors import Code, InvalidArgument
 from quorate.service.api.users import LeaseInfo
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.config.files import DEFAULT_FOLDER
 
 KEY_CHARACTERS_SHOWN = 40
 

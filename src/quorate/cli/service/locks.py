@@ -23,10 +23,10 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.async_lock import AsyncLock
-from quorate.service.client.recipes.lock_queue import GracePeriod, QueueEntry
-from quorate.service.client.sync_client import Client
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.recipes.locks.async_lock import AsyncLock
+from quorate.service.recipes.locks.lock_queue import GracePeriod, QueueEntry
 
 # The exit codes of `quorate lock` itself. The first three follow sysexits.h, the others shells.
 NO_SERVICE = 69

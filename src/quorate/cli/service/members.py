@@ -14,13 +14,13 @@ from quorate._util.parameters import Argument, Option
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, require_store
 from quorate.errors import UsageError
-from quorate.service.addresses import client_address
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
-from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config, read_config
-from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.addresses import client_address
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import DEFAULT_FOLDER, Config, Replica, load_config, read_config
+from quorate.service.transports.kinds import find_target
 
 DEFAULT_DIRECTORY = Path("quorate-data")
 Name = Annotated[str, Argument(metavar="NODE", help="The name of the member.")]

@@ -7,10 +7,10 @@ from typing import Annotated
 from quorate._util.parameters import Option
 from quorate.cli.units import time_option
 from quorate.errors import UsageError
-from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import STRAY_CHARACTERS, default_location
-from quorate.service.targets.base import StoreTarget
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.config.location import STRAY_CHARACTERS, default_location
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.target import StoreTarget
 
 Endpoints = Annotated[
     str,

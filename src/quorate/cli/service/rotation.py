@@ -18,8 +18,8 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.admin import directory_audit
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.sync_client import Client
-from quorate.service.config import CONNECTION_FILE
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.files import CONNECTION_FILE
 from quorate.service.replication.audit_log import AuditEvent
 
 if TYPE_CHECKING:

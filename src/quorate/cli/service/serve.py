@@ -24,7 +24,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
-from quorate.service.config import (
+from quorate.service.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
     Config,

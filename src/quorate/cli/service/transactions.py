@@ -17,7 +17,7 @@ from quorate.cli.service.failures import fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql.status import InDoubtStatus, decode_statuses
 from quorate.service.sql.two_phase.coordinator import Coordinator
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable

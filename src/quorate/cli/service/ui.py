@@ -10,7 +10,7 @@ from quorate._util import local_page, terminal
 from quorate._util.parameters import Option
 from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.config.files import DEFAULT_FOLDER
 
 
 def ui_command(

@@ -16,8 +16,8 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import size_option, time_option
 from quorate.errors import UsageError
 from quorate.service.api.users import Identity, Role, Usage
-from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.transports.kinds import find_target
 
 UserName = Annotated[str, Argument(metavar="USER", help="The name of the user.")]
 RoleName = Annotated[str, Argument(metavar="ROLE", help="The name of the role.")]

@@ -17,9 +17,9 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient, scheduler_of
-from quorate.service.client.jobs.shutdown import GRACE_S
-from quorate.service.client.namespaces import NAMESPACE_VARIABLE, checked_namespace
-from quorate.service.client.sync_client import Client, async_client_of
+from quorate.service.client.blocking.client import Client, async_client_of
+from quorate.service.recipes.jobs.shutdown import GRACE_S
+from quorate.service.transports.namespaces import NAMESPACE_VARIABLE, checked_namespace
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
 DJANGO_NOT_SET_UP = "AppRegistryNotReady", "ImproperlyConfigured"

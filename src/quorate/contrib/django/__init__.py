@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from django.utils.functional import SimpleLazyObject
 
 from quorate.contrib.django.conf import create_client, create_coordinator
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 
 if TYPE_CHECKING:
     from quorate.service.sql.two_phase.coordinator import Coordinator

@@ -18,7 +18,7 @@ from quorate.contrib.django.models import Job
 from quorate.errors import QuorateError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.async_client import core_of
-from quorate.service.client.sync_client import async_client_of
+from quorate.service.client.blocking.client import async_client_of
 
 ACTIONS = {"trigger": "Triggered", "pause": "Paused", "resume": "Resumed"}
 """The methods of `client.jobs` that the buttons call, and their entries in the admin's log."""

@@ -17,8 +17,8 @@ from django.utils.module_loading import autodiscover_modules
 from quorate.contrib.django.conf import reconfigure, store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import scheduler_of
-from quorate.service.client.sync_client import Client, async_client_of
-from quorate.service.location import set_project_directory
+from quorate.service.client.blocking.client import Client, async_client_of
+from quorate.service.config.location import set_project_directory
 
 
 class QuorateConfig(AppConfig):

@@ -14,10 +14,10 @@ from django.core.exceptions import ImproperlyConfigured
 from quorate.contrib.django.database_url import url_of_alias
 from quorate.errors import InvalidValue, UsageError
 from quorate.service.client.async_client import core_of
-from quorate.service.client.core import TEST_STORE_VARIABLE
-from quorate.service.client.namespaces import NAMESPACE_VARIABLE
-from quorate.service.client.sync_client import Client, async_client_of, loop_of
-from quorate.service.location import default_location
+from quorate.service.client.blocking.client import Client, async_client_of, loop_of
+from quorate.service.config.location import default_location
+from quorate.service.recipes.core import TEST_STORE_VARIABLE
+from quorate.service.transports.namespaces import NAMESPACE_VARIABLE
 
 if TYPE_CHECKING:
     from quorate.service.sql.two_phase.coordinator import Coordinator

@@ -22,8 +22,8 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 
 from quorate.errors import InvalidType
 from quorate.service.api.errors import LockLost
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec
-from quorate.service.client.sync_lock import set_lock_scope
+from quorate.service.client.blocking.lock import set_lock_scope
+from quorate.service.recipes.locks.lock_queue import Contender, LockSpec
 from quorate.service.sql.drivers import in_transaction
 
 

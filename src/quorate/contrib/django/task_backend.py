@@ -22,7 +22,7 @@ from django.utils.module_loading import import_string
 
 from quorate._util.net import process_name
 from quorate.errors import InvalidType
-from quorate.service.client.sync_client import Client
+from quorate.service.client.blocking.client import Client
 from quorate.service.sql.outbox.message import OutboxMessage
 from quorate.service.sql.outbox.outbox import Outbox
 from quorate.service.sql.outbox.tasks import UnknownTask

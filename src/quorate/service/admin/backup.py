@@ -8,13 +8,13 @@ from pathlib import Path
 from typing import Any
 
 from quorate._util.progress import OnProgress
-from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unavailable
-from quorate.service.client.rpc.connection import Link
-from quorate.service.client.rpc.leader import RETRY_S, Connector
 from quorate.service.replication.backup_streams import snapshot_parts
+from quorate.service.store.backup_file import BackupInfo, write_backup
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.transports.native.connection import Link
+from quorate.service.transports.native.leader import RETRY_S, Connector
 
 SILENCE_S = 10.0
 """How long to wait for one response before the backup restarts at another replica."""

@@ -17,7 +17,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from quorate._util import tls
 from quorate._util.files import read_file, write_file
 from quorate.errors import UsageError
-from quorate.service.trust import CERTIFICATE_ERRORS, key_id, read_certificates, to_pem
+from quorate.service.config.trust import CERTIFICATE_ERRORS, key_id, read_certificates, to_pem
 
 CA_FILE = "ca.pem"
 """The certificate of the CA. During a rotation, that of the other CA follows it."""

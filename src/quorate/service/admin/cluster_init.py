@@ -14,12 +14,13 @@ from msgspec.structs import replace
 from quorate._util.files import explain_os_errors, make_directory, write_file
 from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
-from quorate.service.addresses import address, client_address, is_loopback
 from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.signed_config import new_private_key, signed_by
-from quorate.service.config import (
+from quorate.service.config.addresses import address, client_address, is_loopback
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import (
     ALL_INTERFACES,
     CLUSTER_FILE,
     CONNECTION_FILE,
@@ -37,7 +38,6 @@ from quorate.service.config import (
     Tls,
     save_config,
 )
-from quorate.service.connection_string import ConnectionString
 
 if TYPE_CHECKING:
     from quorate.service.admin.certificates import Authority

@@ -14,7 +14,8 @@ from quorate.service.admin.cluster_init import save_connection
 from quorate.service.admin.rollout import replica_files
 from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.errors import Unsupported
-from quorate.service.config import (
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import (
     CLUSTER_FILE,
     Auth,
     Config,
@@ -23,8 +24,7 @@ from quorate.service.config import (
     read_config,
     save_config,
 )
-from quorate.service.connection_string import ConnectionString
-from quorate.service.trust import CERTIFICATE_ERRORS, Trust, has_signed, to_der, to_pem
+from quorate.service.config.trust import CERTIFICATE_ERRORS, Trust, has_signed, to_der, to_pem
 
 
 def rebuild(directory: Path) -> None:

@@ -12,11 +12,11 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, InvalidArgument
 from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.channel import Channel
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
-from quorate.service.etcd_url import EtcdUrl
+from quorate.service.transports.etcd import translation
+from quorate.service.transports.etcd.channel import Channel
+from quorate.service.transports.etcd.url import EtcdUrl
 
 PAGE_KEYS = 200
 """How many keys are read at once, and then written together."""

@@ -26,7 +26,7 @@ from quorate.runtime import wal_segment
 from quorate.runtime.disk import LOCK_FILE
 from quorate.runtime.state_codec import Image
 from quorate.runtime.wal import Wal
-from quorate.service.config import GENERATION_SEPARATOR
+from quorate.service.config.files import GENERATION_SEPARATOR
 from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
 from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header

@@ -14,9 +14,9 @@ from quorate._util.contexts import needs_with
 from quorate.service.admin.local_cluster_configs import prepare
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.api.values import Duration
-from quorate.service.client.sync_client import Client
-from quorate.service.config import CLUSTER_FILE, Config, Protocol
-from quorate.service.connection_string import ConnectionString
+from quorate.service.client.blocking.client import Client
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import CLUSTER_FILE, Config, Protocol
 
 
 class LocalCluster:

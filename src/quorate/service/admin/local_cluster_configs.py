@@ -12,10 +12,10 @@ from typing import NamedTuple
 
 from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
-from quorate.service.addresses import DEFAULT_PORT, address, client_address
 from quorate.service.admin.cluster_init import with_etcd, with_http, with_keys
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
-from quorate.service.config import (
+from quorate.service.config.addresses import DEFAULT_PORT, address, client_address
+from quorate.service.config.files import (
     ETCD_PORT_OFFSET,
     PEER_PORT_OFFSET,
     Config,

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate._util.files import check_links, explain_os_errors, is_root
 from quorate.errors import UsageError
 from quorate.service.admin.cluster_init import with_certificate, with_http
-from quorate.service.config import (
+from quorate.service.config.files import (
     CLUSTER_FILE,
     Listen,
     Members,

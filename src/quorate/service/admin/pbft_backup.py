@@ -15,15 +15,15 @@ from typing import Any
 
 from quorate._util.progress import OnProgress
 from quorate.kernel import NodeId
-from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.rpc.leader import RETRY_S
-from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector, QuorumConnection
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.service.replication.pbft.merkle import InnerNode
+from quorate.service.store.backup_file import BackupInfo, write_backup
 from quorate.service.store.state_machine import encode
+from quorate.service.transports.native.leader import RETRY_S
+from quorate.service.transports.pbft.quorum_connection import PbftConnector, QuorumConnection
 
 log = logging.getLogger(__name__)
 

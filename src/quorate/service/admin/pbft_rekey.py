@@ -23,13 +23,8 @@ from quorate.service.api.errors import Unavailable, Unsupported
 from quorate.service.api.pbft.credentials import WINDOW
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.signed_config import new_private_key, signed_by
-from quorate.service.client.rpc.admin import reports_in
-from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.config_fetch import fetch_config
-from quorate.service.client.rpc.pbft.inspector import Inspector
-from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
-from quorate.service.config import (
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.config.files import (
     CLUSTER_FILE,
     CONNECTION_FILE,
     OPERATOR_KEY_FILE,
@@ -39,10 +34,15 @@ from quorate.service.config import (
     read_config,
     save_config,
 )
-from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.location import read_connection_string, resolve
+from quorate.service.config.location import read_connection_string, resolve
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.native.cluster_pin import ClusterPin
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.config_fetch import fetch_config
+from quorate.service.transports.pbft.inspector import Inspector
+from quorate.service.transports.untrusted_status import reached_by_a_correct_one
 
 ANNOUNCE_S = 10.0
 """How long to wait for the other replicas to adopt a new configuration."""

@@ -17,11 +17,12 @@ from quorate.service.api.errors import (
     Unavailable,
 )
 from quorate.service.api.messages import Done, ErrorResponse, MemberAction, Reconfigure, Report
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, send_request
-from quorate.service.client.rpc.cluster_pin import ClusterPin, WrongCluster
-from quorate.service.connection_string import ConnectionString
-from quorate.service.location import Where
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.location import Where
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import reports_in, send_request
+from quorate.service.transports.native.cluster_pin import ClusterPin, WrongCluster
+from quorate.service.transports.replica_status import ReplicaStatus
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0

@@ -17,7 +17,6 @@ from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
 from quorate.service.admin.backup import save_store
-from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.errors import Unavailable
@@ -25,8 +24,8 @@ from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import LEASED_PREFIXES, RevokeToken
 from quorate.service.api.pbft import size_limits
 from quorate.service.api.values import prefix_end
-from quorate.service.client.rpc.admin import reports_in
-from quorate.service.config import (
+from quorate.service.config.connection_string import ConnectionString
+from quorate.service.config.files import (
     CLUSTER_FILE,
     RESTORE_SUFFIX,
     Protocol,
@@ -34,14 +33,15 @@ from quorate.service.config import (
     read_config,
     save_config,
 )
-from quorate.service.connection_string import ConnectionString
-from quorate.service.location import resolve
+from quorate.service.config.location import resolve
 from quorate.service.server.data_directory import write_data_directory
 from quorate.service.server.folder_daemon import folder_config
+from quorate.service.store.backup_file import BackupInfo, read_backup
 from quorate.service.store.cursor import LEASE, VALUE
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import reports_in
 
 LOCK_WAIT_MIN_S = 60.0
 """The TTL that is assumed for locks that were acquired after the backup was taken."""

@@ -6,7 +6,7 @@ from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import StoreRetired
 from quorate.service.api.values import prefix_end
-from quorate.service.client.rpc.transport import ClientTransport
+from quorate.service.transports.transport import ClientTransport
 
 
 async def retire(transport: ClientTransport, timeout_s: float) -> None:

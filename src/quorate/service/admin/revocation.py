@@ -13,8 +13,8 @@ from quorate.errors import UsageError
 from quorate.service.admin.certificates import Authority, read_issued
 from quorate.service.admin.cluster_init import save_certificate
 from quorate.service.admin.rollout import Rollout
-from quorate.service.config import KEY_ID_PATTERN
-from quorate.service.trust import CERTIFICATE_ERRORS, is_ca, key_id, read_certificates
+from quorate.service.config.files import KEY_ID_PATTERN
+from quorate.service.config.trust import CERTIFICATE_ERRORS, is_ca, key_id, read_certificates
 
 
 def id_of(file_or_id: str) -> str:

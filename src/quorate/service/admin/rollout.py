@@ -14,8 +14,7 @@ from quorate.errors import UsageError
 from quorate.service.admin.certificates import CA_FILE
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import CredentialStatus
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
-from quorate.service.config import (
+from quorate.service.config.files import (
     CLUSTER_FILE,
     Config,
     load_config,
@@ -23,9 +22,11 @@ from quorate.service.config import (
     read_config,
     save_config,
 )
-from quorate.service.location import resolve
-from quorate.service.targets.kinds import find_target
-from quorate.service.trust import CERTIFICATE_ERRORS, Trust, key_id
+from quorate.service.config.location import resolve
+from quorate.service.config.trust import CERTIFICATE_ERRORS, Trust, key_id
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.replica_status import ReplicaStatus
 
 POLL_S = 1.0
 

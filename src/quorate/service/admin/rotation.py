@@ -25,9 +25,9 @@ from quorate.service.admin.certificates import CA_FILE, CA_KEY_FILE, CHAIN_FILE,
 from quorate.service.admin.cluster_init import save_certificate, save_connection
 from quorate.service.admin.rollout import Rollout
 from quorate.service.api.errors import Unsupported
-from quorate.service.config import CONNECTION_FILE, KEY_BYTES, Config
-from quorate.service.location import read_connection_string
-from quorate.service.trust import has_signed, key_id, read_certificates, to_der, to_pem
+from quorate.service.config.files import CONNECTION_FILE, KEY_BYTES, Config
+from quorate.service.config.location import read_connection_string
+from quorate.service.config.trust import has_signed, key_id, read_certificates, to_der, to_pem
 
 PLAN_FILE = "rotation.json"
 """Exists while a rotation is unfinished."""

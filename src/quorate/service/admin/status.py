@@ -20,10 +20,10 @@ from quorate.service.api.messages import (
 )
 from quorate.service.api.store_format import FORMAT
 from quorate.service.api.users import Identity
-from quorate.service.client.rpc.admin import reports_in
-from quorate.service.etcd_url import EtcdUrl
-from quorate.service.postgres_url import PostgresUrl
-from quorate.service.targets.base import StoreTarget
+from quorate.service.transports.etcd.url import EtcdUrl
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.postgres.url import PostgresUrl
+from quorate.service.transports.target import StoreTarget
 
 CLUSTER_HEADINGS = ("endpoint", "node", "role", "applied", "revision", "keys", "version", "format")
 FOLDER_HEADINGS = ("folder", "state", "revision", "keys", "version", "format")
@@ -168,7 +168,7 @@ async def database_status(url: PostgresUrl) -> StatusTable:
 
 async def etcd_status(url: EtcdUrl) -> StatusTable:
     """Query the status of each member of etcd. This needs the extra "etcd"."""
-    from quorate.service.client.etcd.member_status import MemberStatus, has_quorum, survey
+    from quorate.service.transports.etcd.member_status import MemberStatus, has_quorum, survey
 
     members: dict[str, MemberStatus | None] = {}
     rows = []

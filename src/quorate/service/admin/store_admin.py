@@ -26,18 +26,18 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.messages import RaiseFormat
 from quorate.service.api.store_format import check_members
-from quorate.service.client.rpc.admin import reports_in
-from quorate.service.targets.base import StoreTarget
-from quorate.service.targets.etcd import EtcdCluster
-from quorate.service.targets.folder import Folder
-from quorate.service.targets.native import NativeTarget
-from quorate.service.targets.paxos import PaxosCluster
-from quorate.service.targets.pbft import PbftCluster
-from quorate.service.targets.postgres import PostgresDatabase
+from quorate.service.transports.etcd.target import EtcdCluster
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.native.folder import Folder
+from quorate.service.transports.native.paxos import PaxosCluster
+from quorate.service.transports.native.target import NativeTarget
+from quorate.service.transports.pbft.target import PbftCluster
+from quorate.service.transports.postgres.target import PostgresDatabase
+from quorate.service.transports.target import StoreTarget
 
 if TYPE_CHECKING:
-    from quorate.service.admin.backup_file import BackupInfo
     from quorate.service.admin.doctor.findings import Examination
+    from quorate.service.store.backup_file import BackupInfo
 
 RETRY_S = 0.5
 T = TypeVar("T", bound=StoreTarget)
@@ -206,7 +206,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
     async def examine(self) -> Examination:
         from quorate.service.admin.doctor import postgres
         from quorate.service.admin.doctor.findings import Examination
-        from quorate.service.client.postgres.admin import try_write
+        from quorate.service.transports.postgres.admin import try_write
 
         try:
             await try_write(self.target.url)
@@ -219,7 +219,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         self, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
     ) -> BackupInfo:
         from quorate.service.admin.backup import save_store
-        from quorate.service.client.postgres.admin import load_store
+        from quorate.service.transports.postgres.admin import load_store
 
         deadline = time.monotonic() + timeout_s
         while True:
@@ -232,13 +232,13 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
 
     async def partial_backup(self, file: Path) -> BackupInfo:
         from quorate.service.admin.backup import save_store
-        from quorate.service.client.postgres.admin import load_store
+        from quorate.service.transports.postgres.admin import load_store
 
         return save_store(await load_store(self.target.url, partial=True), self.target.name, file)
 
     async def restore(self, file: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
-        from quorate.service.admin.backup_file import read_backup
-        from quorate.service.client.postgres.admin import install_store
+        from quorate.service.store.backup_file import read_backup
+        from quorate.service.transports.postgres.admin import install_store
 
         info, store = read_backup(file, on_progress=on_progress)
         await install_store(self.target.url, store)
@@ -248,7 +248,7 @@ class PostgresAdmin(StoreAdmin[PostgresDatabase]):
         await retire(self.target.transport(), timeout_s)
 
     async def raise_format(self, format: int, timeout_s: float) -> bool:
-        from quorate.service.client.postgres.admin import exclude_older_programs
+        from quorate.service.transports.postgres.admin import exclude_older_programs
 
         await exclude_older_programs(self.target.url, format)
         try:

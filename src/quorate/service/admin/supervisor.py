@@ -24,13 +24,13 @@ from quorate._util.clock import now, use_boot_clock
 from quorate._util.files import explain_os_errors, open_file, read_file
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.addresses import address
 from quorate.service.api.folder_layout import DirectoryLock, lock_directory
 from quorate.service.api.messages import Report
-from quorate.service.client.rpc.admin import collect_reports
-from quorate.service.config import Config, load_config
-from quorate.service.connection_string import Credentials
-from quorate.service.location import resolve
+from quorate.service.config.addresses import address
+from quorate.service.config.connection_string import Credentials
+from quorate.service.config.files import Config, load_config
+from quorate.service.config.location import resolve
+from quorate.service.transports.native.admin import collect_reports
 
 log = logging.getLogger(__name__)
 T = TypeVar("T")

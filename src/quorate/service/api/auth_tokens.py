@@ -12,17 +12,15 @@ import hashlib
 import secrets
 
 from quorate.service.api.pbft.signatures import public_key
+from quorate.service.config.token_format import TOKEN_PREFIX
 
-PREFIX = "qrt_"
-"""The prefix of every token, by which people and secret scanners recognize one."""
 RANDOM_BYTES = 32
-HASH_PATTERN = r"\A[0-9a-f]{64}\Z"
 ID_DIGITS = 12
 
 
 def new_token() -> str:
     """Return a new token. It needs no quoting in a URL or a shell."""
-    return PREFIX + secrets.token_hex(RANDOM_BYTES)
+    return TOKEN_PREFIX + secrets.token_hex(RANDOM_BYTES)
 
 
 def signing_key(token: str) -> str:

@@ -17,11 +17,11 @@ import msgspec
 from quorate._util.redaction import Redacted
 from quorate.errors import BadMessage
 from quorate.service.api import users
-from quorate.service.api.auth_tokens import HASH_PATTERN
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX, QueueKey, is_queue
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
+from quorate.service.config.token_format import HASH_PATTERN
 
 VERSION = 3
 FRAME_BYTES_MAX = 4 << 20

@@ -38,11 +38,6 @@ from quorate.service.api.values import (
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
-from quorate.service.client.core import ClientCore
-from quorate.service.client.health.problems import Health
-from quorate.service.client.jobs.scheduler import Scheduler
-from quorate.service.client.jobs.shutdown import GRACE_S, GracefulShutdown
-from quorate.service.client.jobs.status import JobKind
 from quorate.service.client.operations import (
     NUMBER_MAX,
     Condition,
@@ -56,27 +51,32 @@ from quorate.service.client.operations import (
     put_command,
 )
 from quorate.service.client.paging import read_range
-from quorate.service.client.recipes.async_lock import AsyncLock
-from quorate.service.client.recipes.group import group_prefix, membership
-from quorate.service.client.recipes.lock_queue import (
+from quorate.service.config.files import Members
+from quorate.service.config.location import Where
+from quorate.service.health.problems import Health
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.group import group_prefix, membership
+from quorate.service.recipes.jobs.scheduler import Scheduler
+from quorate.service.recipes.jobs.shutdown import GRACE_S, GracefulShutdown
+from quorate.service.recipes.jobs.status import JobKind
+from quorate.service.recipes.locks.async_lock import AsyncLock
+from quorate.service.recipes.locks.lock_queue import (
     LockSpec,
     QueueEntry,
     evict_holders,
     list_queues,
 )
-from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.recipes.transaction import (
+from quorate.service.recipes.mirror import Mirror, open_mirror
+from quorate.service.recipes.transaction import (
     AsyncTransaction,
     Updater,
     run_atomically,
     writable_key,
 )
-from quorate.service.client.rpc.watch import AsyncChangeStream, WatchBuffer, WatchSpec
-from quorate.service.config import Members
-from quorate.service.location import Where
+from quorate.service.transports.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 
 if TYPE_CHECKING:
-    from quorate.service.client.jobs.state import Definition
+    from quorate.service.recipes.jobs.state import Definition
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -1097,7 +1097,7 @@ class AsyncClient:
             ...     print("sending mail with fencing token", run.token)
         """
         # Imported here and below, so that programs without jobs start faster.
-        from quorate.service.client.jobs.state import Definition
+        from quorate.service.recipes.jobs.state import Definition
 
         if callable(name):
             raise InvalidType('singleton() requires a name, as in @client.singleton("mailer")')
@@ -1160,7 +1160,7 @@ class AsyncClient:
             ... async def nightly(run):
             ...     print("the report for", run.scheduled)
         """
-        from quorate.service.client.jobs.state import Definition
+        from quorate.service.recipes.jobs.state import Definition
 
         if callable(expression):
             raise InvalidType('cron() requires an expression, as in @client.cron("0 3 * * *")')
@@ -1236,8 +1236,8 @@ class AsyncClient:
             ... async def exchange_rates():
             ...     print("fetching")
         """
-        from quorate.service.client.jobs.schedule import timestamp_of
-        from quorate.service.client.jobs.state import Definition
+        from quorate.service.recipes.jobs.schedule import timestamp_of
+        from quorate.service.recipes.jobs.state import Definition
 
         if callable(interval):
             raise InvalidType("every() requires an interval, as in @client.every(60)")

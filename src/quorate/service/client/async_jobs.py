@@ -6,11 +6,11 @@ import builtins
 from typing import TYPE_CHECKING
 
 from quorate.service.api.values import Duration, optional_seconds
-from quorate.service.client.core import ClientCore
-from quorate.service.client.jobs.status import JobStatus, RunRecord
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.jobs.status import JobStatus, RunRecord
 
 if TYPE_CHECKING:
-    from quorate.service.client.jobs.control import JobControl
+    from quorate.service.recipes.jobs.control import JobControl
 
 
 class AsyncJobs:
@@ -128,6 +128,6 @@ class AsyncJobs:
 
     def _control(self, timeout: Duration | None) -> JobControl:
         # Imported on demand, so that programs without jobs start faster.
-        from quorate.service.client.jobs.control import JobControl
+        from quorate.service.recipes.jobs.control import JobControl
 
         return JobControl(self._core, optional_seconds(timeout))

@@ -12,10 +12,10 @@ from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
 from quorate.service.api.values import Duration, as_int64
-from quorate.service.client.core import ClientCore
-from quorate.service.client.health.problems import HealthReason
 from quorate.service.client.operations import milliseconds_to_live
-from quorate.service.client.recipes.lease import Renewal
+from quorate.service.health.problems import HealthReason
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.lease import Renewal
 
 
 class AsyncLease:

@@ -22,9 +22,9 @@ from quorate.service.api.values import (
     optional_int,
     qualified_name,
 )
-from quorate.service.client.core import ClientCore
-from quorate.service.client.namespaces import checked_namespace
 from quorate.service.client.operations import milliseconds_to_live
+from quorate.service.recipes.core import ClientCore
+from quorate.service.transports.namespaces import checked_namespace
 
 T = TypeVar("T")
 

@@ -10,7 +10,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, WrongStore, error_for
 from quorate.service.api.items import Items
 from quorate.service.api.values import Duration
-from quorate.service.client.core import ClientCore
+from quorate.service.recipes.core import ClientCore
 
 ATTEMPTS = 3
 """The attempts at reading the latest revision, which may be compacted before its last page."""

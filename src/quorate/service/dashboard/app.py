@@ -21,9 +21,9 @@ from quorate.service.api.errors import (
     Unauthenticated,
 )
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.config.location import Where
 from quorate.service.dashboard.cluster_view import ClusterView
 from quorate.service.dashboard.views import JOB_ACTIONS, VIEWS
-from quorate.service.location import Where
 
 STATIC = Path(__file__).with_name("static")
 JSON = "application/json"

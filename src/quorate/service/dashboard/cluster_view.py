@@ -11,11 +11,12 @@ from typing import Any
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient, core_of
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
-from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
-from quorate.service.location import Where
-from quorate.service.targets.base import StoreTarget
-from quorate.service.targets.kinds import find_target
+from quorate.service.config.location import Where
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.replica_status import ReplicaStatus
+from quorate.service.transports.target import StoreTarget
+from quorate.service.transports.untrusted_status import reached_by_a_correct_one
 
 EVENTS_SHOWN = 100
 STATUS_INTERVAL_S = 5.0

@@ -15,9 +15,9 @@ from quorate._util import local_page
 from quorate._util.scheduling import Meter, Scheduler
 from quorate.errors import UsageError
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.config.location import Where
 from quorate.service.dashboard.app import create_app
-from quorate.service.location import Where
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 
 SHUTDOWN_TIMEOUT_S = 0.1
 

@@ -16,8 +16,8 @@ from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, qualified_name
 from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.async_jobs import AsyncJobs
-from quorate.service.client.jobs.control import JobControl
-from quorate.service.client.recipes.lock_queue import QueueEntry
+from quorate.service.recipes.jobs.control import JobControl
+from quorate.service.recipes.locks.lock_queue import QueueEntry
 from quorate.service.sql.status import Status, read_statuses
 
 RUNS_SHOWN = 20

@@ -12,7 +12,7 @@ import time
 from quorate._platform.process_info import memory_limit
 from quorate._platform.processes import release_large_blocks
 from quorate.kernel import Message
-from quorate.service.config import Config
+from quorate.service.config.files import Config
 from quorate.service.store.capacity import Capacity, capacity_of
 from quorate.service.store.state_machine import StateMachine
 

@@ -21,7 +21,7 @@ from quorate.errors import ProtocolBug
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
-from quorate.service.config import Config
+from quorate.service.config.files import Config
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.service.replication.client_memory import ClientMemory
 from quorate.service.replication.invariant_checker import InvariantChecker

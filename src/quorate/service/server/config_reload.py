@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate._util.files import read_file
 from quorate.errors import UsageError
 from quorate.runtime.transport import Transport
-from quorate.service.config import Config, load_config
+from quorate.service.config.files import Config, load_config
 from quorate.service.replication.audit_log import AuditEvent
 from quorate.service.replication.replicator import Replicator
 from quorate.service.server.connection_limits import Connections

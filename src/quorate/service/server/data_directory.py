@@ -24,11 +24,11 @@ from quorate.protocols.paxos.multi_paxos import Snapshot
 from quorate.protocols.paxos.reconfigurable_paxos import Member, Members, Replica, value_of
 from quorate.runtime.disk import LOCK_FILE, Disk, open_directory, used_mark
 from quorate.runtime.wal import Wal
-from quorate.service.admin.backup_file import read_backup
-from quorate.service.config import RESTORE_SUFFIX, Config
+from quorate.service.config.files import RESTORE_SUFFIX, Config
 from quorate.service.replication.audit_log import AuditEvent, AuditLog
 from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.store.backup_file import read_backup
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 

@@ -44,7 +44,7 @@ from quorate.service.api.folder_layout import (
 
 # All other imports are in the functions: most of these processes find the folder served, and exit.
 if TYPE_CHECKING:
-    from quorate.service.config import Config
+    from quorate.service.config.files import Config
 
 HANG_TIMEOUT_S = 2.0
 """How long a server may miss health checks before it is killed. The health thread cannot run while
@@ -145,7 +145,7 @@ def folder_config(folder: Path) -> Config:
     import secrets
 
     from quorate.errors import UsageError
-    from quorate.service.config import Config, Replica
+    from quorate.service.config.files import Config, Replica
 
     # Starting with an empty store would hide the loss, and hand out locks that are still held.
     if (missing := missing_data(folder)) is not None:
@@ -220,7 +220,7 @@ def _run_server(folder: Path, lock: int) -> None:
     from quorate._util.escaping import stderr_handler
     from quorate.errors import DataLost, QuorateError
     from quorate.runtime.event_loop import run
-    from quorate.service.config import CLUSTER_FILE
+    from quorate.service.config.files import CLUSTER_FILE
 
     if not acquire_folder(folder, lock) or (folder / CLUSTER_FILE).exists():
         return

@@ -13,12 +13,12 @@ import contextlib
 import itertools
 
 from quorate._util.net import connect_tcp
-from quorate.service.addresses import address, client_address
 from quorate.service.api.messages import Hello
 from quorate.service.api.pbft.signed_config import decode_config
-from quorate.service.client.rpc.connection import CONNECT_ERRORS, ReplicaConnection
-from quorate.service.config import Config, Replica
+from quorate.service.config.addresses import address, client_address
+from quorate.service.config.files import Config, Replica
 from quorate.service.server.replica import Server
+from quorate.service.transports.native.connection import CONNECT_ERRORS, ReplicaConnection
 
 CHECK_S = 5.0
 """The interval between two checks, each of which opens one connection."""

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import msgspec
 
 from quorate._util.escaping import EscapingFormatter, escaped_json
-from quorate.service.config import Log
+from quorate.service.config.files import Log
 from quorate.service.replication import audit_log
 
 

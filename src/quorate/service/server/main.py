@@ -17,8 +17,8 @@ from quorate._platform.servers import call_at_end_of_stdin
 from quorate.errors import DataLost
 from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
-from quorate.service.addresses import Address
-from quorate.service.config import Config, LogFormat, load_config
+from quorate.service.config.addresses import Address
+from quorate.service.config.files import Config, LogFormat, load_config
 from quorate.service.server.data_directory import record_superseded, superseded_error
 from quorate.service.server.generation_check import wait_for_later_generation
 from quorate.service.server.log_format import configure_logging

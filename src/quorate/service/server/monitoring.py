@@ -22,7 +22,7 @@ from prometheus_client.exposition import choose_encoder
 from quorate._util.scheduling import Meter, Scheduler
 from quorate._util.tasks import TaskSet
 from quorate.runtime.event_loop import BACKLOG, own_addresses
-from quorate.service.addresses import Address
+from quorate.service.config.addresses import Address
 from quorate.service.server.metrics import registry_of
 from quorate.service.server.replica import Server
 

@@ -19,11 +19,11 @@ from quorate._util.net import set_keepalive
 from quorate._util.scheduling import Meter
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage
-from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.service.api.pbft.signed_config import is_valid_login
 from quorate.service.api.store_format import FORMAT, RELEASE, restricted
+from quorate.service.config.addresses import Address, client_address
 from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.connection_limits import (

@@ -12,7 +12,7 @@ from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.credentials import Keyring
-from quorate.service.config import Config, Members, load_members, save_config
+from quorate.service.config.files import Config, Members, load_members, save_config
 from quorate.service.replication.audit_log import AuditEvent, AuditLog
 from quorate.service.replication.operator_events import OperatorEvents
 

@@ -11,8 +11,8 @@ from collections.abc import Callable
 from typing import Any, cast
 
 from quorate._util.net import connect_tcp
-from quorate.service.addresses import Address
 from quorate.service.api import messages
+from quorate.service.config.addresses import Address
 
 CONNECT_TIMEOUT_S = 0.5
 

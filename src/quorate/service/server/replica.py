@@ -24,11 +24,11 @@ from quorate.runtime.connections import no_tls
 from quorate.runtime.disk import Disk, free_bytes, open_directory
 from quorate.runtime.event_loop import listen
 from quorate.runtime.node import Node
-from quorate.service.addresses import address, needs_tls
 from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.api.store_format import FORMAT
-from quorate.service.config import Config
+from quorate.service.config.addresses import address, needs_tls
+from quorate.service.config.files import Config
 from quorate.service.etcd import require_extra
 from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.invariant_checker import InvariantChecker

@@ -19,9 +19,9 @@ from quorate._util import tls
 from quorate._util.files import check_links, read_file
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.config import Tls
+from quorate.service.config.files import Tls
+from quorate.service.config.trust import CERTIFICATE_ERRORS, Trust, key_id, to_der
 from quorate.service.replication.audit_log import LoginPort
-from quorate.service.trust import CERTIFICATE_ERRORS, Trust, key_id, to_der
 
 log = logging.getLogger(__name__)
 

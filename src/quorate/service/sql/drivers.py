@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from quorate.errors import InvalidType, UsageError
-from quorate.service.postgres_url import PostgresUrl
+from quorate.service.transports.postgres.url import PostgresUrl
 
 NETWORK_TIMEOUT_S = 10
 """How long our own connections wait for a database server that does not respond."""

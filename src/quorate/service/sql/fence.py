@@ -10,7 +10,7 @@ from __future__ import annotations
 from typing import Any, overload
 
 from quorate.errors import UsageError
-from quorate.service.client.fencing.tokens import (
+from quorate.service.recipes.fencing.tokens import (
     Fenceable,
     fence_name,
     foreign_token_error,

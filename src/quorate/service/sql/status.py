@@ -18,9 +18,9 @@ from quorate._util.decoding import Timestamp, decode_json
 from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.client.core import ClientCore
-from quorate.service.client.recipes.lease import key_prefix, name_in
-from quorate.service.client.recipes.prefix_snapshot import visible_snapshot
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.lease import key_prefix, name_in
+from quorate.service.recipes.prefix_snapshot import visible_snapshot
 
 log = logging.getLogger("quorate")
 

@@ -10,7 +10,7 @@ A lease must not expire while its holder relies on it. That guarantee has three 
 - `replication/paxos/lease_clock.py`: the store's time advances no faster than real time. (PBFT
   bounds the error of its agreed clock instead, and expires leases later by that margin: see
   `protocols/byzantine/pbft/clock.py`.)
-- `client/recipes/lease.py`: the holder counts from when it sent the renewal, which is before the
+- `recipes/lease.py`: the holder counts from when it sent the renewal, which is before the
   store starts counting, and stops relying on the lease before the TTL is over.
 """
 

@@ -14,8 +14,9 @@ from quorate.service.admin.doctor.cluster import diagnose
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.api.messages import Report, ScrubStatus
-from quorate.service.client.rpc.admin import ReplicaStatus, status
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import status
+from quorate.service.transports.replica_status import ReplicaStatus
 
 ENDPOINTS = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}
 HEALTHY = Report(
@@ -103,7 +104,7 @@ def test_a_replica_that_responds_at_another_address_is_not_missing(
         role = "leader" if there[endpoint] == "n2" else "follower"
         return msgspec.structs.replace(HEALTHY, node=there[endpoint], role=role, clock=time.time())
 
-    monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
+    monkeypatch.setattr("quorate.service.transports.native.admin.status", status)
     assert list(diagnose(asyncio.run(find_target([*there]).replicas()))) == []
 
 
@@ -211,7 +212,7 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
     async def refuse(*_: object, **_options: object) -> None:
         raise IncompatibleVersion("b:1 has a newer version", "upgrade this one")
 
-    monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)
+    monkeypatch.setattr("quorate.service.transports.native.admin.status", refuse)
     (answer,) = asyncio.run(find_target(["b:1"]).replicas())
     expected = Finding(
         FindingCode.INCOMPATIBLE_VERSION, "b:1 has a newer version", "upgrade this one"
@@ -226,6 +227,6 @@ def test_a_replica_that_takes_too_long_is_reported_as_silent(
     async def connect(*_: object) -> None:
         raise TimeoutError
 
-    monkeypatch.setattr("quorate.service.client.rpc.admin.connect", connect)
+    monkeypatch.setattr("quorate.service.transports.native.admin.connect", connect)
     with pytest.raises(Unavailable, match=r"a:1.*timeout"):
         asyncio.run(status("a:1"))

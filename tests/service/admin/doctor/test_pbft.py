@@ -19,7 +19,7 @@ from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
 from quorate.service.dashboard.cluster_view import ClusterView
 from quorate.service.server.metrics import ReplicaCollector
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
 from quorate.testing import World, run_seed
 from support.service.liars.operations import LIARS
 from support.service.simulated_pbft import SimulatedCluster

@@ -17,9 +17,9 @@ from quorate.kernel import Ballot
 from quorate.properties.log import Decided
 from quorate.protocols.paxos import multi_paxos
 from quorate.service.api import messages
-from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import log_compaction
 from quorate.service.store.log_entry import Entry, Stamp
+from quorate.service.transports.native.admin import collect_reports
 from quorate.testing import Host, World, simulate, start_service
 from support.service.fakes import FakeClient, decided, first_write, paxos_leader
 

@@ -23,10 +23,10 @@ from quorate.protocols.paxos.reconfigurable_paxos import Member, value_of
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.messages import MemberAction, Reconfigure, Report
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
-from quorate.service.config import Replica, load_config
+from quorate.service.config.files import Replica, load_config
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.membership import Membership
+from quorate.service.transports.native.admin import status
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from support.servers.ports import free_port
 from support.service.fakes import config_of, fake_node

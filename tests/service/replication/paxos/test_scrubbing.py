@@ -14,10 +14,10 @@ from quorate.cli import run
 from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import ScrubStatus, Status
-from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.replication import log_compaction
 from quorate.service.replication.paxos import scrubbing
-from quorate.service.targets.kinds import find_target
+from quorate.service.transports.kinds import find_target
+from quorate.service.transports.native.admin import send_request, status
 from quorate.testing import World, simulate
 from support.service.members import until
 from support.service.reports import wait_for_report

@@ -17,7 +17,6 @@ import pytest
 
 from quorate import AsyncClient, Unavailable
 from quorate._util import progress
-from quorate.service.client.rpc.admin import status
 from quorate.service.replication import log_compaction
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.state_transfer import StateTransfer
@@ -26,6 +25,7 @@ from quorate.service.replication.snapshots import (
 )
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.transports.native.admin import status
 from quorate.testing import World, run_seed
 from support.service.members import add
 from support.service.replication.stores import saved, store_at

@@ -27,10 +27,10 @@ from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft import size_limits
 from quorate.service.api.pbft.credentials import Responses, agreed_clock, replica_group
 from quorate.service.client.async_client import AsyncClient, core_of
-from quorate.service.config import Members, load_config, load_members
+from quorate.service.config.files import Members, load_config, load_members
 from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.replication.pbft.ticker import time_of_day_ms
-from quorate.service.targets.pbft import PbftCluster
+from quorate.service.transports.pbft.target import PbftCluster
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from support.service.cluster import Replicas, replicas
@@ -133,7 +133,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
 def test_an_idle_client_closes_its_connections(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.quorum_connection.IDLE_S", 0.05)
+    monkeypatch.setattr("quorate.service.transports.pbft.quorum_connection.IDLE_S", 0.05)
 
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:
@@ -156,7 +156,7 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
         return msgspec.structs.replace(replica_group(members), resends=False, views_max=-1)
 
     monkeypatch.setattr("quorate.service.replication.pbft.replicator.replica_group", quiet)
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.quorum_connection.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.transports.pbft.quorum_connection.replica_group", quiet)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:

@@ -7,7 +7,7 @@ from msgspec.structs import asdict
 from quorate.protocols.byzantine import pbft
 from quorate.protocols.byzantine.pbft.replica import TimedReplica
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
-from quorate.service.config import Members, Replica
+from quorate.service.config.files import Members, Replica
 from quorate.service.replication.pbft.replicator import PbftReplicator
 
 

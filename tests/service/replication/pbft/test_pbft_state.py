@@ -19,11 +19,11 @@ from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft import credentials
-from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import log_compaction
 from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.service.replication.snapshots import SnapshotWriter
+from quorate.service.transports.native.admin import collect_reports
 from quorate.testing import World, run_seed
 from support.service.liars.state import FORGED, LIARS
 from support.service.simulated_pbft import NAMES, SimulatedCluster

@@ -21,8 +21,8 @@ from quorate.runtime import run
 from quorate.runtime.rejections import Rejection
 from quorate.service.api.messages import Command, KeepAlive, OpenSession, Put, Write, encode_body
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
-from quorate.service.client.jobs.wall_clock import WallClock
-from quorate.service.config import Clocks
+from quorate.service.config.files import Clocks
+from quorate.service.recipes.jobs.wall_clock import WallClock
 from quorate.service.store import sessions
 from quorate.testing import World, run_seed
 from service.replication.pbft.test_pbft import backend_in
@@ -196,7 +196,7 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
         await clock.synchronize()
         assert clock.now() == time.time()
         if len(silent) <= 1:  # the others still correct this host
-            with mock.patch("quorate.service.client.jobs.wall_clock.time") as wrong:
+            with mock.patch("quorate.service.recipes.jobs.wall_clock.time") as wrong:
                 wrong.time = lambda: time.time() - HOUR_S
                 wrong.monotonic = time.monotonic
                 await clock.synchronize()

@@ -12,14 +12,14 @@ from urllib.parse import urlsplit
 import pytest
 
 from quorate import AsyncClient, LocalCluster
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.messages import VALUE_BYTES_MAX
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
-from quorate.service.targets.kinds import find_target
+from quorate.service.store.backup_file import read_backup
+from quorate.service.transports.kinds import find_target
 from support.service.etcd_wire import GrpcClient, post, read_response
 from support.waiting import HANG_S
 

@@ -12,11 +12,11 @@ import quorate
 from quorate.service.api import messages
 from quorate.service.api.errors import InvalidArgument
 from quorate.service.api.etcd_queue_keys import QueueKey
-from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import Method
+from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.store.state_machine import StateMachine
 from support.service.etcd_api import Etcd, refused, simulated
 from support.service.etcd_locks import (

@@ -10,12 +10,12 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.client.rpc.connection import ReplicaConnection
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd import proxy_sessions
 from quorate.service.server.etcd.cluster_status import number_of
+from quorate.service.transports.native.connection import ReplicaConnection
 from support.service.etcd_api import Etcd, refused, run, simulated
 from support.service.simulated import NAMES
 

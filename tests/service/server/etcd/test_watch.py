@@ -9,11 +9,11 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, error_for
-from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import EventType, FilterType, Method
 from quorate.service.server.etcd import watch
+from quorate.service.transports.watch import WatchBuffer
 from support.service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
 from support.service.store.machines import reloaded
 

@@ -17,8 +17,8 @@ from unittest import mock
 import pytest
 
 from quorate import Fenced, HealthReason, UsageError, fence
-from quorate.service.client.health.registry import STALL_S, HealthRegistry
-from quorate.service.client.jobs.hooks import Hooks
+from quorate.service.health.registry import STALL_S, HealthRegistry
+from quorate.service.recipes.jobs.hooks import Hooks
 from quorate.service.sql.outbox import relay as relay_module
 from quorate.service.sql.outbox.relay import CRASHED, STOP_CHECK_S, Relay, RelaySpec
 from quorate.service.sql.outbox.relay_connection import RelayConnection

@@ -15,7 +15,7 @@ from unittest import mock
 import pytest
 
 from quorate._util import greenlets, threads
-from quorate.service.client.jobs.hooks import Hooks
+from quorate.service.recipes.jobs.hooks import Hooks
 from quorate.service.sql.connection import run_blocking
 from quorate.service.sql.outbox import worker_pool
 from quorate.service.sql.outbox.worker_pool import (

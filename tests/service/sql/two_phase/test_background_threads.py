@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 
 from quorate import HealthReason, Unavailable
-from quorate.service.client.health.registry import HealthRegistry
+from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.two_phase import background_threads
 from quorate.service.sql.two_phase.background_threads import BackgroundThreads
 from support.waiting import HANG_S

@@ -14,7 +14,7 @@ import msgspec
 import pytest
 
 from quorate import Item, Unavailable
-from quorate.service.client.health.registry import HealthRegistry
+from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.two_phase import recovery as recovery_module
 from quorate.service.sql.two_phase.decision_log import PREFIX, CounterRecord, Decision
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable

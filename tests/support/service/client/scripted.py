@@ -10,8 +10,8 @@ from typing import Any
 from quorate import AsyncClient
 from quorate.service.api.messages import Hello
 from quorate.service.client.async_client import core_of
-from quorate.service.client.rpc.connection import Receiver
-from quorate.service.client.rpc.leader import Connector
+from quorate.service.transports.native.connection import Receiver
+from quorate.service.transports.native.leader import Connector
 
 
 class ScriptedReplica:

@@ -16,9 +16,9 @@ from quorate.runtime.message_codec import Envelope
 from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
-from quorate.service.client.rpc.pbft.client_auth import ClientAuth
-from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.server.replica import Server
+from quorate.service.transports.pbft.client_auth import ClientAuth
+from quorate.service.transports.pbft.inspector import Inspector
 from support.service.liars import forgery
 from support.service.liars.forgery import instead, rewrites
 

@@ -30,9 +30,9 @@ Define = Callable[[Any], object]
 TIMEOUT_S = 3.0
 PRELOADED = (
     "django.core.management", "django.db.backends.sqlite3.base", "django.db.models", "psycopg",
-    "quorate.cli.service.worker", "quorate.service.client.etcd.transport",
-    "quorate.service.client.jobs.monitor", "quorate.service.client.jobs.scheduled_job",
-    "quorate.service.client.jobs.singleton", "quorate.service.sql.outbox.relay",
+    "quorate.cli.service.worker", "quorate.service.transports.etcd.transport",
+    "quorate.service.recipes.jobs.monitor", "quorate.service.recipes.jobs.scheduled_job",
+    "quorate.service.recipes.jobs.singleton", "quorate.service.sql.outbox.relay",
 )  # fmt: skip
 
 

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncClient, HealthReason, SingletonRun, UsageError
-from quorate.service.connection_string import ConnectionString
+from quorate.service.config.connection_string import ConnectionString
 from quorate.sql import Coordinator, Outbox, create_outbox
 from support.waiting import HANG_S
 

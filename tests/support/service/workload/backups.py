@@ -8,11 +8,11 @@ from pathlib import Path
 
 from campaigns.counting import stop_server
 from quorate import AsyncClient, Item
-from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.restore import restore
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.folder_layout import LOG_FILE
-from quorate.service.targets.kinds import find_target
+from quorate.service.store.backup_file import read_backup
+from quorate.service.transports.kinds import find_target
 from support.service.workload.journal import Journal
 from support.service.workload.setting import Setting, Violated
 

@@ -11,11 +11,15 @@ from typing import Any
 
 from quorate import Change, Compacted, Item, OutcomeUnknown, Unavailable
 from quorate.service.api.items import KeyEvent
-from quorate.service.client.etcd import errors
-from quorate.service.client.etcd.member_connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import CompareTarget, EventType, Method
+from quorate.service.transports.etcd import errors
+from quorate.service.transports.etcd.member_connection import (
+    GrpcConnection,
+    NotSent,
+    ResponseStream,
+)
 from support.service.workload.setting import Setting
 
 MOVE_SHARE = 0.05

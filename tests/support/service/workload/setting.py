@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 
 from quorate import AsyncClient, ServiceError
 from quorate.errors import UsageError
-from quorate.service.config import Members
-from quorate.service.etcd_url import EtcdUrl
-from quorate.service.location import Where
+from quorate.service.config.files import Members
+from quorate.service.config.location import Where
+from quorate.service.transports.etcd.url import EtcdUrl
 
 
 class Violated(AssertionError):

@@ -9,8 +9,9 @@ from statistics import median_low
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, ReplicaRole, Report
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
-from quorate.service.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
+from quorate.service.server.conditions import CERTIFICATE_ADVICE, REPLICA_CONDITIONS
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.replica_status import ReplicaStatus
 
 CLOCK_SKEW_MAX_S = 1.0
 """The largest clock skew that is not reported. Schedules and logs compare times across hosts."""

@@ -11,18 +11,18 @@ from quorate.service.admin.doctor.findings import Examination, Finding, FindingC
 from quorate.service.admin.doctor.pbft import diagnose_byzantine
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Info, Query, Range, Report, Status
-from quorate.service.client.rpc.admin import (
+from quorate.service.config.connection_string import ConnectionString, Credentials
+from quorate.service.transports.native.admin import (
     STATUS_TIMEOUT_S,
-    ReplicaStatus,
     reports_in,
     send_request,
     status,
     survey_cluster,
     survey_members,
 )
-from quorate.service.client.rpc.cluster_pin import ClusterPin
-from quorate.service.client.rpc.pbft.config_fetch import fetch_config
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.transports.native.cluster_pin import ClusterPin
+from quorate.service.transports.pbft.config_fetch import fetch_config
+from quorate.service.transports.replica_status import ReplicaStatus
 
 SCRUB_WAIT_S = 10.0
 """How long to wait for replicas to verify their files. Later findings appear in the next run."""
@@ -48,8 +48,8 @@ async def examine_replicas(target: ConnectionString) -> Examination:
 
 async def examine_pbft(target: ConnectionString) -> Examination:
     """Examine a PBFT cluster: submit one ordered request, and compare the replicas' results."""
-    from quorate.service.client.rpc.pbft.client_auth import ClientAuth  # these load the protocol
-    from quorate.service.client.rpc.pbft.inspector import Inspector
+    from quorate.service.transports.pbft.client_auth import ClientAuth  # these load the protocol
+    from quorate.service.transports.pbft.inspector import Inspector
 
     endpoints = target.endpoints
     credentials = target.credentials

@@ -22,9 +22,10 @@ from quorate.service.admin.doctor.cluster import (
 from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.api.errors import TlsError, Unauthenticated
 from quorate.service.api.messages import ReplicaRole, Report
-from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
-from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
-from quorate.service.config import Members
+from quorate.service.config.files import Members
+from quorate.service.transports.native.admin import reports_in
+from quorate.service.transports.replica_status import ReplicaStatus
+from quorate.service.transports.untrusted_status import reached_by_a_correct_one
 
 TOO_MANY_ADVICE = (
     "more replicas are faulty than this cluster tolerates; stop its clients, and restore a backup "

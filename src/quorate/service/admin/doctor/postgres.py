@@ -21,14 +21,14 @@ from quorate.service.api.errors import (
     TlsError,
 )
 from quorate.service.api.results import StoreInfo
-from quorate.service.client.postgres.admin import DatabaseFacts, WritesBlocked, describe
-from quorate.service.client.postgres.log_reader import read_store
-from quorate.service.client.postgres.notifications import POLL_MAX_S
-from quorate.service.client.postgres.snapshots import SNAPSHOT_SLOTS, bytes_between_snapshots
-from quorate.service.client.postgres.sql_table import open_table
-from quorate.service.client.postgres.table import Head, StoreMissing
-from quorate.service.conditions import QUOTA_SHARE_MAX
-from quorate.service.postgres_url import PostgresUrl
+from quorate.service.server.conditions import QUOTA_SHARE_MAX
+from quorate.service.transports.postgres.admin import DatabaseFacts, WritesBlocked, describe
+from quorate.service.transports.postgres.log_reader import read_store
+from quorate.service.transports.postgres.notifications import POLL_MAX_S
+from quorate.service.transports.postgres.snapshots import SNAPSHOT_SLOTS, bytes_between_snapshots
+from quorate.service.transports.postgres.sql_table import open_table
+from quorate.service.transports.postgres.table import Head, StoreMissing
+from quorate.service.transports.postgres.url import PostgresUrl
 
 RECENT_S = 3600
 """How long a failover is reported."""

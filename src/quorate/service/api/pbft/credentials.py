@@ -29,7 +29,7 @@ from quorate.service.api.messages import (
 )
 from quorate.service.api.pbft.signatures import Purpose, is_signed, sign
 from quorate.service.api.pbft.signed_config import decode_config, encode_config
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 
 CHECKPOINT_INTERVAL = 256
 """How many sequence numbers lie between two checkpoints."""

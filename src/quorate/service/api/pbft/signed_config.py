@@ -18,7 +18,7 @@ from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, signing_key
 from quorate.service.api.pbft.signatures import Purpose, is_signed, public_key, sign
-from quorate.service.config import KEY_BYTES, Config, Members, without_defaults
+from quorate.service.config.files import KEY_BYTES, Config, Members, without_defaults
 
 
 def new_private_key() -> str:

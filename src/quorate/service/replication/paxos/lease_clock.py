@@ -6,7 +6,7 @@ when an entry's time reaches the time of the last renewal plus the TTL (see `sto
 Why a lease cannot expire early
 -------------------------------
 The holder of a lock stops relying on its lease before one TTL has passed since it SENT its last
-successful renewal; `client/recipes/lease.py` has that half of the argument. The replicas must
+successful renewal; `recipes/lease.py` has that half of the argument. The replicas must
 therefore keep the lease for at least one TTL of real time from that moment. The leader reads the
 time for an entry only after the renewals in it have arrived, so it is enough that:
 

@@ -12,10 +12,10 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols.paxos import reconfigurable_paxos
 from quorate.protocols.paxos.reconfigurable_paxos import Member
 from quorate.runtime import Node
-from quorate.service.addresses import address
 from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable
 from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Reconfigure
-from quorate.service.config import Config, Replica
+from quorate.service.config.addresses import address
+from quorate.service.config.files import Config, Replica
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.paxos.member_probe import HealthCheck
 from quorate.service.replication.requester import not_leader

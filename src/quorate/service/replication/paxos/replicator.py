@@ -21,7 +21,7 @@ from quorate.service.api.errors import Code, Overloaded, ServiceError, StoreFull
 from quorate.service.api.etcd_queue_keys import LOCKS_PREFIX
 from quorate.service.api.messages import MemberRole, ReplicaRole
 from quorate.service.api.store_format import requested_format
-from quorate.service.config import Config
+from quorate.service.config.files import Config
 from quorate.service.replication.audit_log import Origin
 from quorate.service.replication.backup_streams import BackupStreams
 from quorate.service.replication.client_memory import Charges, memory_of

@@ -20,7 +20,7 @@ from quorate.protocols.byzantine.pbft.replica import Replica
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
-from quorate.service.config import Config
+from quorate.service.config.files import Config
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.archive import Archive

@@ -33,7 +33,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import ErrorResponse, encode_body
 from quorate.service.api.pbft.credentials import OrderedRequest, Requests
 from quorate.service.api.pbft.size_limits import check_sizes
-from quorate.service.config import Members
+from quorate.service.config.files import Members
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.replication.watchers import knows_revision

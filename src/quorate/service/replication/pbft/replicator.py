@@ -24,7 +24,7 @@ from quorate.service.api.pbft.credentials import agreed_clock, node_credentials,
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.api.pbft.watch_messages import Received, Subscribe
 from quorate.service.api.store_format import FORMAT
-from quorate.service.config import Config
+from quorate.service.config.files import Config
 from quorate.service.replication.audit_log import AuditEvent, LoginPort, Origin
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.admission import Admission

@@ -9,13 +9,18 @@ import asyncio
 from typing import TYPE_CHECKING, Any
 
 from quorate._util.net import connect_tcp, lenient_timeout
-from quorate.service.addresses import address, client_address
 from quorate.service.api import messages
-from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, Receiver, ReplicaConnection
-from quorate.service.client.rpc.leader import CONNECT_MAX_S, CONNECT_S, Connector
+from quorate.service.config.addresses import address, client_address
 from quorate.service.replication.replicator import Replicator, clock_ms
 from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler
+from quorate.service.transports.native.connection import (
+    CONNECT_ERRORS,
+    Link,
+    Receiver,
+    ReplicaConnection,
+)
+from quorate.service.transports.native.leader import CONNECT_MAX_S, CONNECT_S, Connector
 
 if TYPE_CHECKING:
     from quorate.service.server.tls import ReplicaTls

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from quorate.runtime.event_loop import listen
-from quorate.service.addresses import Address
+from quorate.service.config.addresses import Address
 from quorate.service.server.auth import Principal
 from quorate.service.server.connection_limits import Connections
 from quorate.service.server.etcd.call_dispatch import CallDispatcher

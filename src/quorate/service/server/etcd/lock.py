@@ -7,9 +7,9 @@ import msgspec
 from quorate.service.api import messages
 from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.store_ids import fencing_token, lineage_of
-from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError
+from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.server.etcd import kv, lock_queue, range_reader
 from quorate.service.server.etcd.lock_queue import EtcdHolder
 from quorate.service.server.etcd.proxy_sessions import ProxySession

@@ -1,7 +1,7 @@
 """Lets an etcd client join, wait in and leave the queue of one of Quorate's locks.
 
 The Lock service, the Election service and the recipes of etcd's Go client all build on this. The
-native side of the same queue is `client/recipes/lock_queue.py`.
+native side of the same queue is `recipes/locks/lock_queue.py`.
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
-from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.server.etcd.proxy_sessions import ProxySession
+from quorate.service.transports.watch import WatchBuffer, WatchSpec
 
 DEFAULT_TTL_MS = 60_000
 """The TTL of the lease that is granted to a caller that passes none."""

@@ -13,10 +13,10 @@ from quorate._util.tasks import TaskSet
 from quorate.service.api import messages
 from quorate.service.api.errors import Overloaded
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
-from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.client.rpc.leader import Connector
 from quorate.service.etcd.errors import EtcdError
 from quorate.service.server.auth import Principal
+from quorate.service.transports.native.dispatcher import Dispatcher
+from quorate.service.transports.native.leader import Connector
 
 TIMEOUT_S = 7.0
 """The request timeout, as in etcd. It is long enough to cover a leader election."""

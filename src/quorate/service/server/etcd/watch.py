@@ -12,7 +12,6 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, ServiceError, Unauthenticated
 from quorate.service.api.items import Change, Item, KeyEvent
 from quorate.service.api.results import StoreInfo
-from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.errors import EtcdError, translate
 from quorate.service.etcd.schema import EventType, FilterType
@@ -21,6 +20,7 @@ from quorate.service.server.etcd.interfaces import Stream
 from quorate.service.server.etcd.kv_commands import span
 from quorate.service.server.etcd.proxy_sessions import ProxySession
 from quorate.service.server.etcd.range_reader import fill
+from quorate.service.transports.watch import WatchBuffer, WatchSpec
 
 NO_WATCH = -1
 """The `watch_id` of a response that is about all watches, or about one that was not created."""

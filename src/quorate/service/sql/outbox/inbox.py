@@ -6,7 +6,7 @@ from typing import Any, overload
 
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.fencing.tokens import storage_name
+from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.sql.connection import Asynchronous, Awaited, Blocking, SqlConnection, adapt
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.outbox.schema import (

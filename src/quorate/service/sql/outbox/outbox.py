@@ -36,8 +36,8 @@ from quorate.service.sql.sources import Source, check_source, connector
 
 if TYPE_CHECKING:
     from quorate.service.client.async_client import AsyncClient
-    from quorate.service.client.jobs.context import SingletonRun
-    from quorate.service.client.sync_client import Client
+    from quorate.service.client.blocking.client import Client
+    from quorate.service.recipes.jobs.context import SingletonRun
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -295,9 +295,9 @@ class Outbox:
         """
         # Imported here, so that programs that only send start faster.
         from quorate.service.client.async_client import core_of, scheduler_of
-        from quorate.service.client.jobs.name_clash import module_of
-        from quorate.service.client.jobs.signature import accepts
-        from quorate.service.client.sync_client import async_client_of
+        from quorate.service.client.blocking.client import async_client_of
+        from quorate.service.recipes.jobs.name_clash import module_of
+        from quorate.service.recipes.jobs.signature import accepts
         from quorate.service.sql.outbox.relay import Relay, RelaySpec
 
         check_source(database)

@@ -20,13 +20,13 @@ from dataclasses import dataclass
 
 from quorate._util.backoff import Backoff
 from quorate.errors import UsageError
-from quorate.service.client.core import ClientCore
-from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.health.problems import HealthReason
-from quorate.service.client.health.registry import STALL_S
-from quorate.service.client.jobs.context import SingletonRun
-from quorate.service.client.jobs.hooks import Hooks
-from quorate.service.client.jobs.invocation import JobInvocation, describe
+from quorate.service.health.problems import HealthReason
+from quorate.service.health.registry import STALL_S
+from quorate.service.recipes.core import ClientCore
+from quorate.service.recipes.fencing.tokens import storage_name
+from quorate.service.recipes.jobs.context import SingletonRun
+from quorate.service.recipes.jobs.hooks import Hooks
+from quorate.service.recipes.jobs.invocation import JobInvocation, describe
 from quorate.service.sql.connection import resolve, run_blocking
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.fence import TABLE, claim, fence

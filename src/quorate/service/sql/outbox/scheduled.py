@@ -18,7 +18,7 @@ import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, InvalidValue
-from quorate.service.client.fencing.tokens import storage_name
+from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.outbox.message import Content, OutboxMessage, StoredMessage, as_datetime

@@ -13,7 +13,7 @@ import uuid
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from quorate.service.client.fencing.tokens import storage_name
+from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.sql.connection import SqlConnection
 from quorate.service.sql.drivers import Dialect
 from quorate.service.sql.outbox.message import Content, OutboxMessage, StoredMessage

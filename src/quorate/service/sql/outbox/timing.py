@@ -10,7 +10,7 @@ import msgspec
 
 from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.values import FOREVER_S, Duration, seconds
-from quorate.service.client.jobs.schedule import (
+from quorate.service.recipes.jobs.schedule import (
     IntervalSchedule,
     Schedule,
     latest_times,

@@ -21,9 +21,9 @@ from typing import Any, NamedTuple
 
 from quorate._util import greenlets, threads
 from quorate.errors import InvalidType
-from quorate.service.client.jobs.context import SingletonRun
-from quorate.service.client.jobs.hooks import Hooks
-from quorate.service.client.jobs.invocation import JobInvocation, entered
+from quorate.service.recipes.jobs.context import SingletonRun
+from quorate.service.recipes.jobs.hooks import Hooks
+from quorate.service.recipes.jobs.invocation import JobInvocation, entered
 from quorate.service.sql.connection import run_blocking
 from quorate.service.sql.outbox.message import OutboxMessage
 

@@ -7,8 +7,8 @@ import time
 from collections.abc import Callable
 
 from quorate.service.api.errors import ServiceError
-from quorate.service.client.health.problems import HealthReason, missing_table_remedy
-from quorate.service.client.health.registry import STALL_S, HealthIndicator, HealthRegistry
+from quorate.service.health.problems import HealthReason, missing_table_remedy
+from quorate.service.health.registry import STALL_S, HealthIndicator, HealthRegistry
 
 STOP_WAIT_S = 2.0
 REMEDY = "check the database with `quorate doctor URL`, and the store with `quorate doctor`"

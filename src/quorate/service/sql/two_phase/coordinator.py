@@ -15,7 +15,7 @@ from quorate.errors import InvalidType, InvalidValue, UsageError
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.async_client import AsyncClient, core_of
-from quorate.service.client.sync_client import Client, async_client_of, loop_of
+from quorate.service.client.blocking.client import Client, async_client_of, loop_of
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.sources import Source
 from quorate.service.sql.status import StatusPublisher

@@ -37,8 +37,8 @@ from quorate._util.decoding import decode_json
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import DECISION_LOG_PREFIX
+from quorate.service.client.blocking.client import Client
 from quorate.service.client.operations import Condition, Key
-from quorate.service.client.sync_client import Client
 from quorate.service.sql.two_phase.ids import TransactionId
 
 PREFIX = f"{DECISION_LOG_PREFIX.decode()}transactions/"

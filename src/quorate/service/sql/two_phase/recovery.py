@@ -16,8 +16,8 @@ import time
 from dataclasses import dataclass
 
 from quorate.service.api.errors import ServiceError
-from quorate.service.client.health.problems import HealthReason
-from quorate.service.client.health.registry import HealthRegistry
+from quorate.service.health.problems import HealthReason
+from quorate.service.health.registry import HealthRegistry
 from quorate.service.sql.drivers import NETWORK_TIMEOUT_S
 from quorate.service.sql.status import IDS_MAX, InDoubtStatus
 from quorate.service.sql.two_phase.databases import Database, Databases

@@ -1,0 +1,248 @@
+"""The lock of the blocking client."""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import functools
+import inspect
+import logging
+import sys
+import threading
+from collections.abc import Callable
+from typing import ClassVar, ParamSpec, Protocol, Self, TypeVar
+from weakref import WeakKeyDictionary
+
+from quorate.errors import InvalidType
+from quorate.service.api.errors import LockLost, RequestFailed
+from quorate.service.api.values import Duration, require_callable
+from quorate.service.client.blocking.loop_thread import LoopThread
+from quorate.service.recipes.locks.lock_base import BaseLock, wait_seconds
+from quorate.service.recipes.locks.lock_ownership import Hold, Owner, own_leases
+from quorate.service.recipes.locks.lock_queue import Contender, LockSpec, is_locked
+
+log = logging.getLogger("quorate")
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+_acquired = WeakKeyDictionary[LoopThread, dict[Contender, Owner]]()
+"""For each client, the locks that were taken with `acquire` and have not been released yet."""
+
+
+class LockScope(Protocol):
+    """Extends the time for which locks are held, for example to the end of a transaction."""
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        """Take over the duty to call `release`, or return False to have it called now."""
+
+    def reclaim(self, spec: LockSpec) -> Contender | None:
+        """Cancel the caller's deferred release of this lock, if any, and return its holder."""
+
+
+class _BlockScope:
+    """The default scope, which never defers a release.
+
+    In a Django project without Quorate's app, a lock may therefore pass on before the commit, and
+    the next holder may overwrite an update that it could not see yet. That is logged once.
+    """
+
+    def __init__(self) -> None:
+        self._has_warned = False
+
+    def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
+        if not self._has_warned and _is_in_django_transaction():
+            self._has_warned = True
+            log.warning(
+                "lock %r is released before the commit of a Django transaction, so updates can be "
+                "lost; add 'quorate.contrib.django' to INSTALLED_APPS to hold it until the commit",
+                contender.spec.name,
+            )
+        return False
+
+    def reclaim(self, spec: LockSpec) -> Contender | None:
+        return None
+
+
+def _is_in_django_transaction() -> bool:
+    if "django.db.backends.base.base" not in sys.modules:  # no database has been used
+        return False
+    from django.conf import settings
+    from django.db import connections
+
+    return settings.configured and any(
+        not block._from_testcase
+        for connection in connections.all(initialized_only=True)
+        for block in connection.atomic_blocks
+    )
+
+
+class Lock(BaseLock):
+    """A cluster-wide lock or semaphore for blocking code, for a `with` block or as a decorator.
+
+    Created by `Client.lock` and `Client.semaphore`.
+
+    Entering the block waits for the lock, and leaving it releases the lock. A background thread
+    renews the lease. A thread cannot be interrupted, so if the lock is lost, the block keeps
+    running and raises `LockLost` only on exit. Call `check` before each critical step, and pass the
+    lock to `fence` so that the database rejects late writes.
+
+    Threads may share one lock object. Each thread queues separately, sees its own `token` and
+    `held`, and can release only its own hold. The object bound by `as` refers to that one hold in
+    every thread. The lock is not reentrant: a thread that would deadlock gets `UsageError`.
+
+    In a project with the Django app, a lock that is released inside a database transaction is held
+    until that transaction commits or rolls back.
+
+    Example:
+        >>> with client.lock("invoices") as lock:
+        ...     print(lock.name, lock.held)
+        invoices True
+        >>> lock.held
+        False
+    """
+
+    _scope: ClassVar[LockScope] = _BlockScope()
+
+    def __init__(self, client: object, loop: LoopThread, spec: LockSpec) -> None:
+        super().__init__(client, spec)
+        self._loop = loop
+
+    def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
+        """Acquire the lock without a `with` block.
+
+        A lock that is still held at a normal exit of the program is released then, unless the
+        thread that acquired it is still running.
+
+        Args:
+            blocking: With False, take the lock only if it is free.
+            timeout: Seconds to wait for other holders; -1 for no limit. None uses the `wait` with
+                which the lock was created.
+
+        Returns:
+            True if the lock was acquired, False if the wait timed out.
+
+        Raises:
+            Unavailable: If no leader can be reached.
+            UsageError: If this thread already holds the lock and would deadlock.
+            InvalidValue: If `timeout` is given although `blocking` is False.
+
+        Example:
+            >>> lock = client.lock("invoices")
+            >>> lock.acquire(timeout=5)
+            True
+            >>> client.lock("invoices").acquire(blocking=False)
+            False
+            >>> lock.release()
+        """
+        try:
+            self._acquire(wait_seconds(blocking, timeout), in_block=False)
+        except TimeoutError:
+            return False
+        return True
+
+    def release(self) -> None:
+        """Release the lock, so that the next waiter acquires it.
+
+        Unlike the end of a `with` block, this does not raise `LockLost` if the lock was lost
+        earlier: call `check` for that.
+
+        Raises:
+            UsageError: If this thread has not acquired the lock.
+        """
+        self._release_or_defer(self._holds.take_for_release(self._caller()).contender)
+
+    def locked(self) -> bool:
+        """Ask the service whether the lock is held by anyone. For this thread, see `held`.
+
+        Returns:
+            True if `acquire` would have to wait. For a semaphore, all permits are then taken.
+
+        Raises:
+            Unavailable: If no leader responded in time.
+        """
+        return self._loop.call(is_locked(self._spec))
+
+    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+        """Decorate a function so that each call runs in a `with` block."""
+        require_callable(function, "function")
+        # Calling a coroutine or generator function only creates an object. Its body would run
+        # later, after the lock has been released.
+        if inspect.iscoroutinefunction(function):
+            raise InvalidType("Lock cannot decorate an `async def`; use AsyncClient.lock")
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise InvalidType("Lock cannot decorate a generator; use a `with` block inside it")
+
+        @functools.wraps(function)
+        def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
+            with self:
+                return function(*args, **kwargs)
+
+        return guarded
+
+    def __enter__(self) -> Self:
+        return self._view_of(self._acquire(None, in_block=True))
+
+    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        contender = self._holds.take_for_exit(self._caller()).contender
+        was_held = contender.held
+        self._release_or_defer(contender)
+        if not was_held and kind is None:
+            raise LockLost(f"lock {self.name!r} was lost during the `with` block")
+
+    def _caller(self) -> Owner:
+        return threading.current_thread()
+
+    def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
+        owner = self._caller()
+        self._holds.note_attempt(owner)
+        contender = self._scope.reclaim(self._spec) or self._wait_for_lock(wait_s)
+        if not in_block:
+            _acquired.setdefault(self._loop, {})[contender] = owner
+        return self._record(Hold(contender, owner, in_block))
+
+    def _wait_for_lock(self, wait_s: float | None) -> Contender:
+        contender = Contender(self._spec)
+        try:
+            self._loop.call(contender.acquire(wait_s, own_leases(self.name, blocks_thread=True)))
+        except BaseException:
+            # Ctrl-C may interrupt this thread just after the loop thread has acquired the lock.
+            # Nobody would release that hold, and the loop thread would renew it forever.
+            self._release(contender)
+            raise
+        return contender
+
+    def _release_or_defer(self, contender: Contender) -> None:
+        release = functools.partial(self._release, contender)
+        if not (contender.held and self._scope.defer(contender, release)):
+            release()
+
+    def _release(self, contender: Contender) -> None:
+        _acquired.get(self._loop, {}).pop(contender, None)
+        with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
+            self._loop.call(contender.release())
+        contender.token = 0  # even if the release has failed
+
+
+def set_lock_scope(scope: LockScope) -> None:
+    """Let `scope` decide when the blocking locks of this process are released."""
+    Lock._scope = scope
+
+
+@atexit.register
+def _release_at_exit() -> None:
+    """Release the locks that are still held at exit, so that waiters need not wait for the TTL.
+
+    Locks of other live threads are left to expire, as are those of open `with` blocks. A daemon
+    thread keeps running during `atexit`: if its lock were released, the next holder would start
+    while that thread is still in its critical section.
+    """
+    others = set(threading.enumerate()) - {threading.current_thread()}
+    releases = []
+    for loop, owners in list(_acquired.items()):
+        for contender, owner in owners.copy().items():
+            if contender.held and owner not in others:
+                with contextlib.suppress(RequestFailed):  # the client is closed
+                    releases.append(loop.submit(contender.release()))
+    for release in releases:
+        release.wait()

@@ -1,0 +1,131 @@
+"""Decides which worker takes the lock of a job, so that the others need not queue for it.
+
+The job's state names its *owner*: the worker that last started an attempt, or the one to which that
+worker has passed the job. The owner goes first. The others follow one at a time, in an order that
+differs by job, if the owner is gone or late. So a job stays with one worker, different jobs spread
+over the workers, and a run costs the same however many workers there are.
+
+Placement only saves work. Two workers that disagree about the order both queue, and the lock and
+the job's state decide between them.
+
+Source of the order: Thaler and Ravishankar, Using Name-Based Mappings to Increase Hit Rates,
+IEEE/ACM Transactions on Networking, 1998.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import zlib
+
+from quorate._util import clock
+from quorate._util.tasks import first_of
+from quorate.service.recipes.jobs.registration import STEP_IN_S, Registration
+from quorate.service.recipes.jobs.spec import JobSpec
+from quorate.service.recipes.jobs.state import JobState
+from quorate.service.recipes.jobs.status import JobKind
+from quorate.service.recipes.jobs.supervisor import RETRY_S
+from quorate.service.recipes.locks.lock_queue import is_locked
+
+HEAD_START_S = 2 * RETRY_S
+"""How long other workers leave a job to its owner after an outage. The owner can then record the
+outcome of a run, or get back the lock of a singleton that has returned, so neither is repeated."""
+HEAD_STARTS_MAX = 3
+"""How often the owner gets that time while the job stays due. If a TTL is too short for the store,
+the registrations expire again and again. Without a limit, the job of a dead owner would never run,
+and no worker would report a problem."""
+
+
+class Placement:
+    """One worker's place among the workers of one job.
+
+    Attributes:
+        versions: The latest known state, and whether this worker's definition is active.
+    """
+
+    def __init__(self, spec: JobSpec, registration: Registration) -> None:
+        self.versions = registration.jobs[spec.name]
+        self._registration = registration
+        self._lock = spec.lock
+        self._me = registration.id
+        self._seed = zlib.crc32(spec.name.encode())
+        # The first workers behind a dead owner get their turn before the run would be skipped.
+        max_wait_s = min(spec.lock.ttl_s, spec.definition.max_delay_s or math.inf)
+        self._step_in_s = min(STEP_IN_S, max_wait_s / 4)
+
+    # Waiting.
+
+    async def wait_for_turn(self, state: JobState, backoff_s: float = 0.0) -> bool:
+        """Wait until this worker should queue for the lock, given a state in which the job is due.
+
+        `backoff_s` is how long the first worker will hold the lock before it starts an attempt.
+        Returns False if the state has changed in the meantime.
+        """
+        since = math.inf
+        while self.versions.state is state:
+            if state.owner == self._me:
+                return True
+            if self.is_held_by_another(state):
+                since = math.inf
+                await self.versions.changed.wait()  # which includes that the owner leaves
+                continue
+            if since == math.inf:
+                since, earlier_rejoins = clock.now(), self._registration.rejoins
+            start = since
+            if self._registration.rejoins - earlier_rejoins <= HEAD_STARTS_MAX:
+                start = max(since, self._registration.rejoined_at + HEAD_START_S)
+            if rank := self._rank(state):
+                start += backoff_s + rank * self._step_in_s
+            if (delay_s := start - clock.now()) > 0:
+                changes = self.versions.changed, self._registration.workers_changed
+                await first_of(*(each.wait() for each in changes), asyncio.sleep(delay_s))
+            # When the store is overloaded, every worker is late. If each of them then queued, their
+            # writes would keep the store overloaded. So only the first two queue behind a holder.
+            elif rank > 1 and await is_locked(self._lock):
+                since = math.inf
+            else:
+                return True
+        return False
+
+    def is_held_by_another(self, state: JobState) -> bool:
+        """Whether another live worker has said that it holds the lock."""
+        return state.is_held and state.owner != self._me and state.owner in self.versions.peers()
+
+    def _rank(self, state: JobState) -> int:
+        """How many workers go before this one."""
+        order = self._order()
+        return len({state.owner, *order[: order.index(self._me)]}.intersection(order))
+
+    def _order(self) -> list[str]:
+        """The workers that can run the job. When one comes or goes, the others keep their order."""
+
+        def weight(worker: str) -> tuple[int, str]:
+            # The product mixes the bits. With checksums alone, few orders would occur.
+            return (zlib.crc32(worker.encode()) ^ self._seed) * 0x9E3779B1 % 2**32, worker
+
+        return sorted({self._me, *self.versions.peers()}, key=weight)
+
+    # Changes of the state.
+
+    def take(self, state: JobState) -> None:
+        """Tell the other workers that this one holds the lock."""
+        state.owner = self._me
+        state.is_held = True
+
+    def pass_on(self, state: JobState) -> None:
+        """Give the job to the next worker, because this one has failed or has lost the lock."""
+        # A fault may be this host's own, such as a full disk. If the job stayed, it would fail
+        # forever beside healthy workers.
+        order = self._order()
+        state.owner = order[(order.index(self._me) + 1) % len(order)]
+        state.is_held = False
+
+    def share(self, state: JobState) -> None:
+        """After a run, give the job to its first worker if this one has more than its share."""
+        # The worker that starts first gets every job that is due before the others arrive.
+        order = self._order()
+        if order[0] != self._me:
+            states = (job.state for job in self._registration.jobs.values())
+            owners = [it.owner for it in states if it and it.definition.kind is JobKind.SCHEDULE]
+            if owners.count(self._me) > math.ceil(len(owners) / len(order)):
+                state.owner = order[0]

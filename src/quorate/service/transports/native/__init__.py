@@ -1,0 +1,22 @@
+"""The client side of Quorate's native protocol.
+
+A request passes through these modules:
+
+- `dispatcher` implements `ClientTransport`: it batches requests, retries them and times them out.
+- `session` numbers the writes.
+- `leader` finds the leader and reconnects. For a PBFT cluster, `transports.pbft` takes its place.
+- `connection` is one socket to one replica, which `tls_verification` and `cluster_pin` verify.
+  For a folder, `folder_launcher` first starts the process that serves it.
+
+`admin` sends the requests that need no session, such as status queries. `folder` and `paxos` are
+the two targets, and `target` has what they share.
+
+Invariants:
+
+- A write takes effect at most once, however often it is resent.
+- A write raises RequestFailed only if it has had no effect and never will. If the client cannot
+  prove that, the write raises OutcomeUnknown.
+- A watch delivers whole revisions in order. After a reconnect it resumes without a gap, or else
+  starts again from a snapshot or raises an error.
+- A client switches to another cluster only if the file or folder that it was given is replaced.
+"""
