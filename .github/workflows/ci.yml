@@ -36,8 +36,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make check-code
-      - run: make test
+      - run: make lint
+      - run: .ci/run
 
   platforms:
     name: ${{ matrix.system }}
@@ -77,4 +77,4 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make check-workflows
+      - run: bash scripts/actionlint

@@ -1,4 +1,4 @@
-# Runs each part of `make nightly` as a job. The Makefile has the only list of them.
+# Runs each part of `make nightly` as a job. noxfile.py has the only list of them.
 name: Nightly
 
 on:
@@ -23,7 +23,9 @@ jobs:
         with:
           persist-credentials: false
       - id: list
-        run: echo "parts=$(make nightly-parts | jq -cR 'split(" ")')" >> "$GITHUB_OUTPUT"
+        run: |
+          pipx run --spec "$(grep -o '^nox==[0-9.]*' requirements.lock)" nox --list --json --tags nightly > parts.json
+          echo "parts=$(jq -c 'map(.session | ltrimstr("nightly-"))' parts.json)" >> "$GITHUB_OUTPUT"
 
   part:
     name: ${{ matrix.part }}
@@ -45,7 +47,7 @@ jobs:
           apt-get install -y -q --no-install-recommends ca-certificates git make python3
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the compilers for etcd and its clients
-        if: matrix.part == 'nightly-etcd'
+        if: matrix.part == 'etcd'
         run: |
           apt-get install -y -q --no-install-recommends default-jdk-headless maven
           micromamba create -y -q -p /opt/compilers --override-channels -c conda-forge go-nocgo nodejs
@@ -53,6 +55,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: make "$PART"
+      - run: make nightly PART="$PART"
         env:
           PART: ${{ matrix.part }}

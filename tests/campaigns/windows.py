@@ -1,4 +1,4 @@
-"""Runs tests/platforms under Wine, with a PostgreSQL server on Linux: `make nightly-windows`.
+"""Runs tests/platforms under Wine, with a PostgreSQL server on Linux: `make nightly PART=windows`.
 
 The arguments are passed to pytest, and name the tests.
 """

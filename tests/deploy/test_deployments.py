@@ -1,7 +1,7 @@
 """The command lines, variables and probes of deploy/, run as plain processes.
 
 Temporary directories stand in for volumes, and free ports on loopback for the hosts. The Compose
-file is only read here, because `make nightly-containers` runs it with Docker.
+file is only read here, because `make nightly PART=containers` runs it with Docker.
 """
 
 from __future__ import annotations

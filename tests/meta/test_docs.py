@@ -131,10 +131,12 @@ def test_every_quorate_command_that_a_page_shows_exists() -> None:
 
 
 def test_every_make_target_that_a_page_shows_exists() -> None:
-    targets = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
+    targets = set(re.findall(r"\.PHONY:(.*)", (ROOT / "Makefile").read_text())[0].split())
 
     def missing(page: Path) -> set[str]:
-        shown = re.findall(r"`make ([a-z-]+)`|^\$? ?make ([a-z-]+)", page.read_text(), re.MULTILINE)
+        shown = re.findall(
+            r"`make ([a-z-]+)[` ]|^\$? ?make ([a-z-]+)", page.read_text(), re.MULTILINE
+        )
         return {inline or in_block for inline, in_block in shown} - targets
 
     assert offenders(missing) == []

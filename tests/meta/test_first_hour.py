@@ -1,4 +1,4 @@
-"""A newcomer's first hour: `make first-hour`.
+"""A newcomer's first hour: `make nightly PART=first-hour`.
 
 The tests follow the README from top to bottom, and then the guides to a cluster, in a copy of the
 repository and a new virtual environment. Programs and commands come from those pages; only the

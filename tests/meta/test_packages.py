@@ -1,6 +1,7 @@
 """The package as a user gets it: its files, and each extra alone on each Python.
 
-The tests that build or install it need the package index. `make nightly-package` runs them all.
+The tests that build or install it need the package index. `make nightly PART=package` runs them
+all.
 """
 
 from __future__ import annotations

@@ -11,7 +11,7 @@ from campaigns import live_jobs
 from campaigns.seeded_jobs import scenario
 from quorate.testing import simulate
 
-SEEDS = 24  # `make nightly-client-seeds` runs 1,000
+SEEDS = 24  # `make nightly PART=client-seeds` runs 1,000
 
 
 @pytest.mark.slow

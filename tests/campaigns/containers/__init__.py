@@ -1,5 +1,5 @@
 """Builds the image of deploy/, and operates its Compose file as the guides describe.
 
-`make nightly-containers` runs `__main__`. `machine` is a private Docker engine, and `program` runs
-in a container beside the replicas.
+`make nightly PART=containers` runs `__main__`. `machine` is a private Docker engine, and `program`
+runs in a container beside the replicas.
 """

@@ -1,4 +1,4 @@
-"""Takes the Compose file through faults and through the guides: `make nightly-containers`.
+"""Takes the Compose file through faults and through the guides: `make nightly PART=containers`.
 
 Two programs compete for a lock throughout. Until the cluster is restored, the first must keep that
 lock, and none of its writes may fail, be lost or be applied twice. The result is printed as JSON.

@@ -1,4 +1,4 @@
-"""Mutation testing of one part of the service: `make nightly-mutation-PART`.
+"""Mutation testing of one part of the service: `make nightly PART=mutation-NAME`.
 
 Fails if a mutant survives that is not in `accepted/PART.toml`, or if an entry there matches no
 mutant. Earlier results are kept for as long as their test and the mutated function are unchanged.

@@ -1,4 +1,4 @@
-"""Cuts the power under a folder, Paxos and PBFT, on ext4 and xfs: `make nightly-power-loss`.
+"""Cuts the power under a folder, Paxos and PBFT, on ext4 and xfs: `make nightly PART=power-loss`.
 
 The arguments are the number of cuts for each of these six combinations, and optionally a seed. The
 control runs each combination with an fsync that does nothing, and must lose acknowledged writes.

@@ -1,4 +1,4 @@
-"""The long runs of `make nightly-commit`. Each writes its figures to benchmarks/results/.
+"""The long runs of `make nightly PART=commit`. Each writes its figures to benchmarks/results/.
 
     PYTHONPATH=tests python -m campaigns.two_phase [NAME ...]
 

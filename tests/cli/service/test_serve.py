@@ -26,7 +26,7 @@ def test_up_does_not_end_with_its_terminal_under_nohup(quorate: Quorate) -> None
 
 @pytest.mark.parametrize(("pid", "status"), [(1, 0), (2, -SIGTERM)])
 def test_pid_1_handles_sigterm_before_it_imports_the_server(pid: int, status: int) -> None:
-    """Linux would discard the signal. `make nightly-containers` tests that for real."""
+    """Linux would discard the signal. `make nightly PART=containers` tests that for real."""
     program = f"""
 import os, signal, sys, types
 import quorate.__main__

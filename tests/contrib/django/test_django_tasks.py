@@ -1,7 +1,7 @@
 """The backend for `django.tasks`, with real workers.
 
 Django 6 needs Python 3.12. On an older one, these tests use `django-tasks`, the backport from which
-Django took the framework. `make nightly-package` also runs them on Django 6.
+Django took the framework. `make nightly PART=package` also runs them on Django 6.
 """
 
 from __future__ import annotations

@@ -31,7 +31,7 @@ def test_a_flood_costs_neither_a_lock_nor_the_leader(
     protocol: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # Other tests run at the same time, and may starve a replica for longer than the default
-    # timeouts. `make nightly-floods` keeps the defaults.
+    # timeouts. `make nightly PART=floods` keeps the defaults.
     if protocol == "multi_paxos":
         monkeypatch.setenv("QUORATE_TIMING_ELECTION_TIMEOUT", "2")
     else:

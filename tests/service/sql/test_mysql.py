@@ -4,7 +4,7 @@
 code must send the same statements, and gets the recorded responses. At night, the transcripts are
 compared with the server. After an intended change, record them again:
 
-    make mysql
+    bash scripts/mysql
     QUORATE_SEEDS=1 .venv/bin/python -m pytest --rewrite tests/service/sql/test_mysql.py
 """
 

@@ -23,7 +23,9 @@ def program() -> Path:
     )
     # MariaDB also installs a program named mysqld.
     if not found or b"MariaDB" in subprocess.check_output([found, "--version"]):
-        raise AssertionError("MySQL is missing: run `make mysql`, or set QUORATE_TEST_MYSQL")
+        raise AssertionError(
+            "MySQL is missing: run `bash scripts/mysql`, or set QUORATE_TEST_MYSQL"
+        )
     return Path(found).resolve()
 
 

@@ -140,7 +140,7 @@ def test_the_catalogue_passes_a_short_form(name: str, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("design", SECOND_DESIGNS, ids=lambda design: design.name)
 def test_a_second_design_passes_without_faults(design: Module) -> None:
-    """`make nightly-labs` grades these designs in full, and all their mutants."""
+    """`make nightly PART=labs` grades these designs in full, and all their mutants."""
     assert failures((shortened(repeatable_stages(design.lab)[0]),), str(design.path)) == {}
 
 

@@ -50,7 +50,7 @@ def test_a_few_seeds_hold(task: Task) -> None:
 @pytest.mark.nightly
 @pytest.mark.parametrize("task", VARIANTS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
 def test_many_more_seeds_hold(task: Task, seeds: Callable[[int], int]) -> None:
-    """`make nightly-campaigns` does the same for the default world of each protocol."""
+    """`make nightly PART=campaigns` does the same for the default world of each protocol."""
     with executor_for(jobs=2) as executor:
         result = campaign(task, first=1_000, count=seeds(MANY), executor=executor)
     assert [task.command(run.seed) for run in result.failures] == []

@@ -1,6 +1,6 @@
 """Random sequences of calls get the same answers from our cluster and from Debian's etcd.
 
-`make nightly-etcd` runs many more against the newest etcd.
+`make nightly PART=etcd` runs many more against the newest etcd.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Transfers between real databases under faults. `make nightly-commit` has the long runs."""
+"""Transfers between real databases under faults. `make nightly PART=commit` has the long runs."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
     "name", {(guard.scenario, guard.settings.retention): n for n, guard in GUARDS.items()}.values()
 )
 def test_the_scenario_of_a_guard_passes_with_the_guard(servers: Servers, name: str) -> None:
-    """`make nightly-commit` shows that the same scenario fails without the guard.
+    """`make nightly PART=commit` shows that the same scenario fails without the guard.
 
     Each guard also has a direct test in this folder, so that `make test` notices its deletion.
     """

@@ -1,0 +1,446 @@
+"""The parts of `make nightly` and `make bench`. `.venv/bin/nox --list` says when to run each.
+
+    make nightly PART=checker ARGS="-k paxos"
+    make nightly PART=live ARGS=60 SEED=7
+
+ARGS are further options of pytest, or replace the arguments that a campaign has here. SEED repeats
+the faults of a run. Each nightly part takes less than 45 minutes on two cores. All benchmarks
+together take two hours, and need an idle machine.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+import nox
+from nox import Session
+
+nox.options.default_venv_backend = "none"  # everything runs in .venv, with the locked versions
+
+ROOT = Path(__file__).resolve().parent
+ENVIRONMENT = {
+    "PYTHONPATH": os.pathsep.join([str(ROOT), str(ROOT / "tests")]),
+    "QUORATE_TEST_STRICT": "1",
+}
+SEED = os.environ.get("SEED", "").split()
+PYTHON = sys.executable
+ETCD = ("--etcd", "benchmarks/peers/bin")
+
+CHECKER = "tests/workbench/modelcheck"
+PROTOCOLS = ("tests/workbench/mutants", "tests/protocols")
+SIMULATOR = ("tests/workbench/sim", "tests/workbench/adversary")
+SERVICE = "tests/service"
+APPLICATIONS = "tests/service/server/etcd/applications"
+CONFORMANCE = "tests/service/conformance"
+GUARDS = "tests/service/test_guards.py"
+UPGRADES = "tests/compatibility/test_upgrades.py"
+PACKAGE = "tests/meta/test_packages.py"
+FIRST_HOUR = "tests/meta/test_first_hour.py"
+
+MUTATED = {
+    "store": "the store",
+    "replication": "replication",
+    "paxos": "the service's Paxos",
+    "pbft": "the service's PBFT",
+    "recipes": "a recipe",
+    "jobs": "jobs",
+    "postgres": "the store on PostgreSQL",
+    "two-phase": "two-phase commit",
+    "outbox": "the outbox",
+    "rest": "the rest of the service",
+}
+"""The parts of tests/campaigns/mutation/scope.py."""
+
+
+def part(function: Callable[[Session], None]) -> object:
+    """Register the function `nightly_x` or `bench_x` as the part `x` of that target of make."""
+    name = function.__name__.replace("_", "-")
+    return nox.session(function, name=name, tags=[name.partition("-")[0]], default=False)
+
+
+def python(session: Session, *arguments: str, **variables: str) -> None:
+    """Run Python so that it can import the campaigns and the benchmarks."""
+    session.run(PYTHON, *arguments, env=ENVIRONMENT | variables)
+
+
+def script(session: Session, name: str, *arguments: str) -> None:
+    """Run a shell script of the folder `scripts`."""
+    session.run("bash", f"scripts/{name}", *arguments)
+
+
+def pytest(session: Session, *arguments: str, **variables: str) -> None:
+    """Run tests with many seeds, including the tests that are marked `nightly`."""
+    options = ("-o", "faulthandler_timeout=2700", "-n", "logical", "--dist", "worksteal")
+    variables.setdefault("QUORATE_SEEDS", os.environ.get("QUORATE_SEEDS", "20000"))
+    variables["QUORATE_TEST_STRICT"] = "1"
+    session.run(PYTHON, "-m", "pytest", *options, *arguments, *session.posargs, env=variables)
+
+
+def ignoring(*paths: str) -> list[str]:
+    """The options with which pytest leaves these tests to other parts."""
+    return [f"--ignore={path}" for path in paths]
+
+
+def sized(session: Session, *defaults: str) -> list[str]:
+    """The arguments of a campaign: ARGS if given, and otherwise those of the full run."""
+    return list(session.posargs or defaults)
+
+
+def record(session: Session, name: str, *arguments: str, program: str = PYTHON) -> None:
+    """Keep what a program prints as benchmarks/results/NAME.json, from which the site is built.
+
+    The figures of a run that fails, or that ARGS has changed, stay in the build folder.
+    """
+    output = ROOT / "build" / f"{name}.json"
+    output.parent.mkdir(exist_ok=True)
+    with output.open("w") as file:
+        session.run(program, *arguments, env=ENVIRONMENT, stdout=file, stderr=None)
+    if not session.posargs:
+        output = output.replace(ROOT / "benchmarks/results" / output.name)
+    session.log(f"Wrote {output.relative_to(ROOT)}")
+
+
+def speed(session: Session, name: str, *options: str) -> None:
+    """Record one of the benchmarks in benchmarks/speed."""
+    record(session, name, "-m", "benchmarks.speed", name, *options, "--json", *session.posargs)
+
+
+@part
+def nightly_checker(session: Session) -> None:
+    """After changing the checker or a protocol."""
+    pytest(session, CHECKER)
+
+
+@part
+def nightly_protocols(session: Session) -> None:
+    """After changing a protocol or a mutant."""
+    pytest(session, *PROTOCOLS)
+
+
+@part
+def nightly_simulator(session: Session) -> None:
+    """After changing the simulator of protocols."""
+    pytest(session, *SIMULATOR)
+
+
+@part
+def nightly_service(session: Session) -> None:
+    """After changing the service."""
+    script(session, "mysql")
+    pytest(session, SERVICE, *ignoring(APPLICATIONS, CONFORMANCE, GUARDS))
+
+
+@part
+def nightly_rest(session: Session) -> None:
+    """After changing commands, the runtime or an integration."""
+    script(session, "mysql")
+    others = (CHECKER, *PROTOCOLS, *SIMULATOR, SERVICE, PACKAGE, FIRST_HOUR, UPGRADES)
+    pytest(session, *ignoring(*others))
+
+
+@part
+def nightly_conformance(session: Session) -> None:
+    """After changing a recipe or a transport."""
+    pytest(session, CONFORMANCE)
+
+
+@part
+def nightly_guards(session: Session) -> None:
+    """After changing a guard of the service."""
+    pytest(session, GUARDS)
+    if not session.posargs:
+        python(session, "-m", "benchmarks.campaigns", "guards")
+
+
+@part
+def nightly_campaigns(session: Session) -> None:
+    """After changing random faults or the adversary."""
+    python(session, "-m", "benchmarks.campaigns", *sized(session, "seeds", "traitors"))
+
+
+@part
+def nightly_seeds(session: Session) -> None:
+    """After changing replication with Paxos."""
+    python(session, "-m", "benchmarks.campaigns", "simulated")
+
+
+@part
+def nightly_client_seeds(session: Session) -> None:
+    """After changing jobs or the store on PostgreSQL."""
+    python(session, "-m", "benchmarks.campaigns", *sized(session, "jobs", "postgres_seeds"))
+
+
+@part
+def nightly_byzantine(session: Session) -> None:
+    """After changing PBFT. QUORATE_BYZANTINE_SEEDS=2000:5000 chooses the seeds."""
+    python(session, "-m", "benchmarks.campaigns", "liars")
+
+
+@part
+def nightly_live(session: Session) -> None:
+    """After changing how replicas or workers recover. ARGS: seconds."""
+    python(session, "-m", "campaigns.live_faults", *sized(session, "1800"), *SEED)
+    python(session, "-m", "campaigns.live_jobs", *sized(session, "180"), *SEED)
+
+
+@part
+def nightly_soak(session: Session) -> None:
+    """After changing what a replica keeps in memory. ARGS: seconds."""
+    python(session, "-m", "campaigns.soak", *sized(session, "1800"), *SEED)
+
+
+@part
+def nightly_commit(session: Session) -> None:
+    """After changing two-phase commit."""
+    script(session, "mysql")
+    python(session, "-m", "campaigns.two_phase", *session.posargs)
+
+
+@part
+def nightly_etcd(session: Session) -> None:
+    """After changing the store or etcd's API. ARGS: sequences of calls."""
+    script(session, "peers")
+    newest = str(ROOT / "benchmarks/peers/bin/etcd")
+    python(
+        session,
+        "-m",
+        "campaigns.differential",
+        *sized(session, "2000"),
+        *SEED,
+        QUORATE_TEST_ETCD=newest,
+    )
+    if not session.posargs:
+        script(session, "kube-apiserver")
+        script(session, "etcd-clients")
+        pytest(session, "-n0", APPLICATIONS, QUORATE_SEEDS="1")
+
+
+@part
+def nightly_postgres(session: Session) -> None:
+    """After changing the store on PostgreSQL: its oldest and newest version."""
+    script(session, "postgres-versions")
+    for version in ("oldest", "newest"):
+        pytest(
+            session,
+            CONFORMANCE,
+            "tests/service/transports/postgres/live",
+            "tests/service/transports/postgres/test_database.py",
+            "tests/cli/service/test_postgres.py",
+            *("-k", "postgres-calm or pgbouncer-calm or not conformance"),
+            QUORATE_TEST_POSTGRES=str(ROOT / f"build/postgres-{version}/bin"),
+        )
+    if not session.posargs:
+        record(session, "postgres-soak", "-m", "campaigns.postgres.soak", "600")
+
+
+@part
+def nightly_postgres_faults(session: Session) -> None:
+    """After changing the store on PostgreSQL. ARGS: seconds."""
+    for name, seconds in (("faults", "1200"), ("promotions", "900")):
+        campaign = ("-m", f"campaigns.postgres.{name}", *sized(session, seconds), *SEED)
+        record(session, f"postgres-{name}", *campaign)
+
+
+@part
+def nightly_floods(session: Session) -> None:
+    """After changing a listener or its limits. ARGS: seconds."""
+    python(session, "-m", "campaigns.hostile.flood", *sized(session, "120"))
+
+
+def add_mutation_part(name: str, subject: str) -> None:
+    """Register the mutation testing of one part. ARGS=lease.py continues its last run."""
+
+    def mutate(session: Session) -> None:
+        python(session, "-m", "campaigns.mutation", name, *sized(session, "--fresh"))
+
+    mutate.__doc__ = f"After changing a guard in {subject}."
+    nox.session(
+        mutate, name=f"nightly-mutation-{name}", tags=["nightly", "mutation"], default=False
+    )
+
+
+for name, subject in MUTATED.items():
+    add_mutation_part(name, subject)
+
+
+@part
+def nightly_ablation(session: Session) -> None:
+    """After changing a search strategy. QUORATE_MUTANT_SECONDS=1 is shorter."""
+    python(session, "-m", "benchmarks.campaigns", "ablation")
+
+
+@part
+def nightly_walks(session: Session) -> None:
+    """After changing random walks. QUORATE_WALKS=100 is shorter."""
+    python(session, "-m", "benchmarks.campaigns", "walks")
+
+
+@part
+def nightly_labs(session: Session) -> None:
+    """After changing a lab or its protocol. ARGS: the lab."""
+    python(session, "-m", "campaigns.labs", *session.posargs)
+
+
+@part
+def nightly_upgrades(session: Session) -> None:
+    """After changing a format. QUORATE_TEST_OLD=PYTHON has the old release."""
+    pytest(session, UPGRADES)
+
+
+@part
+def nightly_package(session: Session) -> None:
+    """After changing a dependency."""
+    pytest(session, PACKAGE)
+
+
+@part
+def nightly_windows(session: Session) -> None:
+    """After changing the use of files, sockets or processes. ARGS: tests."""
+    script(session, "wine", "install")
+    python(
+        session, "-m", "campaigns.windows", *sized(session, "tests/platforms"), QUORATE_SEEDS="1"
+    )
+
+
+@part
+def nightly_containers(session: Session) -> None:
+    """After changing deploy/, or how a replica starts and stops. Needs root."""
+    script(session, "containers")
+    record(session, "containers", "-m", "campaigns.containers", *session.posargs)
+
+
+@part
+def nightly_power_loss(session: Session) -> None:
+    """After changing what is written to disk, or when. Needs root. ARGS: cuts."""
+    record(
+        session, "power-loss", "scripts/power-loss", *sized(session, "20"), *SEED, program="bash"
+    )
+
+
+@part
+def nightly_first_hour(session: Session) -> None:
+    """After changing the README or the installation."""
+    pytest(session, "-n0", "-v", FIRST_HOUR, QUORATE_SEEDS="1")
+
+
+@part
+def bench_workbench(session: Session) -> None:
+    """After changing the simulator, the checker or the viewer."""
+    speed(session, "simulate")
+    speed(session, "check", "--plot", "benchmarks/results/check.svg")
+    record(session, "cost", "-m", "quorate", "bench", "cost", "--json")
+    record(session, "viewer", "-m", "benchmarks.viewer")
+
+
+@part
+def bench_service(session: Session) -> None:
+    """After changing the path of a read or a write."""
+    script(session, "peers")
+    speed(session, "service", *ETCD)
+    speed(session, "security", *ETCD)
+    speed(session, "etcd-api", *ETCD)
+    speed(session, "failover")
+    python(session, "scripts/figures.py", "benchmark")
+
+
+@part
+def bench_sizing(session: Session) -> None:
+    """After changing the store or snapshots."""
+    speed(session, "store")
+    speed(session, "sizing")
+
+
+@part
+def bench_byzantine(session: Session) -> None:
+    """After changing PBFT."""
+    speed(session, "byzantine")
+    speed(session, "catch-up")
+
+
+@part
+def bench_locks(session: Session) -> None:
+    """After changing locks: the comparison with other systems."""
+    script(session, "lock-peers")
+    record(session, "locks", "benchmarks/locks.py", *session.posargs)
+
+
+@part
+def bench_lock_costs(session: Session) -> None:
+    """After changing locks or a transport: the cost of each call."""
+    script(session, "lock-peers")
+    record(session, "lock-costs", "benchmarks/locks.py", "costs", *session.posargs)
+    record(session, "lock-calls", "benchmarks/locks.py", "calls", *session.posargs)
+    python(session, "scripts/figures.py", "benchmark")
+
+
+@part
+def bench_etcd_watch(session: Session) -> None:
+    """After changing watches."""
+    script(session, "peers")
+    speed(session, "etcd-watch", *ETCD)
+
+
+@part
+def bench_jobs(session: Session) -> None:
+    """After changing the fence, or how jobs are handed over."""
+    record(session, "ledger", "tests/campaigns/ledger.py", *sized(session, "2"))
+    record(session, "website", "tests/campaigns/website.py", *sized(session, "10"))
+    record(session, "hand-over", "-m", "support.frameworks.servers", *sized(session, "5"))
+
+
+@part
+def bench_workers(session: Session) -> None:
+    """After changing how workers schedule jobs."""
+    python(session, "-m", "pip", "install", "-qU", "--target", "benchmarks/peers/dbos", "dbos")
+    record(session, "workers", "-m", "benchmarks.workers", *session.posargs)
+
+
+@part
+def bench_floods(session: Session) -> None:
+    """After changing a listener or its limits."""
+    record(session, "floods", "-m", "campaigns.hostile.flood", *session.posargs)
+
+
+@part
+def bench_outbox(session: Session) -> None:
+    """After changing the outbox."""
+    record(session, "outbox", "-m", "benchmarks.outbox", *session.posargs)
+
+
+@part
+def bench_commit(session: Session) -> None:
+    """After changing two-phase commit."""
+    record(session, "commit", "benchmarks/commit.py", *session.posargs)
+
+
+@nox.session(name="fuzz-floods", default=False)
+def fuzz_floods(session: Session) -> None:
+    """After adding a kind of request: rewrites the corpus of expensive requests."""
+    python(session, "-m", "campaigns.hostile.fuzzer", *session.posargs)
+
+
+@nox.session(default=False)
+def coverage(session: Session) -> None:
+    """To find untested code, as `make coverage`. Reports even if a test fails."""
+    shutil.rmtree("build/coverage", ignore_errors=True)
+    try:
+        session.run(PYTHON, "-m", "coverage", "run", *session.posargs)
+    finally:
+        for step in (["combine", "-q"], ["report"], ["html"]):
+            session.run(PYTHON, "-m", "coverage", *step)
+
+
+@nox.session(default=False)
+def lock(session: Session) -> None:
+    """After changing a dependency, as `make lock`."""
+    options = ("-q", "--universal", "--generate-hashes", "--no-emit-index-url", "--no-header")
+    for sources in (
+        "--group dev --all-extras pyproject.toml -o requirements.lock",
+        "--group run pyproject.toml -c requirements.lock -o requirements-run.lock",
+        "--group installer -c requirements.lock -o requirements-installer.lock",
+    ):
+        python(session, "-m", "uv", "pip", "compile", *options, *sources.split(), *session.posargs)
