@@ -4,25 +4,24 @@ from __future__ import annotations
 
 import contextlib
 import functools
-import operator
-import os
-import re
-import sys
 import traceback
 import warnings
 from asyncio.mixins import _LoopBoundMixin
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable, Collection, Iterator
 from functools import partial
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 from quorate.testing.event_queue import Event
+from quorate.testing.loaded_modules import LoadedModules, are_identical
 
 _MAPPINGS = (dict, defaultdict, OrderedDict, Counter)
 _CONTAINERS = (*_MAPPINGS, list, set, deque)
-_INSTALLED = re.compile(r"(site|dist)-packages|(^|/)\.")  # or in a hidden directory
-_TEST_FILE = re.compile(r"test_.*\.py|.*_test\.py")  # pytest's default patterns
+_WITHOUT_PARTS = frozenset(
+    map(id, (FunctionType, ModuleType, type, str, int, float, tuple, type(None)))
+)
+"""The types of most variables, by identity, because a metaclass can make a type unhashable."""
 
 
 @contextlib.contextmanager
@@ -36,7 +35,6 @@ def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snap
         scenario = scenario.func
     tests = {frame.f_globals.get("__name__") for frame, _ in traceback.walk_stack(None)}
     tests.add(getattr(scenario, "__module__", None))
-    tests.update(each.__name__ for each in _own_modules() if _is_test_file(_file_of(each)))
     snapshot = Snapshot(tests)
     try:
         yield snapshot
@@ -48,7 +46,7 @@ def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snap
 
 
 class Snapshot:
-    """The variables of the project's modules, except those named in `skipped`."""
+    """The variables of the project's modules, except test files and those named in `skipped`."""
 
     def __init__(self, skipped: Collection[str | None]) -> None:
         self._skipped = skipped
@@ -56,10 +54,10 @@ class Snapshot:
         self._add_new_modules()
 
     def _add_new_modules(self) -> None:
-        own = {each.__name__: each for each in _own_modules()}
-        for name, module in own.items():
+        loaded = LoadedModules.current()
+        for name, module in loaded.programs.items():
             if name not in self._skipped and name not in self._modules:
-                self._modules[name] = _Module(module, own)
+                self._modules[name] = _Module(module, loaded.own)
 
     @contextlib.contextmanager
     def importing(self) -> Iterator[None]:
@@ -68,7 +66,7 @@ class Snapshot:
         before = [_content(part) for _, part, _ in contents]
         yield
         for (_, part, saved), content in zip(contents, before, strict=True):
-            if not _same(_content(part), content):
+            if not are_identical(_content(part), content):
                 saved[:] = _content(part)
         self._add_new_modules()
 
@@ -83,7 +81,11 @@ class _Module:
     def __init__(self, module: ModuleType, own: Collection[str]) -> None:
         self._module = module
         self._variables = dict(vars(module))
-        held = self._variables.values()
+        held = [
+            value
+            for name, value in self._variables.items()
+            if id(type(value)) not in _WITHOUT_PARTS and name != "__builtins__"
+        ]
         self.contents = [
             (value, part, _content(part)) for value in held for part in _parts(value, own)
         ]
@@ -98,11 +100,11 @@ class _Module:
                 cache.cache_clear()
         filled = set()
         for value, part, content in self.contents:
-            if not _same(_content(part), content) and not _is_of_library(value):
+            if not are_identical(_content(part), content) and not _is_of_library(value):
                 filled.add(id(value))
                 _refill(part, content)
         now = vars(self._module)
-        if filled or not _same(now.values(), self._variables.values()):
+        if filled or not are_identical(now.values(), self._variables.values()):
             for name, value in self._variables.items():
                 if not name.startswith("__") and (
                     now.get(name) is not value or id(value) in filled
@@ -127,36 +129,6 @@ def _parts(value: Any, own: Collection[str]) -> Iterator[Any]:
             yield each
 
 
-def _same(some: Collection[Any], others: Collection[Any]) -> bool:
-    return len(some) == len(others) and all(map(operator.is_, some, others))
-
-
-def _modules() -> list[ModuleType]:
-    return [each for each in list(sys.modules.values()) if issubclass(type(each), ModuleType)]
-
-
-def _own_modules() -> list[ModuleType]:
-    """The modules of the project: those below the current directory, without installed ones."""
-    here = f"{os.getcwd()}{os.sep}"
-    return [each for each in _modules() if _is_own(each.__name__, _file_of(each), here)]
-
-
-def _file_of(module: ModuleType) -> str:
-    file = vars(module).get("__file__")
-    return file if isinstance(file, str) else ""
-
-
-@functools.cache
-def _is_own(name: str, file: str, here: str) -> bool:
-    is_below = file.startswith(here) and not _INSTALLED.search(file.removeprefix(here))
-    return is_below and name.partition(".")[0] != "quorate"
-
-
-@functools.cache
-def _is_test_file(file: str) -> bool:
-    return _TEST_FILE.fullmatch(os.path.basename(file)) is not None
-
-
 def _content(value: Any) -> list[Any]:
     if type(value) in _MAPPINGS:
         return [*value.keys(), *value.values()]
@@ -165,8 +137,7 @@ def _content(value: Any) -> list[Any]:
 
 def _is_of_library(value: Any) -> bool:
     """Whether a module outside the project holds the value, too. Libraries may keep their state."""
-    own = {id(module) for module in _own_modules()}
-    others = [vars(module) for module in _modules() if id(module) not in own]
+    others = map(vars, LoadedModules.current().libraries)
     return any(value is each for held in others for each in list(held.values()))
 
 

@@ -11,8 +11,10 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from quorate.service.recipes.core import TEST_STORE_VARIABLE
+from quorate.testing.loaded_modules import LoadedModules
 from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.clocks import clock_patches
+from quorate.testing.syscalls.copies import patches_for_copies
 from quorate.testing.syscalls.dates import date_patches
 from quorate.testing.syscalls.entropy import entropy_patches
 from quorate.testing.syscalls.files import file_patches, open_patches, unsimulated_write_patches
@@ -21,7 +23,7 @@ from quorate.testing.syscalls.imports import ImportHook, import_patch
 from quorate.testing.syscalls.libraries import library_patches
 from quorate.testing.syscalls.logs import LogCapture
 from quorate.testing.syscalls.network import network_patches
-from quorate.testing.syscalls.patches import Patch, patches_for_copies
+from quorate.testing.syscalls.patches import Patch
 from quorate.testing.syscalls.signals import process_patches, spawn_patches
 from quorate.testing.syscalls.sqlite import sqlite_patches
 from quorate.testing.syscalls.threads import thread_patches, wait_patches
@@ -84,12 +86,13 @@ class _Replacements:
 
     def __init__(self, simulation: Simulation) -> None:
         self._simulation = simulation
+        self._programs = list(LoadedModules.current().programs.values())
         self._replaced: list[tuple[Any, str, Any]] = []
 
     def apply(self, patches: Iterable[Patch]) -> None:
         """Replace functions, and the copies of them that modules hold."""
         calls = list(patches)
-        calls += patches_for_copies(calls) if calls else ()
+        calls += patches_for_copies(calls, self._programs) if calls else ()
         self._replaced += [(holder, name, getattr(holder, name)) for holder, name, _ in calls]
         for holder, name, call in calls:
             setattr(holder, name, call)
@@ -103,7 +106,7 @@ class _Replacements:
 
     def undo(self) -> None:
         """Put the real functions back, also in modules that were imported during the run."""
-        copies = patches_for_copies(self._replaced)
+        copies = patches_for_copies(self._replaced, self._programs)
         for holder, name, real in [*copies, *reversed(self._replaced)]:
             setattr(holder, name, real)
 

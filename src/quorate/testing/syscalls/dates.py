@@ -15,7 +15,8 @@ from types import MethodType
 from typing import Any
 
 from quorate.testing.run_state import Simulation
-from quorate.testing.syscalls.patches import DATE_METHODS, Patch
+from quorate.testing.syscalls.copies import DATE_METHODS
+from quorate.testing.syscalls.patches import Patch
 
 
 def _now(cls: type[datetime], tz: tzinfo | None = None) -> datetime:

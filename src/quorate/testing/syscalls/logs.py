@@ -37,7 +37,7 @@ class LogCapture:
 
     def restore(self) -> None:
         """Undo the changes of programs."""
-        for logger in _logger_settings():
+        for logger in _loggers():
             vars(logger).update(self._settings.get(logger) or _defaults())
         logging.root.manager._clear_cache()  # type: ignore[attr-defined]
 
@@ -46,14 +46,17 @@ def _defaults() -> dict[str, Any]:
     return {"level": logging.NOTSET, "disabled": False, "propagate": True, "handlers": []}
 
 
+def _loggers() -> list[logging.Logger]:
+    named = logging.root.manager.loggerDict.values()
+    return [logging.root, *(logger for logger in named if isinstance(logger, logging.Logger))]
+
+
 def _logger_settings() -> dict[logging.Logger, dict[str, Any]]:
     """The settings of every logger, which programs may change."""
-    named = logging.root.manager.loggerDict.values()
-    loggers = [logging.root, *(each for each in named if isinstance(each, logging.Logger))]
     return {
         logger: {"level": logger.level, "disabled": logger.disabled, "propagate": logger.propagate}
         | {"handlers": list(logger.handlers)}
-        for logger in loggers
+        for logger in _loggers()
     }
 
 
