@@ -57,7 +57,8 @@ from quorate.workbench import (
 GENESIS = (0, digest(Snapshot()))
 BATCHES = tuple((Signed("c1", Operation("c1", 1, op)),) for op in (b"a", b"b"))
 committed_later = sometimes(
-    "a request is committed in view 1", lambda view: any(f.view for _, f in view.outputs(Committed))
+    "a request is committed in view 1",
+    lambda state: any(f.view for _, f in state.outputs(Committed)),
 )
 Universe = tuple[tuple[NodeId, Message], ...]
 
@@ -79,7 +80,9 @@ class Sparing(Replica):
         ):
             votes = getattr(new, name)
             if votes:
-                kept = [(key, each) for key, each in votes.items() if is_open and each == vote]
+                kept = [
+                    (key, voters) for key, voters in votes.items() if is_open and voters == vote
+                ]
                 setattr(new, name, Map(kept))
         if new.view == 1 and not (new.leaving and new.group.primary(1) == new.me):
             new.view_changes = ViewChanges()

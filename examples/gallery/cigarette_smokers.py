@@ -12,7 +12,7 @@ class Smokers(Spec):
     lacking: str | None = None  # what the dealer does not offer
 
     def initial(self) -> States:
-        return [self.replace(lacking=each) for each in INGREDIENTS]
+        return [self.replace(lacking=ingredient) for ingredient in INGREDIENTS]
 
     @action
     def start(self) -> States:

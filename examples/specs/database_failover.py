@@ -126,8 +126,8 @@ class DatabaseFailover(Spec):
     @action
     def tick(self) -> States:
         contender = self.contender
-        for p, it in self.contender.items():
-            counted = Contender(it.phase, max(it.relies - 1, 0), max(it.delay - 1, 0))
+        for p, rival in self.contender.items():
+            counted = Contender(rival.phase, max(rival.relies - 1, 0), max(rival.delay - 1, 0))
             contender = contender.put(p, counted)
         return self.replace(
             store=later(self.store),

@@ -79,7 +79,7 @@ class IdempotencyKeys(Spec):
 
     def holders(self, db: str) -> set[str]:
         """The fates of the attempts that have inserted the key in a database."""
-        return {self.fate[each] for each in ATTEMPTS if db in self.inserted[each]}
+        return {self.fate[attempt] for attempt in ATTEMPTS if db in self.inserted[attempt]}
 
     def go(self, c: int, **changes: object) -> "IdempotencyKeys":
         changed = self.call[c]._replace(**changes)  # type: ignore[arg-type]
@@ -96,7 +96,7 @@ class IdempotencyKeys(Spec):
 
     def in_doubt(self, c: int, where: Databases) -> "IdempotencyKeys":
         doubts = self.call[c].doubts
-        is_new = not any(each & where for each in doubts)
+        is_new = not any(doubt & where for doubt in doubts)
         return self.go(c, at="failed", doubts=doubts | {where} if is_new else doubts)
 
     # The databases
@@ -116,7 +116,9 @@ class IdempotencyKeys(Spec):
                 return self.rolled_back(c).tell(c, "None")
             if self.is_locked(db):
                 return self.go(c, has_waited=True).after_lock_timeout(c, db)
-            doubts = frozenset(it for it in self.call[c].doubts if not self.ends_doubt(it, db))
+            doubts = frozenset(
+                doubt for doubt in self.call[c].doubts if not self.ends_doubt(doubt, db)
+            )
             inserted = self.inserted.put(attempt, self.inserted[attempt] | {db})
             return self.replace(inserted=inserted).go(c, doubts=doubts)
 
@@ -183,7 +185,7 @@ class IdempotencyKeys(Spec):
         return [c for c in CALLS if self.call[c].told == what]
 
     def committed(self) -> set[Attempt]:
-        return {each for each in ATTEMPTS if self.fate[each] == "commit"}
+        return {attempt for attempt in ATTEMPTS if self.fate[attempt] == "commit"}
 
     @always
     def at_most_once(self) -> bool:

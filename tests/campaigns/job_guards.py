@@ -11,7 +11,7 @@ from typing import Any
 from campaigns.guard_search import Guard, main
 from campaigns.seeded_jobs import scenario
 from quorate.service.recipes.jobs import spec
-from quorate.service.recipes.jobs.state import Definition, JobState, Run
+from quorate.service.recipes.jobs.state import Definition, DueRun, JobState
 from quorate.service.recipes.jobs.versions import JobVersions
 from quorate.service.recipes.jobs.worker import LockHold, Worker
 from support.service.patches import Patch, nothing, replaced_by, returns
@@ -82,7 +82,7 @@ GUARDS = {
         (LockHold, "interruption", always(lambda hold: hold.signal.reason)), "once", seed=26
     ),
     "all attempts have one id": by_seed(
-        (Run, "id", counts_attempts), "id", seed=4
+        (DueRun, "id", counts_attempts), "id", seed=4
     ),
     "a function that returns because it was told to stop is not done": by_seed(
         (LockHold, "interruption", always(lambda hold: None)), "done", seed=27
@@ -91,7 +91,7 @@ GUARDS = {
         (JobState, "refund", nothing), "attempts", seed=3
     ),
     "a run that has started is never skipped": by_seed(
-        (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=1
+        (DueRun, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=1
     ),
     "as many times are made up for as `catch_up` says": by_seed(
         (JobState, "_limit_backlog", only_the_latest), "skipped", seed=13

@@ -25,7 +25,7 @@ from typing import Any
 from quorate.service.api.messages import Report
 from quorate.service.config.files import Members
 from quorate.service.transports.etcd.url import EtcdUrl
-from quorate.testing import FaultKind, Run, World, run_seed
+from quorate.testing import FaultKind, SeedRun, World, run_seed
 from quorate.testing.service import RESTART_S, run_replica
 from support.service.members import ADDRESSES
 from support.service.simulated import (
@@ -171,7 +171,7 @@ def campaign(
     return summary(run_seed(partial(chosen, etcd=it % ETCD_EVERY == 0), it) for it in seeds)
 
 
-def summary(runs: Iterable[Run[int]]) -> dict[str, Any]:
+def summary(runs: Iterable[SeedRun[int]]) -> dict[str, Any]:
     """The results of some runs, added up. Failures are also printed to standard error."""
     seeds = 0
     operations = 0

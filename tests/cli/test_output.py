@@ -27,7 +27,7 @@ from quorate.workbench import always
 class Idle(Actor):
     pass
 
-PROPERTIES = (always("{LONG}", lambda view: True),)
+PROPERTIES = (always("{LONG}", lambda state: True),)
 
 def world() -> World:
     return World(processes=(Idle("{"n" * 70}"),), properties=PROPERTIES)

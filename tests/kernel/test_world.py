@@ -12,12 +12,12 @@ from quorate.kernel import (
     Authenticated,
     Ballot,
     Context,
+    GlobalState,
     Kind,
     Message,
     Output,
     Process,
     Signed,
-    View,
     World,
     always,
     at_rest,
@@ -78,10 +78,10 @@ def test_all_nodes_may_crash_unless_the_world_limits_them() -> None:
     assert not World(processes=(a, b), properties=(), crashable=frozenset({"b"})).may_crash(a)
 
 
-def test_a_view_gives_facts_and_roles_by_kind() -> None:
-    view = View({"s": Speaker("s"), "a": Actor("a")}, (("s", Said("x")), ("a", Other())))
-    assert list(view.outputs(Said)) == [("s", Said("x"))]
-    assert list(view.roles(Speaker)) == [Speaker("s")]
+def test_a_global_state_gives_facts_and_roles_by_kind() -> None:
+    state = GlobalState({"s": Speaker("s"), "a": Actor("a")}, (("s", Said("x")), ("a", Other())))
+    assert list(state.outputs(Said)) == [("s", Said("x"))]
+    assert list(state.roles(Speaker)) == [Speaker("s")]
 
 
 def test_each_kind_of_property_has_its_maker() -> None:

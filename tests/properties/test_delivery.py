@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.kernel import Actor, Output, Property, View
+from quorate.kernel import Actor, GlobalState, Output, Property
 from quorate.properties import delivery
 from quorate.properties.delivery import Delivered, Entered, Multicast
 
@@ -24,7 +24,7 @@ def enters(node: str, view: int, *history: str, joined: bool = False) -> Said:
 
 
 def holds(prop: Property, outputs: Said) -> bool:
-    return prop.holds(View({node: Actor(node) for node in ("p", "q", "r")}, tuple(outputs)))
+    return prop.holds(GlobalState({node: Actor(node) for node in ("p", "q", "r")}, tuple(outputs)))
 
 
 TWO = asks("p", "a", "b")

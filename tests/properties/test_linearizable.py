@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.errors import UsageError
-from quorate.kernel import Output, View
+from quorate.kernel import GlobalState, Output
 from quorate.workbench.history import (
     UNKNOWN,
     Called,
@@ -33,7 +33,7 @@ def seen(run: Run) -> History:
 
 
 def holds(history: History, model: Any) -> bool:
-    return linearizable(model).holds(View({"history": history}, ()))
+    return linearizable(model).holds(GlobalState({"history": history}, ()))
 
 
 def test_a_read_sees_all_earlier_and_perhaps_concurrent_writes() -> None:

@@ -52,7 +52,7 @@ def end(protocol: str, *faults: Fault, **settings: Any) -> str:
     """How a run ends, by default with two participants. Paxos Commit has three acceptors, and each
     role on a node of its own."""
     ran = run(protocol, faults, **settings_of(protocol, **settings))
-    how = ending(ran.monitor.view())
+    how = ending(ran.monitor.global_state())
     assert (how == "inconsistent") == bool(ran.monitor.broken)
     return how
 
@@ -118,7 +118,7 @@ def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
         ran = run(ASKS, (crash,), participants=participants)
         all_voted = len([m for m in ran.messages if m.message == "Prepared"]) == participants
         told = any(m.message in ("Commit", "Abort") for m in ran.messages)
-        blocked = ending(ran.monitor.view()) == "blocks"
+        blocked = ending(ran.monitor.global_state()) == "blocks"
         assert blocked == (crash.at.node == "tm" and all_voted and not told), crash
 
 
@@ -176,10 +176,10 @@ def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[A
     for one in crashes_of(world):
         for two in crashes_of(world, one):
             ran = run_scripted(world, (one, two), UNTIL_MS)
-            assert ending(ran.monitor.view()) in ("commits", "aborts"), (one, two)
+            assert ending(ran.monitor.global_state()) in ("commits", "aborts"), (one, two)
     mutant = build_world(THREE, mutant="commits_at_once", settings={"participants": 2})
     crash = down("tm", "commit", sent=0)
-    assert ending(run_scripted(mutant, [crash], UNTIL_MS).monitor.view()) == "inconsistent"
+    assert ending(run_scripted(mutant, [crash], UNTIL_MS).monitor.global_state()) == "inconsistent"
 
 
 @pytest.mark.nightly("2")
@@ -424,7 +424,7 @@ ALONE_KNOWS = (
 def test_3pc_needs_precommit_on_disk_to_survive_a_total_failure() -> None:
     forgetful = build_world(THREE, mutant="forgets_precommit")
     for world, how in ((three_phase_commit.small(), "commits"), (forgetful, "inconsistent")):
-        assert ending(run_scripted(world, ALONE_KNOWS, UNTIL_MS).monitor.view()) == how
+        assert ending(run_scripted(world, ALONE_KNOWS, UNTIL_MS).monitor.global_state()) == how
 
 
 class ForgetsConclusion(three_phase_commit.Participant):
@@ -450,7 +450,7 @@ def test_3pc_is_inconsistent_if_restarted_nodes_take_part_or_forget(
 ) -> None:
     world = three_phase_commit.world(participants)
     for one, how in ((world, "aborts"), (swapped(world, without), "inconsistent")):
-        assert ending(run_scripted(one, faults, UNTIL_MS).monitor.view()) == how
+        assert ending(run_scripted(one, faults, UNTIL_MS).monitor.global_state()) == how
 
 
 CELLS = [(what, protocol) for what, cells in ROWS.items() for protocol in cells]
@@ -498,7 +498,7 @@ def test_3pc_breaks_by_one_late_message_or_by_two_with_inquiries(asks: bool) -> 
 
     def delay(faults: tuple[Delivery, ...], first: int, more: int) -> None:
         ran = run_scripted(world, faults, UNTIL_MS)
-        if ending(ran.monitor.view()) == "inconsistent":
+        if ending(ran.monitor.global_state()) == "inconsistent":
             broken.add(frozenset(f"{fate.message} {fate.src} {fate.to}" for fate in faults))
         elif more:
             for index, fate in enumerate(ran.messages[first:], first + 1):

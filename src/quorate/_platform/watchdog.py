@@ -113,9 +113,9 @@ def _stop(pid: int, grace_s: float) -> None:
         if pid != OWN_GROUP:
             with contextlib.suppress(psutil.NoSuchProcess):
                 command = psutil.Process(pid)
-                for each in [command, *command.children(recursive=True)]:
+                for process in [command, *command.children(recursive=True)]:
                     with contextlib.suppress(psutil.Error):
-                        each.kill()
+                        process.kill()
         return
     processes = [OWN_GROUP] if pid == OWN_GROUP else _process_tree(pid)
     _send(processes, signal.SIGTERM)  # this process blocks the signal
@@ -132,9 +132,9 @@ def _send(processes: list[int], number: int) -> bool:
     Processes that have exited or belong to another user, such as sudo, are skipped.
     """
     found = False
-    for each in processes:
+    for pid in processes:
         with contextlib.suppress(ProcessLookupError, PermissionError):
-            os.kill(each, number)
+            os.kill(pid, number)
             found = True
     return found
 
@@ -145,8 +145,8 @@ def _process_tree(process: int) -> list[int]:
     for child, parent in _parents():
         children.setdefault(parent, []).append(child)
     found = [process]
-    for each in found:  # the list grows during the iteration
-        found += children.get(each, [])
+    for parent in found:  # the list grows during the iteration
+        found += children.get(parent, [])
     return found
 
 

@@ -240,7 +240,7 @@ def select(
         limit = (ctypes.c_long * 2)(*divmod(math.ceil(timeout_s * 1e6), 1_000_000))
     if _library("ws2_32").select(0, *sets, limit) < 0:
         raise ctypes.WinError(ctypes.get_last_error())
-    readable, writable, failed = (each[1 : 1 + each[0]] for each in sets)
+    readable, writable, failed = (members[1 : 1 + members[0]] for members in sets)
     return readable, writable + failed, []
 
 

@@ -23,7 +23,10 @@ def escaped(text: str, keep: str = "") -> str:
     if text.isprintable():
         return text
     return _NOT_PLAIN_ASCII.sub(
-        lambda it: it[0] if it[0].isprintable() or it[0] in keep else ascii(it[0])[1:-1], text
+        lambda match: (
+            match[0] if match[0].isprintable() or match[0] in keep else ascii(match[0])[1:-1]
+        ),
+        text,
     )
 
 
@@ -35,7 +38,9 @@ def escaped_bytes(raw: bytes, keep: str = "") -> str:
 def escaped_json(document: str) -> str:
     """Return equivalent JSON that is printable. JSON itself allows DEL and the C1 controls."""
     return _NOT_PLAIN_ASCII.sub(
-        lambda it: it[0] if it[0].isprintable() or it[0] == "\n" else json.dumps(it[0])[1:-1],
+        lambda match: (
+            match[0] if match[0].isprintable() or match[0] == "\n" else json.dumps(match[0])[1:-1]
+        ),
         document,
     )
 

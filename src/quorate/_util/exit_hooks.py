@@ -42,7 +42,7 @@ def _run_early() -> None:
     # another thread. Running the callbacks now would stop the jobs of a live process, so `atexit`
     # runs them instead. Idle threads of executors do not count: Python is about to end them.
     ignored = {threading.current_thread(), *thread._threads_queues, *process._threads_wakeups}
-    if any(not each.daemon and each not in ignored for each in threading.enumerate()):
+    if any(not thread.daemon and thread not in ignored for thread in threading.enumerate()):
         return
     for callback in reversed([*_callbacks]):
         callback()

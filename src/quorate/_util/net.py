@@ -133,7 +133,7 @@ async def _addresses(address: Address) -> list[str]:
     if lookup is None or _is_stale(lookup, loop.time()):
         task = loop.create_task(_look_up(address))
         # If nobody awaits it, asyncio must not log its error.
-        task.add_done_callback(lambda it: it.cancelled() or it.exception())
+        task.add_done_callback(lambda done: done.cancelled() or done.exception())
         lookup = lookups[address] = _Lookup(task, loop.time())
     try:
         return await asyncio.shield(lookup.task)

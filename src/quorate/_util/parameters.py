@@ -142,7 +142,7 @@ class _ParameterValues:
             return self.choices.get(parsed, parsed)
         if not parsed:
             return list(self.default) if isinstance(self.default, list) else None
-        return [self.choices.get(each, each) for each in parsed]
+        return [self.choices.get(choice, choice) for choice in parsed]
 
 
 def _argument(

@@ -21,7 +21,10 @@ class Redacted:
 
     def __rich_repr__(self) -> list[tuple[str, object]]:
         values = ((name, getattr(self, name)) for name in self.__struct_fields__)
-        return [(name, "***" if it and name in SECRET_FIELDS else it) for name, it in values]
+        return [
+            (name, "***" if setting and name in SECRET_FIELDS else setting)
+            for name, setting in values
+        ]
 
     def __repr__(self) -> str:
         fields = ", ".join(f"{name}={value!r}" for name, value in self.__rich_repr__())

@@ -38,7 +38,7 @@ class TaskSet:
 
 async def first_of(*waits: Coroutine[Any, Any, object]) -> None:
     """Wait until the first of several coroutines finishes, and cancel the others."""
-    tasks = [asyncio.create_task(each) for each in waits]
+    tasks = [asyncio.create_task(wait) for wait in waits]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     finally:

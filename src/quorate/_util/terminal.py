@@ -215,7 +215,7 @@ def ticker() -> Iterator[Ticker | None]:
 def progress(results: Iterable[T], label: Callable[[T], str]) -> Iterator[T]:
     """Pass results on as they come, and show the label of the latest one on stderr."""
     with ticker() as tick:
-        for each in results:
+        for result in results:
             if tick:
-                tick.show(label(each))
-            yield each
+                tick.show(label(result))
+            yield result

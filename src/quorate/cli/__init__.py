@@ -106,7 +106,7 @@ def _dispatch(words: list[str]) -> int:
 def _check_subcommand(name: str, arguments: list[str]) -> None:
     """Raise UsageError for a word after a command that takes only subcommands, as `jobs` does."""
     if name == "jobs" and arguments and not arguments[0].startswith("-"):
-        others = [each.split()[1] for each in all_commands() if each.startswith(f"{name} ")]
+        others = [path.split()[1] for path in all_commands() if path.startswith(f"{name} ")]
         raise UsageError(
             f"No such command '{name} {arguments[0]}'. `quorate {name}` alone lists them, and its "
             f"subcommands are {', '.join(others)}"

@@ -70,7 +70,7 @@ def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
     if words[:1] == ["--debug"]:
         words = words[1:]
     name, arguments = split_command(words)
-    summaries = {each: command.summary for each, command in all_commands().items()}
+    summaries = {path: command.summary for path, command in all_commands().items()}
     prefix = f"{' '.join(words)} "
     subcommands = {n.removeprefix(prefix): s for n, s in summaries.items() if n.startswith(prefix)}
     if name in summaries:
@@ -79,7 +79,7 @@ def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
         return subcommands
     if incomplete.startswith("-"):
         return {flags.split()[-1]: description for flags, description in OPTIONS.items()}
-    return {each: summary for each, summary in summaries.items() if " " not in each} | GROUPS
+    return {word: summary for word, summary in summaries.items() if " " not in word} | GROUPS
 
 
 def _argument_candidates(

@@ -47,7 +47,9 @@ def print_main_help() -> None:
 
 def print_group_help(group: str) -> None:
     """List the commands of a group, such as `member`."""
-    commands = {name: each for name, each in all_commands().items() if name.startswith(f"{group} ")}
+    commands = {
+        name: command for name, command in all_commands().items() if name.startswith(f"{group} ")
+    }
     print(f"Usage: quorate {group} COMMAND [ARGUMENTS]\n")
     terminal.say(GROUPS[group])
     print()

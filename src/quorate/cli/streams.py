@@ -113,7 +113,9 @@ def _fall_back(error: UnicodeError) -> tuple[str, int]:
     if not isinstance(error, UnicodeEncodeError):
         raise error
     text = error.object[error.start : error.end]
-    return "".join(ASCII_FALLBACKS.get(each) or _without_accents(each) for each in text), error.end
+    return "".join(
+        ASCII_FALLBACKS.get(character) or _without_accents(character) for character in text
+    ), error.end
 
 
 def _without_accents(character: str) -> str:

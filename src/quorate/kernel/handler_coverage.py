@@ -48,5 +48,5 @@ class HandlerTable(dict[type, Callable[..., None]]):
 def forget() -> None:
     """Forget everything that was noted."""
     noted.clear()
-    for each in HandlerTable.instances:
-        each.clear()
+    for table in HandlerTable.instances:
+        table.clear()

@@ -31,7 +31,7 @@ def value_of(text: bytes) -> Any:
 
 def _with_float_objects(value: Any) -> Any:
     if isinstance(value, dict):
-        return {name: _with_float_objects(each) for name, each in value.items()}
+        return {name: _with_float_objects(member) for name, member in value.items()}
     if isinstance(value, list | tuple):
         return [*map(_with_float_objects, value)]
     is_special = isinstance(value, float) and not math.isfinite(value)

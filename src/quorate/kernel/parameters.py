@@ -21,9 +21,9 @@ def typed(name: str, value: object, hint: Any) -> Any:
 
     Raises UsageError, which says what the setting takes, for a value that does not fit.
     """
-    for each in _readings(value):
+    for reading in _readings(value):
         try:
-            return msgspec.convert(each, hint, strict=False)
+            return msgspec.convert(reading, hint, strict=False)
         except msgspec.ValidationError:
             continue
     advice = "; give each setting its own --set" if "=" in str(value) else ""
@@ -38,14 +38,14 @@ def _readings(value: object) -> Iterator[object]:
             yield literal_eval(value)
         yield WORDS.get(value.lower(), value.lower())
         inner = value.strip("()[]{} ").rstrip(",")
-        yield [unquoted(each) for each in inner.split(",")] if inner else []
+        yield [unquoted(item) for item in inner.split(",")] if inner else []
 
 
 def _describe(hint: Any) -> str:
     if hint is bool:
         return "true or false"
     if isinstance(hint, type) and issubclass(hint, enum.Enum):
-        return f"one of {', '.join(str(each.value) for each in hint)}"
+        return f"one of {', '.join(str(member.value) for member in hint)}"
     is_plain = isinstance(hint, type) and not typing.get_args(hint)
     return f"of type {hint.__name__ if is_plain else hint}"
 

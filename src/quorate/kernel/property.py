@@ -32,12 +32,12 @@ class Kind(enum.Enum):
 class Observer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
     """A state machine that sees the outputs of all nodes, in the order in which they are emitted.
 
-    In a `View`, outputs are ordered only within each node. A property that depends on the order
-    between nodes, such as linearizability, reads an observer instead. Observers are immutable, like
-    messages, and the nodes do not know of them.
+    In a `GlobalState`, outputs are ordered only within each node. A property that depends on the
+    order between nodes, such as linearizability, reads an observer instead. Observers are
+    immutable, like messages, and the nodes do not know of them.
 
     Attributes:
-        me: The name of the observer in `View.actors`.
+        me: The name of the observer in `GlobalState.actors`.
     """
 
     me: NodeId
@@ -55,7 +55,7 @@ class Observer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False)
         raise NotImplementedError
 
 
-class View(msgspec.Struct, frozen=True, gc=False):
+class GlobalState(msgspec.Struct, frozen=True, gc=False):
     """The state of a run as a property sees it.
 
     A node that is down appears as it was before, because others cannot tell it from a slow one. The
@@ -108,16 +108,16 @@ class Property(msgspec.Struct, frozen=True):
 
     name: str
     kind: Kind
-    holds: Callable[[View], bool]
+    holds: Callable[[GlobalState], bool]
     per: Callable[[Output], Hashable] | None = None
     reads_actors: bool = False
     nodes: bool = True
 
-    def holds_in(self, view: View) -> bool:
+    def holds_in(self, state: GlobalState) -> bool:
         """Evaluate the predicate, for each group of outputs.
 
         Args:
-            view: The state of a run.
+            state: The state of a run.
 
         Returns:
             Whether it is true for all groups.
@@ -125,24 +125,24 @@ class Property(msgspec.Struct, frozen=True):
         Raises:
             UsageError: If the predicate returns something that is always true, such as a generator.
         """
-        views = [view] if self.per is None else grouped(self.per, view)
-        return all(truth(self.name, self.holds(each)) for each in views)
+        groups = [state] if self.per is None else grouped(self.per, state)
+        return all(truth(self.name, self.holds(group)) for group in groups)
 
 
-def grouped(per: Callable[[Output], Hashable], view: View) -> list[View]:
-    """A view, split into groups of outputs that are judged separately."""
+def grouped(per: Callable[[Output], Hashable], state: GlobalState) -> list[GlobalState]:
+    """A state, split into groups of outputs that are judged separately."""
     groups: dict[Hashable, list[tuple[NodeId, Output]]] = {}
-    for node, output in view.emitted:
+    for node, output in state.emitted:
         if (about := per(output)) is not None:
             groups.setdefault(about, []).append((node, output))
-    return [View(view.actors, tuple(group)) for group in groups.values()]
+    return [GlobalState(state.actors, tuple(group)) for group in groups.values()]
 
 
 def truth(name: str, answer: object) -> bool:
     """A predicate's answer as a bool. Raises UsageError for a value that is always true."""
     if answer is True or answer is False:
         return answer
-    many = isinstance(answer, list | tuple | set) and any(type(each) is bool for each in answer)
+    many = isinstance(answer, list | tuple | set) and any(type(item) is bool for item in answer)
     if many or isinstance(answer, Iterator | Awaitable) or callable(answer):
         raise UsageError(
             f"property {name!r} must return a bool, got {type(answer).__name__} (always true): "
@@ -157,7 +157,7 @@ def truth(name: str, answer: object) -> bool:
 
 def always(
     name: str,
-    holds: Callable[[View], bool],
+    holds: Callable[[GlobalState], bool],
     per: Callable[[Output], Hashable] | None = None,
     reads_actors: bool = False,
     nodes: bool = True,
@@ -166,7 +166,7 @@ def always(
 
     Args:
         name: The name of the property in verdicts, unique in its world.
-        holds: The predicate, which gets a `View`.
+        holds: The predicate, which gets a `GlobalState`.
         per: Gives each output a key, or None to leave it out. Outputs with the same key are judged
             together, so that agreement on each slot costs no more as a log grows.
         reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
@@ -177,26 +177,29 @@ def always(
         A property for `World.properties`.
 
     Example:
-        >>> from quorate.workbench import Output, View, always
+        >>> from quorate.workbench import Output, GlobalState, always
         >>> class Decided(Output, frozen=True):
         ...     value: str
         >>> agreement = always(
-        ...     "agreement", lambda view: len({out.value for _, out in view.outputs(Decided)}) <= 1
+        ...     "agreement",
+        ...     lambda state: len({out.value for _, out in state.outputs(Decided)}) <= 1,
         ... )
-        >>> agreement.holds_in(View({}, (("n1", Decided("a")), ("n2", Decided("b")))))
+        >>> agreement.holds_in(GlobalState({}, (("n1", Decided("a")), ("n2", Decided("b")))))
         False
     """
     return Property(name, Kind.ALWAYS, holds, per, reads_actors, nodes)
 
 
-def sometimes(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
+def sometimes(
+    name: str, holds: Callable[[GlobalState], bool], reads_actors: bool = False
+) -> Property:
     """Declare that some state of some run satisfies a predicate.
 
     This shows that the world does anything at all: invariants also hold if nothing happens.
 
     Args:
         name: The name of the property in verdicts, unique in its world.
-        holds: The predicate, which gets a `View`.
+        holds: The predicate, which gets a `GlobalState`.
         reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
             the checker from finding out and starting again.
 
@@ -206,12 +209,14 @@ def sometimes(name: str, holds: Callable[[View], bool], reads_actors: bool = Fal
     return Property(name, Kind.SOMETIMES, holds, None, reads_actors)
 
 
-def at_rest(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
+def at_rest(
+    name: str, holds: Callable[[GlobalState], bool], reads_actors: bool = False
+) -> Property:
     """Declare that a predicate holds in every state in which nothing more can happen.
 
     Args:
         name: The name of the property in verdicts, unique in its world.
-        holds: The predicate, which gets a `View`.
+        holds: The predicate, which gets a `GlobalState`.
         reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
             the checker from finding out and starting again.
 
@@ -221,14 +226,16 @@ def at_rest(name: str, holds: Callable[[View], bool], reads_actors: bool = False
     return Property(name, Kind.AT_REST, holds, None, reads_actors)
 
 
-def eventually(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
+def eventually(
+    name: str, holds: Callable[[GlobalState], bool], reads_actors: bool = False
+) -> Property:
     """Declare that a predicate holds from some point on in every fair run.
 
     Simulated runs end, so there it must hold for a good while after the last fault.
 
     Args:
         name: The name of the property in verdicts, unique in its world.
-        holds: The predicate, which gets a `View`.
+        holds: The predicate, which gets a `GlobalState`.
         reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
             the checker from finding out and starting again.
 

@@ -11,7 +11,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel.actor import Actor
 from quorate.kernel.process import roles_of, runner_of
-from quorate.kernel.property import Observer, Property, View
+from quorate.kernel.property import GlobalState, Observer, Property
 from quorate.kernel.values import Message, NodeId, refuse_mutable
 
 PPM = 1_000_000
@@ -84,7 +84,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
             any time, in place of what its process would send.
         bounded: Says whether, in a given state, one of the `bounds` keeps a role from going on.
         within: Says whether the checker explores a state; a state constraint in TLC's terms. Use it
-            to keep a search finite, as in `lambda view: view.actors["n1"].term <= 2`.
+            to keep a search finite, as in `lambda state: state.actors["n1"].term <= 2`.
             A state just beyond the bound is counted and judged, but its successors are not, and
             the verdicts say so. The simulator ignores the bound.
         rounds: The integer fields, besides those of ballots, that hold round numbers. Give them if
@@ -115,8 +115,8 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
         ...         if not self.done:
         ...             self.done = True
         ...             ctx.output(Decided(m.value))
-        >>> def agree(view):
-        ...     return len({decided.value for _, decided in view.outputs(Decided)}) <= 1
+        >>> def agree(state):
+        ...     return len({decided.value for _, decided in state.outputs(Decided)}) <= 1
         >>> world = World(
         ...     processes=(Hasty("a"), Hasty("b")), properties=(always("agreement", agree),)
         ... )
@@ -135,8 +135,8 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
     returning: bool = False
     symmetry: tuple[tuple[tuple[str, ...], ...], ...] = ()
     byzantine: dict[NodeId, tuple[tuple[NodeId, Message], ...]] = {}
-    bounded: Callable[[View], bool] | None = None
-    within: Callable[[View], bool] | None = None
+    bounded: Callable[[GlobalState], bool] | None = None
+    within: Callable[[GlobalState], bool] | None = None
     rounds: frozenset[str] = frozenset()
     clocks: Clocks | None = None
     delivers: bool = False
@@ -194,7 +194,7 @@ def _check_fields(world: World) -> None:
     if not isinstance(world.crashes, int):
         raise UsageError(f"crashes must be an int, got {world.crashes!r}")
     if world.within is not None and not callable(world.within):
-        raise UsageError(f"within must be a function of a View, got {world.within!r}")
+        raise UsageError(f"within must be a function of a GlobalState, got {world.within!r}")
     for prop in world.properties:
         if not (isinstance(prop, Property) and prop.name and callable(prop.holds)):
             raise UsageError(

@@ -5,7 +5,7 @@ Source: Gray, The Transaction Concept: Virtues and Limitations, VLDB 1981 (real 
 
 from __future__ import annotations
 
-from quorate.kernel import Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, Output, always, eventually, sometimes
 
 AMOUNT = 300
 """The amount withdrawn, in dollars."""
@@ -23,20 +23,20 @@ class Issued(Output, frozen=True):
     total: int
 
 
-def _most(view: View, kind: type[Deducted | Issued]) -> int:
-    return max((output.total for _, output in view.outputs(kind)), default=0)
+def _most(state: GlobalState, kind: type[Deducted | Issued]) -> int:
+    return max((output.total for _, output in state.outputs(kind)), default=0)
 
 
-charged_once = always("charged once", lambda view: _most(view, Deducted) <= AMOUNT)
+charged_once = always("charged once", lambda state: _most(state, Deducted) <= AMOUNT)
 """A withdrawal is charged at most once."""
 
-issued_once = always("issued once", lambda view: _most(view, Issued) <= AMOUNT)
+issued_once = always("issued once", lambda state: _most(state, Issued) <= AMOUNT)
 """The cash of a withdrawal is issued at most once."""
 
 balance = eventually(
-    "cash issued = money deducted", lambda view: _most(view, Issued) == _most(view, Deducted)
+    "cash issued = money deducted", lambda state: _most(state, Issued) == _most(state, Deducted)
 )
 """Once all nodes have recovered, the cash issued equals the money deducted."""
 
-withdrawal = sometimes("cash is issued", lambda view: bool(_most(view, Issued)))
+withdrawal = sometimes("cash is issued", lambda state: bool(_most(state, Issued)))
 """Cash is issued in some run, so that the other properties are not vacuous."""

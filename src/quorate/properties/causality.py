@@ -83,28 +83,28 @@ def less(one: Vector, other: Vector) -> bool:
 
 clock_condition = always(
     "clock condition",
-    lambda view: not any(past.disordered for past in view.roles(Past)),
+    lambda state: not any(past.disordered for past in state.roles(Past)),
     reads_actors=True,
 )
 """If a happened before b, then C(a) < C(b)."""
 
 exact_vectors = always(
     "exact vectors",
-    lambda view: not any(past.inexact for past in view.roles(Past)),
+    lambda state: not any(past.inexact for past in state.roles(Past)),
     reads_actors=True,
 )
 """a happened before b if, and only if, V(a) < V(b)."""
 
 heard_by_all = eventually(
     "all have heard of one step",
-    lambda view: all(past.common() for past in view.roles(Past)),
+    lambda state: all(past.common() for past in state.roles(Past)),
     reads_actors=True,
 )
 """Once faults have ceased, some step happened before a step of every other node."""
 
 needless_order = sometimes(
     "concurrent steps are ordered",
-    lambda view: any(past.arbitrary for past in view.roles(Past)),
+    lambda state: any(past.arbitrary for past in state.roles(Past)),
     reads_actors=True,
 )
 """The converse of the clock condition is false: concurrent steps have different Lamport timestamps

@@ -8,7 +8,16 @@ from __future__ import annotations
 
 import enum
 
-from quorate.kernel import NodeId, Output, Request, View, always, at_rest, eventually, sometimes
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Output,
+    Request,
+    always,
+    at_rest,
+    eventually,
+    sometimes,
+)
 
 
 class Outcome(enum.Enum):
@@ -45,57 +54,57 @@ class Decided(Output, frozen=True):
     outcome: Outcome
 
 
-def _decisions(view: View) -> set[tuple[NodeId, Outcome]]:
-    return {(node, output.outcome) for node, output in view.outputs(Decided)}
+def _decisions(state: GlobalState) -> set[tuple[NodeId, Outcome]]:
+    return {(node, output.outcome) for node, output in state.outputs(Decided)}
 
 
-def _participants(view: View) -> set[NodeId]:
-    return {node for _, output in view.outputs(Began) for node in output.participants}
+def _participants(state: GlobalState) -> set[NodeId]:
+    return {node for _, output in state.outputs(Began) for node in output.participants}
 
 
-def _agree(view: View) -> bool:
-    decisions = _decisions(view)
+def _agree(state: GlobalState) -> bool:
+    decisions = _decisions(state)
     return not any(a != b and one is not two for a, one in decisions for b, two in decisions)
 
 
-def _keep(view: View) -> bool:
-    decisions = _decisions(view)
+def _keep(state: GlobalState) -> bool:
+    decisions = _decisions(state)
     return len(decisions) == len({node for node, _ in decisions})
 
 
-def _unanimous(view: View) -> bool:
-    prepared = {node for node, _ in view.outputs(Prepared)}
-    readers = {node for node, output in view.outputs(Released) if output.voted}
-    return not _committed(view) or _participants(view) <= prepared | readers
+def _unanimous(state: GlobalState) -> bool:
+    prepared = {node for node, _ in state.outputs(Prepared)}
+    readers = {node for node, output in state.outputs(Released) if output.voted}
+    return not _committed(state) or _participants(state) <= prepared | readers
 
 
-def _committed(view: View) -> bool:
-    return any(outcome is Outcome.COMMITTED for _, outcome in _decisions(view))
+def _committed(state: GlobalState) -> bool:
+    return any(outcome is Outcome.COMMITTED for _, outcome in _decisions(state))
 
 
-def _free(view: View) -> bool:
-    live = _participants(view) & set(view.actors)
-    readers = {node for node, _ in view.outputs(Released)}
-    return live <= readers | {node for node, _ in _decisions(view)}
+def _free(state: GlobalState) -> bool:
+    live = _participants(state) & set(state.actors)
+    readers = {node for node, _ in state.outputs(Released)}
+    return live <= readers | {node for node, _ in _decisions(state)}
 
 
-def _informed(view: View) -> bool:
-    live = _participants(view) & set(view.actors)
-    return _free(view) or not live & {node for node, _ in _decisions(view)}
+def _informed(state: GlobalState) -> bool:
+    live = _participants(state) & set(state.actors)
+    return _free(state) or not live & {node for node, _ in _decisions(state)}
 
 
-def _ended(view: View) -> bool:
-    return any(view.outputs(Began)) and _free(view)
+def _ended(state: GlobalState) -> bool:
+    return any(state.outputs(Began)) and _free(state)
 
 
-def ending(view: View) -> str:
+def ending(state: GlobalState) -> str:
     """The result of a run: "commits"; "aborts"; "blocks" if a running participant does not learn
     the outcome; "inconsistent" if AC1, AC2 or AC3 is violated."""
-    if not (_agree(view) and _keep(view) and _unanimous(view)):
+    if not (_agree(state) and _keep(state) and _unanimous(state)):
         return "inconsistent"
-    if not _free(view):
+    if not _free(state):
         return "blocks"
-    return "commits" if _committed(view) else "aborts"
+    return "commits" if _committed(state) else "aborts"
 
 
 agreement = always("AC1 agreement", _agree)
@@ -114,7 +123,7 @@ prepared. A failure cannot be distinguished from a slow message, so one such run
 termination = eventually("AC5 termination", _ended, reads_actors=True)
 """Once all failures are repaired, every participant decides."""
 
-forgetting = eventually("the coordinator forgets", lambda view: bool(view.outputs(Forgotten)))
+forgetting = eventually("the coordinator forgets", lambda state: bool(state.outputs(Forgotten)))
 """Once all failures are repaired, the coordinator can forget the transaction."""
 
 nonblocking = at_rest("no participant is blocked", _free, reads_actors=True)

@@ -11,7 +11,16 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate.kernel import NodeId, Output, Request, View, always, eventually, runner_of, sometimes
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Output,
+    Request,
+    always,
+    eventually,
+    runner_of,
+    sometimes,
+)
 
 Vector = tuple[tuple[NodeId, str], ...]
 """Nodes with the values that they proposed, in the order of the nodes."""
@@ -45,61 +54,61 @@ class Failed(Output, frozen=True):
     """This node has failed and restarted: it is not correct, and takes no further part."""
 
 
-def _decisions(view: View) -> list[tuple[NodeId, Any]]:
+def _decisions(state: GlobalState) -> list[tuple[NodeId, Any]]:
     """The decisions, each a value or a vector, with their nodes."""
-    values: list[tuple[NodeId, Any]] = [(n, output.value) for n, output in view.outputs(Decided)]
-    return values + [(node, output.vector) for node, output in view.outputs(Collected)]
+    values: list[tuple[NodeId, Any]] = [(n, output.value) for n, output in state.outputs(Decided)]
+    return values + [(node, output.vector) for node, output in state.outputs(Collected)]
 
 
-def _correct(view: View) -> set[NodeId]:
+def _correct(state: GlobalState) -> set[NodeId]:
     """The nodes that run and have never failed."""
-    return set(view.actors) - {node for node, _ in view.outputs(Failed)}
+    return set(state.actors) - {node for node, _ in state.outputs(Failed)}
 
 
-def _decided(view: View) -> set[str]:
-    return {output.value for _, output in view.outputs(Decided)}
+def _decided(state: GlobalState) -> set[str]:
+    return {output.value for _, output in state.outputs(Decided)}
 
 
-def _proposed(view: View) -> set[str]:
-    return {output.value for _, output in view.outputs(Proposed)}
+def _proposed(state: GlobalState) -> set[str]:
+    return {output.value for _, output in state.outputs(Proposed)}
 
 
-def _agree(view: View) -> bool:
-    return len({value for _, value in _decisions(view)}) <= 1
+def _agree(state: GlobalState) -> bool:
+    return len({value for _, value in _decisions(state)}) <= 1
 
 
-def _correct_agree(view: View) -> bool:
-    correct = _correct(view)
-    return len({value for node, value in _decisions(view) if node in correct}) <= 1
+def _correct_agree(state: GlobalState) -> bool:
+    correct = _correct(state)
+    return len({value for node, value in _decisions(state) if node in correct}) <= 1
 
 
-def _unanimous(view: View) -> bool:
-    correct = _correct(view)
-    wishes = {output.value for node, output in view.outputs(Proposed) if node in correct}
-    chosen = {output.value for node, output in view.outputs(Decided) if node in correct}
+def _unanimous(state: GlobalState) -> bool:
+    correct = _correct(state)
+    wishes = {output.value for node, output in state.outputs(Proposed) if node in correct}
+    chosen = {output.value for node, output in state.outputs(Decided) if node in correct}
     return len(wishes) != 1 or chosen <= wishes
 
 
-def _obedient(view: View) -> bool:
-    correct = _correct(view)
-    orders = {output.value for node, output in view.outputs(Commanded) if node in correct}
-    return not orders or _decided(view) <= orders
+def _obedient(state: GlobalState) -> bool:
+    correct = _correct(state)
+    orders = {output.value for node, output in state.outputs(Commanded) if node in correct}
+    return not orders or _decided(state) <= orders
 
 
-def _truthful(view: View) -> bool:
-    said = {(node, output.value) for node, output in view.outputs(Proposed)}
-    return all(said.issuperset(output.vector) for _, output in view.outputs(Collected))
+def _truthful(state: GlobalState) -> bool:
+    said = {(node, output.value) for node, output in state.outputs(Proposed)}
+    return all(said.issuperset(output.vector) for _, output in state.outputs(Collected))
 
 
-def _complete(view: View) -> bool:
-    correct = _correct(view)
-    said = {(node, output.value) for node, output in view.outputs(Proposed) if node in correct}
-    return all(said.issubset(output.vector) for _, output in view.outputs(Collected))
+def _complete(state: GlobalState) -> bool:
+    correct = _correct(state)
+    said = {(node, output.value) for node, output in state.outputs(Proposed) if node in correct}
+    return all(said.issubset(output.vector) for _, output in state.outputs(Collected))
 
 
-def _all_decided(view: View) -> bool:
-    run = {name for name in view.actors if runner_of(name) in view.actors}
-    return _correct(view) - run <= {node for node, _ in _decisions(view)}
+def _all_decided(state: GlobalState) -> bool:
+    run = {name for name in state.actors if runner_of(name) in state.actors}
+    return _correct(state) - run <= {node for node, _ in _decisions(state)}
 
 
 agreement = always("agreement", _agree)
@@ -108,7 +117,7 @@ agreement = always("agreement", _agree)
 plain_agreement = always("agreement of correct nodes", _correct_agree, reads_actors=True)
 """No two correct nodes decide differently."""
 
-validity = always("validity", lambda view: _decided(view) <= _proposed(view))
+validity = always("validity", lambda state: _decided(state) <= _proposed(state))
 """C: a decided value was proposed by some node."""
 
 unanimity = always("unanimity", _unanimous, reads_actors=True)
@@ -123,10 +132,10 @@ truth = always("truth", _truthful)
 completeness = always("completeness", _complete, reads_actors=True)
 """IC: every vector has the proposals of all correct nodes."""
 
-decision = sometimes("decision is reachable", lambda view: bool(_decisions(view)))
+decision = sometimes("decision is reachable", lambda state: bool(_decisions(state)))
 """Some run decides, so that the other properties are not vacuous."""
 
-termination = eventually("termination", lambda view: bool(_decisions(view)))
+termination = eventually("termination", lambda state: bool(_decisions(state)))
 """Once faults have ceased, some node decides."""
 
 full_termination = eventually("termination of all", _all_decided, reads_actors=True)

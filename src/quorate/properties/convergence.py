@@ -12,7 +12,16 @@ from typing import Self
 
 import msgspec
 
-from quorate.kernel import NodeId, Observer, Output, Property, View, always, eventually, sometimes
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Observer,
+    Output,
+    Property,
+    always,
+    eventually,
+    sometimes,
+)
 from quorate.properties.history.models import Value
 from quorate.properties.linearizable import Called
 
@@ -60,20 +69,20 @@ class Replicas(Observer, frozen=True):
         state = State(node, order, frozenset(order), output.committed, output.items)
         committed = order[: output.committed]
         both = min(len(committed), len(self.order))
-        before = [each for each in self.states if each.replica == node][-1:]
-        alike = (each for each in self.states if _known(each) == _known(state))
+        before = [state for state in self.states if state.replica == node][-1:]
+        alike = (other for other in self.states if _known(other) == _known(state))
         found = {
             ONE_ORDER: committed[:both] != self.order[:both] or len(order) != len(state.writes),
             FOR_GOOD: any(
-                not each.writes <= state.writes or each.committed > state.committed
-                for each in before
+                not earlier.writes <= state.writes or earlier.committed > state.committed
+                for earlier in before
             ),
             NO_GAPS: any(self._skips(state, other) for other in self.states),
-            SAME: any((each.order, each.items) != (order, output.items) for each in alike),
+            SAME: any((other.order, other.items) != (order, output.items) for other in alike),
         }
         return msgspec.structs.replace(
             self,
-            states=tuple(sorted((*self.states, state), key=lambda each: each.replica)),
+            states=tuple(sorted((*self.states, state), key=lambda known: known.replica)),
             order=max(self.order, committed, key=len),
             broken=self.broken | {name for name, is_broken in found.items() if is_broken},
         )
@@ -87,7 +96,7 @@ class Replicas(Observer, frozen=True):
 
     def latest(self) -> list[State]:
         """The last state of each replica."""
-        return list({each.replica: each for each in self.states}.values())
+        return list({state.replica: state for state in self.states}.values())
 
 
 def _known(state: State) -> tuple[frozenset[Dot], int]:
@@ -98,26 +107,26 @@ def unbroken(name: str) -> Property:
     """A property that holds unless an observer has recorded its violation."""
     return always(
         name,
-        lambda view: not any(name in seen.broken for seen in view.roles(Replicas)),
+        lambda state: not any(name in seen.broken for seen in state.roles(Replicas)),
         reads_actors=True,
     )
 
 
-def _reordered(view: View) -> bool:
-    pairs = (pair for seen in view.roles(Replicas) for pair in pairwise(seen.states))
+def _reordered(state: GlobalState) -> bool:
+    pairs = (pair for seen in state.roles(Replicas) for pair in pairwise(seen.states))
     return any(
         before.replica == after.replica and after.order[: len(before.order)] != before.order
         for before, after in pairs
     )
 
 
-def _converged(view: View) -> bool:
-    for seen in view.roles(Replicas):
+def _converged(global_state: GlobalState) -> bool:
+    for seen in global_state.roles(Replicas):
         everything = frozenset[Dot]().union(*(state.writes for state in seen.states))
         first, *others = seen.latest()
         if first.writes != everything or first.committed != len(first.order):
             return False
-        if any(each != msgspec.structs.replace(first, replica=each.replica) for each in others):
+        if any(other != msgspec.structs.replace(first, replica=other.replica) for other in others):
             return False
     return True
 
@@ -150,23 +159,23 @@ converged = eventually("eventual consistency", _converged, reads_actors=True)
 the same result."""
 
 
-def _bookings(view: View) -> dict[Value, Value]:
+def _bookings(state: GlobalState) -> dict[Value, Value]:
     return {
         output.argument: output.key
-        for _, output in view.outputs(Called)
+        for _, output in state.outputs(Called)
         if output.argument is not None
     }
 
 
-def _moved(view: View) -> bool:
-    wanted = _bookings(view)
-    states = (state for seen in view.roles(Replicas) for state in seen.states)
+def _moved(global_state: GlobalState) -> bool:
+    wanted = _bookings(global_state)
+    states = (state for seen in global_state.roles(Replicas) for state in seen.states)
     return any(wanted.get(who) not in (None, key) for state in states for key, who in state.items)
 
 
-def _placed(view: View) -> bool:
-    wanted = sorted(map(str, _bookings(view)))
-    ends = (state for seen in view.roles(Replicas) for state in seen.latest())
+def _placed(global_state: GlobalState) -> bool:
+    wanted = sorted(map(str, _bookings(global_state)))
+    ends = (state for seen in global_state.roles(Replicas) for state in seen.latest())
     return all(sorted(who for _, who in state.items) == wanted for state in ends)
 
 

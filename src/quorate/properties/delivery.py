@@ -15,7 +15,16 @@ from itertools import pairwise
 
 import msgspec
 
-from quorate.kernel import NodeId, Output, Request, View, always, eventually, runner_of, sometimes
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Output,
+    Request,
+    always,
+    eventually,
+    runner_of,
+    sometimes,
+)
 
 
 class Multicast(Request, frozen=True):
@@ -53,11 +62,11 @@ class Incarnation(msgspec.Struct):
     causes: dict[str, frozenset[str]]
 
 
-def _incarnations(view: View) -> list[Incarnation]:
+def _incarnations(state: GlobalState) -> list[Incarnation]:
     """The incarnations of all nodes; the last one of each is the current one."""
     incarnations: list[Incarnation] = []
     now: dict[NodeId, Incarnation] = {}
-    for node, output in view.emitted:
+    for node, output in state.emitted:
         if isinstance(output, Entered) and output.joined:
             now[node] = Incarnation(node, [*output.history], [*range(len(output.history))], {})
             incarnations.append(now[node])
@@ -75,33 +84,33 @@ def _incarnations(view: View) -> list[Incarnation]:
     return incarnations
 
 
-def _present(view: View) -> list[Incarnation]:
+def _present(state: GlobalState) -> list[Incarnation]:
     """The current incarnation of each running node, except for the instances within a node."""
-    nodes = [node for node in view.actors if runner_of(node) not in view.actors]
-    incarnations = {incarnation.node: incarnation for incarnation in _incarnations(view)}
+    nodes = [node for node in state.actors if runner_of(node) not in state.actors]
+    incarnations = {incarnation.node: incarnation for incarnation in _incarnations(state)}
     return [incarnations.get(node) or Incarnation(node, [], [], {}) for node in nodes]
 
 
-def _once(view: View) -> bool:
+def _once(state: GlobalState) -> bool:
     return all(
         len(set(incarnation.log)) == len(incarnation.log)
         and incarnation.numbers == [*range(len(incarnation.log))]
-        for incarnation in _incarnations(view)
+        for incarnation in _incarnations(state)
     )
 
 
-def _known(view: View) -> bool:
-    asked = {output.message for _, output in view.outputs(Multicast)}
-    told = {output.message for _, output in view.outputs(Delivered)}
-    told.update(*(output.history for _, output in view.outputs(Entered)))
+def _known(state: GlobalState) -> bool:
+    asked = {output.message for _, output in state.outputs(Multicast)}
+    told = {output.message for _, output in state.outputs(Delivered)}
+    told.update(*(output.history for _, output in state.outputs(Entered)))
     return told <= asked
 
 
-def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[View], bool]:
+def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[GlobalState], bool]:
     """Check that the causes of every delivered message were delivered before it."""
 
-    def holds(view: View) -> bool:
-        incarnations = _incarnations(view)
+    def holds(state: GlobalState) -> bool:
+        incarnations = _incarnations(state)
         needed = {
             message: causes(incarnation, message)
             for incarnation in incarnations
@@ -118,50 +127,50 @@ def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[Vi
     return holds
 
 
-def _histories(view: View) -> Iterator[tuple[tuple[str, ...], tuple[str, ...]]]:
+def _histories(state: GlobalState) -> Iterator[tuple[tuple[str, ...], tuple[str, ...]]]:
     """Pairs of histories with which members entered the same view."""
     entered: dict[int, list[tuple[str, ...]]] = {}
-    for _, output in view.outputs(Entered):
+    for _, output in state.outputs(Entered):
         entered.setdefault(output.view, []).append(output.history)
-    for each in entered.values():
-        yield from pairwise(each)
+    for installed in entered.values():
+        yield from pairwise(installed)
 
 
-def _remembered(view: View) -> bool:
+def _remembered(state: GlobalState) -> bool:
     """Return whether messages delivered in a view are in the histories of all later views."""
-    told = [(output.view, output.message) for _, output in view.outputs(Delivered)]
+    told = [(output.view, output.message) for _, output in state.outputs(Delivered)]
     return all(
         message in output.history
-        for _, output in view.outputs(Entered)
+        for _, output in state.outputs(Entered)
         for number, message in told
         if number < output.view
     )
 
 
-def _compatible(view: View) -> bool:
+def _compatible(state: GlobalState) -> bool:
     """Return whether, of any two logs, one is a prefix of the other."""
-    logs = sorted({tuple(incarnation.log) for incarnation in _incarnations(view)}, key=len)
+    logs = sorted({tuple(incarnation.log) for incarnation in _incarnations(state)}, key=len)
     return all(longer[: len(shorter)] == shorter for shorter, longer in pairwise(logs))
 
 
-def _asked(view: View) -> set[str]:
-    return {message for incarnation in _present(view) for message in incarnation.causes}
+def _asked(state: GlobalState) -> set[str]:
+    return {message for incarnation in _present(state) for message in incarnation.causes}
 
 
-def _all_delivered(view: View) -> bool:
-    asked = _asked(view)
-    return bool(view.outputs(Multicast)) and all(
-        asked <= set(incarnation.log) for incarnation in _present(view)
+def _all_delivered(state: GlobalState) -> bool:
+    asked = _asked(state)
+    return bool(state.outputs(Multicast)) and all(
+        asked <= set(incarnation.log) for incarnation in _present(state)
     )
 
 
-def _same_in_the_end(view: View) -> bool:
-    return len({frozenset(incarnation.log) for incarnation in _present(view)}) <= 1
+def _same_in_the_end(state: GlobalState) -> bool:
+    return len({frozenset(incarnation.log) for incarnation in _present(state)}) <= 1
 
 
-def _everything_anyone_delivered(view: View) -> bool:
-    told = {output.message for _, output in view.outputs(Delivered)}
-    return all(told <= set(incarnation.log) for incarnation in _present(view))
+def _everything_anyone_delivered(state: GlobalState) -> bool:
+    told = {output.message for _, output in state.outputs(Delivered)}
+    return all(told <= set(incarnation.log) for incarnation in _present(state))
 
 
 no_duplication = always("no duplication", _once)
@@ -183,13 +192,13 @@ causal_order = always(
 
 agreement = always(
     "virtual synchrony",
-    lambda view: all(set(one) == set(other) for one, other in _histories(view)),
+    lambda state: all(set(one) == set(other) for one, other in _histories(state)),
 )
 """Virtual synchrony: members that enter a view together have delivered the same messages before it.
 Messages delivered only by members that failed do not count."""
 
 total_order = always(
-    "total order", lambda view: all(one == other for one, other in _histories(view))
+    "total order", lambda state: all(one == other for one, other in _histories(state))
 )
 """Members that enter a view together have delivered the same messages in the same order."""
 
@@ -215,6 +224,8 @@ delivery = eventually("delivery", _all_delivered, reads_actors=True)
 multicast since it last joined."""
 
 delivered = sometimes(
-    "all is delivered", lambda view: bool(_asked(view)) and _all_delivered(view), reads_actors=True
+    "all is delivered",
+    lambda state: bool(_asked(state)) and _all_delivered(state),
+    reads_actors=True,
 )
 """All messages are delivered in some run, so that the other properties are not vacuous."""

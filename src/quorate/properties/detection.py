@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorate.kernel import Actor, NodeId, Output, View, always, eventually, sometimes
+from quorate.kernel import Actor, GlobalState, NodeId, Output, always, eventually, sometimes
 
 STEADY = 10
 
@@ -53,48 +53,48 @@ class Detector(Actor):
         raise NotImplementedError
 
 
-def _pairs(view: View, live: bool) -> Iterator[tuple[Detector, NodeId]]:
+def _pairs(state: GlobalState, live: bool) -> Iterator[tuple[Detector, NodeId]]:
     """Pairs of a running detector and a node it monitors, which runs only if `live`."""
-    for detector in view.roles(Detector):
+    for detector in state.roles(Detector):
         for node in detector.monitored():
-            if (node in view.actors) is live:
+            if (node in state.actors) is live:
                 yield detector, node
 
 
-def _incarnations(view: View) -> dict[NodeId, int]:
+def _incarnations(state: GlobalState) -> dict[NodeId, int]:
     incarnations: dict[NodeId, int] = {}
-    for node, output in view.outputs(Began):
+    for node, output in state.outputs(Began):
         incarnations[node] = max(output.incarnation, incarnations.get(node, 0))
     return incarnations
 
 
-def _notified(view: View) -> bool:
-    incarnations = _incarnations(view)
+def _notified(state: GlobalState) -> bool:
+    incarnations = _incarnations(state)
     return all(
         detector.knows(node) >= incarnations.get(node, 0)
-        for detector, node in _pairs(view, live=True)
+        for detector, node in _pairs(state, live=True)
     )
 
 
-def _wronged(view: View) -> set[NodeId]:
+def _wronged(state: GlobalState) -> set[NodeId]:
     """The running nodes that were suspected before they had failed."""
-    incarnations = _incarnations(view)
+    incarnations = _incarnations(state)
     return {
         output.node
-        for _, output in view.outputs(Suspected)
-        if output.node in view.actors
+        for _, output in state.outputs(Suspected)
+        if output.node in state.actors
         and not 0 < output.incarnation < incarnations.get(output.node, 0)
     }
 
 
-def _by_some(view: View) -> bool:
-    watched = list(_pairs(view, live=False))
+def _by_some(state: GlobalState) -> bool:
+    watched = list(_pairs(state, live=False))
     seen = {node for detector, node in watched if detector.suspects(node)}
     return seen == {node for _, node in watched}
 
 
-def _some_trusted(view: View) -> bool:
-    pairs = list(_pairs(view, live=True))
+def _some_trusted(state: GlobalState) -> bool:
+    pairs = list(_pairs(state, live=True))
     doubted = {node for detector, node in pairs if not _trusts(detector, node)}
     return not pairs or doubted != {node for _, node in pairs}
 
@@ -103,27 +103,27 @@ def _trusts(detector: Detector, node: NodeId) -> bool:
     return not detector.suspects(node) and detector.steady(node) >= STEADY
 
 
-def _honest(view: View) -> bool:
-    begun = {(node, output.incarnation) for node, output in view.outputs(Began)}
-    return all((output.node, output.incarnation) in begun for _, output in view.outputs(Trusted))
+def _honest(state: GlobalState) -> bool:
+    begun = {(node, output.incarnation) for node, output in state.outputs(Began)}
+    return all((output.node, output.incarnation) in begun for _, output in state.outputs(Trusted))
 
 
 completeness = eventually(
     "strong completeness",
-    lambda view: all(d.suspects(node) for d, node in _pairs(view, live=False)),
+    lambda state: all(d.suspects(node) for d, node in _pairs(state, live=False)),
     reads_actors=True,
 )
 """Eventually, every node that has stopped for good is suspected by every running one."""
 
 eventual_accuracy = eventually(
     "eventual strong accuracy",
-    lambda view: all(_trusts(detector, node) for detector, node in _pairs(view, live=True)),
+    lambda state: all(_trusts(detector, node) for detector, node in _pairs(state, live=True)),
     reads_actors=True,
 )
 """Eventually, no running node is suspected by a running one: the last STEADY probes were answered
 in time."""
 
-strong_accuracy = always("strong accuracy", lambda view: not _wronged(view), reads_actors=True)
+strong_accuracy = always("strong accuracy", lambda state: not _wronged(state), reads_actors=True)
 """No node is suspected before it has failed."""
 
 weak_completeness = eventually("weak completeness", _by_some, reads_actors=True)
@@ -131,7 +131,7 @@ weak_completeness = eventually("weak completeness", _by_some, reads_actors=True)
 
 weak_accuracy = eventually(
     "weak accuracy",
-    lambda view: not {detector.me for detector in view.roles(Detector)} <= _wronged(view),
+    lambda state: not {detector.me for detector in state.roles(Detector)} <= _wronged(state),
     reads_actors=True,
 )
 """Some running node is never suspected without having failed."""
@@ -146,7 +146,7 @@ of them had failed."""
 honesty = always("only started incarnations are trusted", _honest)
 """A node is trusted only in an incarnation that it has started."""
 
-noticed = sometimes("a failure is noticed", lambda view: any(view.outputs(Suspected)))
+noticed = sometimes("a failure is noticed", lambda state: any(state.outputs(Suspected)))
 """A node is suspected in some run, so that the other properties are not vacuous."""
 
 EVENTUALLY_PERFECT = (completeness, eventual_accuracy, notification, honesty, noticed)

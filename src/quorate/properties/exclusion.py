@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import NodeId, Observer, Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, NodeId, Observer, Output, always, eventually, sometimes
 
 Stamp = tuple[int, NodeId]
 """A Lamport timestamp and its node, which makes it unique."""
@@ -55,26 +55,26 @@ class Door(Observer, frozen=True):
         )
 
 
-def _served(view: View) -> bool:
-    asked = {output.stamp for _, output in view.outputs(Asked)}
-    return bool(asked) and asked <= {output.stamp for _, output in view.outputs(Left)}
+def _served(state: GlobalState) -> bool:
+    asked = {output.stamp for _, output in state.outputs(Asked)}
+    return bool(asked) and asked <= {output.stamp for _, output in state.outputs(Left)}
 
 
 exclusion = always(
     "mutual exclusion",
-    lambda view: not any(door.crowded for door in view.roles(Door)),
+    lambda state: not any(door.crowded for door in state.roles(Door)),
     reads_actors=True,
 )
 """At most one node is in the critical section."""
 
 order = always(
     "timestamp order",
-    lambda view: not any(door.overtaken for door in view.roles(Door)),
+    lambda state: not any(door.overtaken for door in state.roles(Door)),
     reads_actors=True,
 )
 """Requests are granted in the order of their timestamps."""
 
-entered = sometimes("a node enters", lambda view: any(view.outputs(Entered)))
+entered = sometimes("a node enters", lambda state: any(state.outputs(Entered)))
 """A node enters in some run, so that the other properties are not vacuous."""
 
 turns = eventually("starvation freedom", _served)

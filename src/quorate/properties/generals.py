@@ -6,7 +6,7 @@ Knowledge and Common Knowledge in a Distributed Environment, JACM 37(3) 1990, se
 
 from __future__ import annotations
 
-from quorate.kernel import NodeId, Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
 
 class Ordered(Output, frozen=True):
@@ -21,26 +21,27 @@ class Waits(Output, frozen=True):
     """At dawn, this general does not attack."""
 
 
-def _attacking(view: View) -> set[NodeId]:
-    return {node for node, _ in view.outputs(Attacks)}
+def _attacking(state: GlobalState) -> set[NodeId]:
+    return {node for node, _ in state.outputs(Attacks)}
 
 
-def _waiting(view: View) -> set[NodeId]:
-    return {node for node, _ in view.outputs(Waits)}
+def _waiting(state: GlobalState) -> set[NodeId]:
+    return {node for node, _ in state.outputs(Waits)}
 
 
 obedience = always(
-    "nobody attacks unless ordered", lambda view: not _attacking(view) or any(view.outputs(Ordered))
+    "nobody attacks unless ordered",
+    lambda state: not _attacking(state) or any(state.outputs(Ordered)),
 )
 """No general attacks without an order."""
 
-both_attack = sometimes("both attack", lambda view: len(_attacking(view)) == 2)
+both_attack = sometimes("both attack", lambda state: len(_attacking(state)) == 2)
 """Both generals attack in some run, so that the other properties are not vacuous."""
 
 one_alone = sometimes(
-    "one attacks alone", lambda view: bool(_attacking(view)) and bool(_waiting(view))
+    "one attacks alone", lambda state: bool(_attacking(state)) and bool(_waiting(state))
 )
 """One general attacks alone in some run: no protocol can prevent it."""
 
-punctuality = eventually("both decide", lambda view: len(_attacking(view) | _waiting(view)) == 2)
+punctuality = eventually("both decide", lambda state: len(_attacking(state) | _waiting(state)) == 2)
 """Eventually, each general attacks or decides not to."""

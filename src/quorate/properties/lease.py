@@ -10,11 +10,11 @@ import msgspec
 
 from quorate.kernel import (
     Ballot,
+    GlobalState,
     NodeId,
     Observer,
     Output,
     Request,
-    View,
     always,
     eventually,
     sometimes,
@@ -74,26 +74,26 @@ class Ledger(Observer, frozen=True):
         return self
 
 
-def _served(view: View) -> bool:
-    wanted = {node for node, _ in view.outputs(Wanted)}
-    return wanted <= {node for node, _ in view.outputs(Acquired)}
+def _served(state: GlobalState) -> bool:
+    wanted = {node for node, _ in state.outputs(Wanted)}
+    return wanted <= {node for node, _ in state.outputs(Acquired)}
 
 
 exclusion = always(
     "no two holders",
-    lambda view: not any(ledger.overlap for ledger in view.roles(Ledger)),
+    lambda state: not any(ledger.overlap for ledger in state.roles(Ledger)),
     reads_actors=True,
 )
 """At most one client is the holder: none acts after a later holder has acted."""
 
 fencing = always(
     "no stale write",
-    lambda view: not any(ledger.stale for ledger in view.roles(Ledger)),
+    lambda state: not any(ledger.stale for ledger in state.roles(Ledger)),
     reads_actors=True,
 )
 """The resource performs no write of a former holder after one of a later holder."""
 
-held = sometimes("the lease is held", lambda view: any(view.outputs(Used)))
+held = sometimes("the lease is held", lambda state: any(state.outputs(Used)))
 """A holder acts in some run, so that the other properties are not vacuous."""
 
 progress = eventually("every client gets its turn", _served)

@@ -14,7 +14,16 @@ from typing import Self
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import NodeId, Observer, Output, Property, Request, View, always, eventually
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Observer,
+    Output,
+    Property,
+    Request,
+    always,
+    eventually,
+)
 from quorate.properties.history.linearizability import check_history
 from quorate.properties.history.models import UNKNOWN, Counter, Model, Operation, Register, Value
 
@@ -118,9 +127,9 @@ def linearizable(model: Model, name: str = "linearizable") -> Property:
             )
         return outcome.verdict == "holds"
 
-    def holds(view: View) -> bool:
+    def holds(state: GlobalState) -> bool:
         """Each operation appears to take effect at one instant between its call and its return."""
-        return all(explained(history.operations) for history in view.roles(History))
+        return all(explained(history.operations) for history in state.roles(History))
 
     return always(name, holds, reads_actors=True)
 
@@ -133,8 +142,8 @@ linearizable_counter = linearizable(Counter(), "linearizable counter")
 """The history of additions and reads is linearizable as one counter."""
 
 
-def _answered(view: View) -> bool:
-    last = {op.process: op for history in view.roles(History) for op in history.operations}
+def _answered(state: GlobalState) -> bool:
+    last = {op.process: op for history in state.roles(History) for op in history.operations}
     return bool(last) and all(op.returned is not None for op in last.values())
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from itertools import pairwise
 
-from quorate.kernel import NodeId, Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
 
 class Sent(Output, frozen=True):
@@ -33,46 +33,46 @@ class Delivered(Output, frozen=True):
 Way = tuple[NodeId, NodeId]
 
 
-def _sent(view: View) -> dict[Way, list[str]]:
+def _sent(state: GlobalState) -> dict[Way, list[str]]:
     ways: dict[Way, list[str]] = {}
-    for node, output in sorted(view.outputs(Sent), key=lambda emitted: emitted[1].number):
+    for node, output in sorted(state.outputs(Sent), key=lambda emitted: emitted[1].number):
         ways.setdefault((node, output.to), []).append(output.item)
     return ways
 
 
-def _delivered(view: View) -> dict[Way, list[str]]:
+def _delivered(state: GlobalState) -> dict[Way, list[str]]:
     ways: dict[Way, list[str]] = {}
-    for node, output in sorted(view.outputs(Delivered), key=lambda emitted: emitted[1].number):
+    for node, output in sorted(state.outputs(Delivered), key=lambda emitted: emitted[1].number):
         ways.setdefault((output.src, node), []).append(output.item)
     return ways
 
 
-def _created(view: View) -> bool:
-    sent = _sent(view)
-    return any(set(items) - set(sent.get(way, ())) for way, items in _delivered(view).items())
+def _created(state: GlobalState) -> bool:
+    sent = _sent(state)
+    return any(set(items) - set(sent.get(way, ())) for way, items in _delivered(state).items())
 
 
-def _ordered(view: View) -> bool:
-    sent = _sent(view)
-    for way, items in _delivered(view).items():
+def _ordered(state: GlobalState) -> bool:
+    sent = _sent(state)
+    for way, items in _delivered(state).items():
         places = [sent[way].index(item) for item in items if item in sent.get(way, ())]
         if any(later < earlier for earlier, later in pairwise(places)):
             return False
     return True
 
 
-def _all_delivered(view: View) -> bool:
-    sent = _sent(view)
-    delivered = _delivered(view)
+def _all_delivered(state: GlobalState) -> bool:
+    sent = _sent(state)
+    delivered = _delivered(state)
     return bool(sent) and all(set(items) <= set(delivered.get(w, ())) for w, items in sent.items())
 
 
-no_creation = always("no creation", lambda view: not _created(view))
+no_creation = always("no creation", lambda state: not _created(state))
 """A delivered item was sent by its source."""
 
 no_duplication = always(
     "no duplication",
-    lambda view: all(len(items) == len(set(items)) for items in _delivered(view).values()),
+    lambda state: all(len(items) == len(set(items)) for items in _delivered(state).values()),
 )
 """No item is delivered twice."""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
-from quorate.kernel import Output, Request, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, Output, Request, always, eventually, sometimes
 
 
 class Offered(Request, frozen=True):
@@ -45,9 +45,9 @@ def _value(output: Output) -> Hashable:
     return output.value if type(output) is Decided or type(output) is Offered else None
 
 
-def _one_value(view: View) -> bool:
+def _one_value(state: GlobalState) -> bool:
     decided: dict[int, bytes] = {}
-    for _, output in view.emitted:
+    for _, output in state.emitted:
         if (
             type(output) is Decided
             and decided.setdefault(output.slot, output.value) != output.value
@@ -56,10 +56,10 @@ def _one_value(view: View) -> bool:
     return True
 
 
-def _offered(view: View) -> bool:
+def _offered(state: GlobalState) -> bool:
     offered = {b""}
     decided = []
-    for _, output in view.emitted:
+    for _, output in state.emitted:
         if type(output) is Decided:
             decided.append(output.value)
         elif type(output) is Offered:
@@ -67,9 +67,9 @@ def _offered(view: View) -> bool:
     return offered.issuperset(decided)
 
 
-def _all_decided(view: View) -> bool:
-    offered = {output.value for _, output in view.outputs(Offered)}
-    return bool(offered) and offered <= {output.value for _, output in view.outputs(Decided)}
+def _all_decided(state: GlobalState) -> bool:
+    offered = {output.value for _, output in state.outputs(Offered)}
+    return bool(offered) and offered <= {output.value for _, output in state.outputs(Decided)}
 
 
 log_agreement = always("log agreement", _one_value, per=_slot, nodes=False)
@@ -79,7 +79,7 @@ log_validity = always("log validity", _offered, per=_value, nodes=False)
 """A decided value was proposed by a client, or is a no-op."""
 
 log_growth = sometimes(
-    "a value is decided", lambda view: any(output.value for _, output in view.outputs(Decided))
+    "a value is decided", lambda state: any(output.value for _, output in state.outputs(Decided))
 )
 """A value is decided in some run, so that the other properties are not vacuous."""
 

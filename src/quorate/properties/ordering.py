@@ -9,7 +9,16 @@ from __future__ import annotations
 
 from itertools import combinations
 
-from quorate.kernel import NodeId, Output, Property, Request, View, always, eventually, sometimes
+from quorate.kernel import (
+    GlobalState,
+    NodeId,
+    Output,
+    Property,
+    Request,
+    always,
+    eventually,
+    sometimes,
+)
 
 
 class Requested(Request, frozen=True):
@@ -38,42 +47,44 @@ class Accepted(Output, frozen=True):
     result: int
 
 
-def _orders(view: View) -> list[list[str]]:
+def _orders(state: GlobalState) -> list[list[str]]:
     """For each replica that has executed operations, these in their order."""
     orders: dict[NodeId, list[str]] = {}
-    for node, output in dict.fromkeys(view.outputs(Executed)):
+    for node, output in dict.fromkeys(state.outputs(Executed)):
         orders.setdefault(node, []).append(output.operation)
     return [*orders.values()]
 
 
-def _prepared_alike(view: View) -> bool:
-    prepared = {output for _, output in view.outputs(Prepared)}
+def _prepared_alike(state: GlobalState) -> bool:
+    prepared = {output for _, output in state.outputs(Prepared)}
     return len(prepared) == len({output.seq for output in prepared})
 
 
-def _in_one_order(view: View) -> bool:
-    return all(a[: len(b)] == b[: len(a)] for a, b in combinations(_orders(view), 2))
+def _in_one_order(state: GlobalState) -> bool:
+    return all(a[: len(b)] == b[: len(a)] for a, b in combinations(_orders(state), 2))
 
 
-def _once(view: View) -> bool:
-    return all(len(order) == len(set(order)) for order in _orders(view))
+def _once(state: GlobalState) -> bool:
+    return all(len(order) == len(set(order)) for order in _orders(state))
 
 
-def _requested(view: View) -> bool:
-    requested = {output.operation for _, output in view.outputs(Requested)}
+def _requested(state: GlobalState) -> bool:
+    requested = {output.operation for _, output in state.outputs(Requested)}
     # Without a request, the clients are Byzantine, and may have signed anything.
-    return not requested or all(requested.issuperset(order) for order in _orders(view))
+    return not requested or all(requested.issuperset(order) for order in _orders(state))
 
 
-def _results_are_true(view: View) -> bool:
-    results = {pair for order in _orders(view) for pair in enumerate(order, start=1)}
-    requested = {node: output.operation for node, output in view.outputs(Requested)}
-    return all((out.result, requested.get(node)) in results for node, out in view.outputs(Accepted))
+def _results_are_true(state: GlobalState) -> bool:
+    results = {pair for order in _orders(state) for pair in enumerate(order, start=1)}
+    requested = {node: output.operation for node, output in state.outputs(Requested)}
+    return all(
+        (out.result, requested.get(node)) in results for node, out in state.outputs(Accepted)
+    )
 
 
-def _all_accepted(view: View) -> bool:
-    clients = {node for node, _ in view.outputs(Requested)}
-    return bool(clients) and clients <= {node for node, _ in view.outputs(Accepted)}
+def _all_accepted(state: GlobalState) -> bool:
+    clients = {node for node, _ in state.outputs(Requested)}
+    return bool(clients) and clients <= {node for node, _ in state.outputs(Accepted)}
 
 
 prepared_agreement = always("prepared agreement", _prepared_alike)
@@ -91,7 +102,7 @@ validity = always("request validity", _requested)
 true_results = always("true results", _results_are_true)
 """A correct client accepts only the position at which a correct replica executed its operation."""
 
-executes = sometimes("an operation is executed", lambda view: any(view.outputs(Executed)))
+executes = sometimes("an operation is executed", lambda state: any(state.outputs(Executed)))
 """An operation is executed in some run, so that the invariants are not vacuous."""
 
 progress = eventually("every request has its result", _all_accepted)
@@ -101,12 +112,12 @@ progress = eventually("every request has its result", _all_accepted)
 def invariants(faults: int) -> tuple[Property, ...]:
     """All invariants, for a system that tolerates `faults` Byzantine replicas."""
 
-    def is_prepared_first(view: View) -> bool:
+    def is_prepared_first(state: GlobalState) -> bool:
         """An operation is executed only once f + 1 correct replicas have prepared it with that
         sequence number, so that every quorum of a view change would include one of them."""
-        prepared = [output for _, output in set(view.outputs(Prepared))]
-        executed = (Prepared(out.seq, out.operation) for _, out in view.outputs(Executed))
-        return all(prepared.count(each) > faults for each in executed)
+        prepared = [output for _, output in set(state.outputs(Prepared))]
+        executed = (Prepared(out.seq, out.operation) for _, out in state.outputs(Executed))
+        return all(prepared.count(operation) > faults for operation in executed)
 
     prepared_first = always("prepared before it is executed", is_prepared_first)
     return prepared_agreement, prepared_first, one_order, at_most_once, validity, true_results

@@ -6,7 +6,7 @@ Communication, part II, Distributed Computing 1 1986 (atomic registers).
 
 from __future__ import annotations
 
-from quorate.kernel import Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, Output, always, eventually, sometimes
 from quorate.properties.history.models import Register
 from quorate.properties.linearizable import History, Returned, linearizable
 
@@ -20,8 +20,8 @@ class Conflict(Output, frozen=True):
     lost: tuple[str, ...]
 
 
-def _all_ended(view: View) -> bool:
-    operations = [op for history in view.roles(History) for op in history.operations]
+def _all_ended(state: GlobalState) -> bool:
+    operations = [op for history in state.roles(History) for op in history.operations]
     return bool(operations) and all(op.returned is not None for op in operations)
 
 
@@ -29,15 +29,15 @@ atomic = linearizable(Register(), "atomic")
 """The register is linearizable: every operation takes effect at one moment between its call and its
 return."""
 
-undisputed = always("no conflict", lambda view: not view.outputs(Conflict))
+undisputed = always("no conflict", lambda state: not state.outputs(Conflict))
 """No two versions are in conflict."""
 
-noticed = sometimes("a conflict is noticed", lambda view: bool(view.outputs(Conflict)))
+noticed = sometimes("a conflict is noticed", lambda state: bool(state.outputs(Conflict)))
 """A conflict is detected in some run."""
 
 seen = sometimes(
     "a written value is read",
-    lambda view: any(output.result for _, output in view.outputs(Returned)),
+    lambda state: any(output.result for _, output in state.outputs(Returned)),
 )
 """A written value is read in some run, so that the other properties are not vacuous."""
 

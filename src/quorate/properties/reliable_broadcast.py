@@ -7,7 +7,7 @@ Programming, 2011, section 3.11.
 
 from __future__ import annotations
 
-from quorate.kernel import Output, Request, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, Output, Request, always, eventually, sometimes
 
 
 class Broadcast(Request, frozen=True):
@@ -22,28 +22,28 @@ class Delivered(Output, frozen=True):
     value: str
 
 
-def _broadcast(view: View) -> set[str]:
-    return {output.value for _, output in view.outputs(Broadcast)}
+def _broadcast(state: GlobalState) -> set[str]:
+    return {output.value for _, output in state.outputs(Broadcast)}
 
 
-def _delivered(view: View) -> set[str]:
-    return {output.value for _, output in view.outputs(Delivered)}
+def _delivered(state: GlobalState) -> set[str]:
+    return {output.value for _, output in state.outputs(Delivered)}
 
 
-def _total(view: View) -> bool:
-    done = {node for node, _ in view.outputs(Delivered)}
-    return not (done or _broadcast(view)) or set(view.actors) <= done
+def _total(state: GlobalState) -> bool:
+    done = {node for node, _ in state.outputs(Delivered)}
+    return not (done or _broadcast(state)) or set(state.actors) <= done
 
 
-consistency = always("consistency", lambda view: len(_delivered(view)) <= 1)
+consistency = always("consistency", lambda state: len(_delivered(state)) <= 1)
 """No two correct nodes deliver different values, and none delivers twice."""
 
 integrity = always(
-    "integrity", lambda view: not _broadcast(view) or _delivered(view) <= _broadcast(view)
+    "integrity", lambda state: not _broadcast(state) or _delivered(state) <= _broadcast(state)
 )
 """If the sender is correct, only the value it broadcast is delivered."""
 
-delivery = sometimes("delivery is reachable", lambda view: bool(_delivered(view)))
+delivery = sometimes("delivery is reachable", lambda state: bool(_delivered(state)))
 """A value is delivered in some run, so that the other properties are not vacuous."""
 
 totality = eventually("totality", _total, reads_actors=True)

@@ -12,11 +12,11 @@ from typing import Any
 
 from quorate.kernel import (
     Authenticated,
+    GlobalState,
     NodeId,
     Output,
     Request,
     Signed,
-    View,
     always,
     eventually,
     sometimes,
@@ -123,41 +123,41 @@ def _place(output: Output) -> Hashable:
     return output.result if type(output) is Performed and output.op else None
 
 
-def _one_digest(view: View) -> bool:
-    committed = {output.digest for _, output in view.outputs(Committed)}
-    return len(committed | {output.digest for _, output in view.outputs(Learned)}) < 2
+def _one_digest(state: GlobalState) -> bool:
+    committed = {output.digest for _, output in state.outputs(Committed)}
+    return len(committed | {output.digest for _, output in state.outputs(Learned)}) < 2
 
 
-def _one_performance(view: View) -> bool:
-    return len({output for _, output in view.outputs(Performed)}) < 2
+def _one_performance(state: GlobalState) -> bool:
+    return len({output for _, output in state.outputs(Performed)}) < 2
 
 
-def _requested(view: View) -> bool:
-    asked = {(output.timestamp, output.op) for _, output in view.outputs(Requested)}
+def _requested(state: GlobalState) -> bool:
+    asked = {(output.timestamp, output.op) for _, output in state.outputs(Requested)}
     # A client without outputs is Byzantine, and may have requested anything.
-    return not asked or all((f.timestamp, f.op) in asked for _, f in view.outputs(Performed))
+    return not asked or all((f.timestamp, f.op) in asked for _, f in state.outputs(Performed))
 
 
-def _performed(view: View) -> bool:
-    known = {output.result for _, output in view.outputs(Performed)}
-    known |= {output.result for _, output in view.outputs(Tried)}
+def _performed(state: GlobalState) -> bool:
+    known = {output.result for _, output in state.outputs(Performed)}
+    known |= {output.result for _, output in state.outputs(Tried)}
     # A read-only operation may be executed twice: in the order, and immediately.
-    bound = {output.result for _, output in view.outputs(Performed) if output.op}
-    return all(bound <= {output.result} <= known for _, output in view.outputs(Accepted))
+    bound = {output.result for _, output in state.outputs(Performed) if output.op}
+    return all(bound <= {output.result} <= known for _, output in state.outputs(Accepted))
 
 
-def _prepared(view: View) -> bool:
-    votes = view.outputs(Prepared)
+def _prepared(state: GlobalState) -> bool:
+    votes = state.outputs(Prepared)
     return all(
         len({n for n, vote in votes if (vote.view, vote.digest) == (output.view, output.digest)})
         > output.faults
-        for _, output in view.outputs(Committed)
+        for _, output in state.outputs(Committed)
     )
 
 
-def _all_accepted(view: View) -> bool:
-    asked = {(output.client, output.timestamp) for _, output in view.outputs(Requested)}
-    told = {(output.client, output.timestamp) for _, output in view.outputs(Accepted)}
+def _all_accepted(state: GlobalState) -> bool:
+    asked = {(output.client, output.timestamp) for _, output in state.outputs(Requested)}
+    told = {(output.client, output.timestamp) for _, output in state.outputs(Accepted)}
     return bool(asked) and asked <= told
 
 
@@ -180,10 +180,10 @@ prepared_first = always("prepared before it is committed", _prepared, per=_seq)
 """A request committed by a correct replica is prepared at f + 1 correct ones, so that it survives
 view changes."""
 
-result_accepted = sometimes("a result is accepted", lambda view: any(view.outputs(Accepted)))
+result_accepted = sometimes("a result is accepted", lambda state: any(state.outputs(Accepted)))
 """A result is accepted in some run, so that the other properties are not vacuous."""
 
-request_committed = sometimes("a request is committed", lambda view: any(view.outputs(Committed)))
+request_committed = sometimes("a request is committed", lambda state: any(state.outputs(Committed)))
 """A request is committed in some run: for worlds without correct clients."""
 
 replica_progress = eventually("every request has its result", _all_accepted)

@@ -69,7 +69,7 @@ class Sessions(Replicas, frozen=True):
         if isinstance(output, Held):
             seen = super().see(node, output)
             return seen._judged(seen.rules, [s for s in seen.states if s.replica == node][-1:])
-        past = next((each for each in self.pasts if each.session == node), Past(node))
+        past = next((known for known in self.pasts if known.session == node), Past(node))
         if isinstance(output, Read):
             return self._read(past, output)
         return self._wrote(past, output.dot) if isinstance(output, Wrote) else self
@@ -91,8 +91,8 @@ class Sessions(Replicas, frozen=True):
         return new._judged(rules, self.states)
 
     def _with(self, past: Past) -> tuple[Past, ...]:
-        others = (each for each in self.pasts if each.session != past.session)
-        return tuple(sorted((*others, past), key=lambda each: each.session))
+        others = (known for known in self.pasts if known.session != past.session)
+        return tuple(sorted((*others, past), key=lambda known: known.session))
 
     def _judged(self, rules: Iterable[Rule], states: Sequence[State]) -> Self:
         broken = {r.guarantee for r in rules if not all(r.holds(state) for state in states)}
@@ -121,6 +121,6 @@ def anomaly(guarantee: Property) -> Property:
     """The property that a session guarantee is violated in some run, because none was requested."""
     return sometimes(
         f"not {guarantee.name}",
-        lambda view: any(guarantee.name in seen.broken for seen in view.roles(Replicas)),
+        lambda state: any(guarantee.name in seen.broken for seen in state.roles(Replicas)),
         reads_actors=True,
     )

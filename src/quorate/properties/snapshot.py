@@ -6,7 +6,7 @@ States of Distributed Systems, 1989 (consistent cuts).
 
 from __future__ import annotations
 
-from quorate.kernel import NodeId, Output, View, always, eventually, sometimes
+from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
 
 class Opened(Output, frozen=True):
@@ -45,10 +45,10 @@ class Channel(Output, frozen=True):
 Outputs = dict[NodeId, list[Output]]
 
 
-def _by_node(view: View) -> Outputs:
+def _by_node(state: GlobalState) -> Outputs:
     """The outputs of each node, in order."""
     nodes: Outputs = {}
-    for node, output in view.emitted:
+    for node, output in state.emitted:
         nodes.setdefault(node, []).append(output)
     return nodes
 
@@ -59,8 +59,8 @@ def _within(outputs: list[Output]) -> list[Output]:
     return outputs[: next(ends, len(outputs))]
 
 
-def _is_consistent(view: View) -> bool:
-    cut = {node: _within(outputs) for node, outputs in _by_node(view).items()}
+def _is_consistent(state: GlobalState) -> bool:
+    cut = {node: _within(outputs) for node, outputs in _by_node(state).items()}
     return all(
         Moved(node, output.amount) in cut[output.src]
         for node, outputs in cut.items()
@@ -69,9 +69,9 @@ def _is_consistent(view: View) -> bool:
     )
 
 
-def _channels_are_exact(view: View) -> bool:
-    cut = {node: _within(outputs) for node, outputs in _by_node(view).items()}
-    for node, output in view.outputs(Channel):
+def _channels_are_exact(state: GlobalState) -> bool:
+    cut = {node: _within(outputs) for node, outputs in _by_node(state).items()}
+    for node, output in state.outputs(Channel):
         sent = [f.amount for f in cut[output.src] if isinstance(f, Moved) and f.to == node]
         here = {f.amount for f in cut[node] if isinstance(f, Arrived) and f.src == output.src}
         if output.amounts != tuple(amount for amount in sent if amount not in here):
@@ -79,20 +79,20 @@ def _channels_are_exact(view: View) -> bool:
     return True
 
 
-def _is_complete(view: View) -> bool:
-    nodes = {node for node, _ in view.outputs(Opened)}
-    channels = {(output.src, node) for node, output in view.outputs(Channel)}
-    return {node for node, _ in view.outputs(Recorded)} == nodes and channels == {
+def _is_complete(state: GlobalState) -> bool:
+    nodes = {node for node, _ in state.outputs(Opened)}
+    channels = {(output.src, node) for node, output in state.outputs(Channel)}
+    return {node for node, _ in state.outputs(Recorded)} == nodes and channels == {
         (src, node) for src in nodes for node in nodes if src != node
     }
 
 
-def _is_conserved(view: View) -> bool:
-    if not _is_complete(view):
+def _is_conserved(state: GlobalState) -> bool:
+    if not _is_complete(state):
         return True
-    held = sum(output.balance for _, output in view.outputs(Recorded))
-    moving = sum(sum(output.amounts) for _, output in view.outputs(Channel))
-    return held + moving == sum(output.balance for _, output in view.outputs(Opened))
+    held = sum(output.balance for _, output in state.outputs(Recorded))
+    moving = sum(sum(output.amounts) for _, output in state.outputs(Channel))
+    return held + moving == sum(output.balance for _, output in state.outputs(Opened))
 
 
 consistent_cut = always("consistent cut", _is_consistent)
@@ -106,7 +106,7 @@ conservation = always("conservation of money", _is_conserved)
 
 money_under_way = sometimes(
     "money is recorded in transit",
-    lambda view: any(output.amounts for _, output in view.outputs(Channel)),
+    lambda state: any(output.amounts for _, output in state.outputs(Channel)),
 )
 """Money is recorded in transit in some run, so that the other properties are not vacuous."""
 

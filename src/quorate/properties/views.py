@@ -11,8 +11,7 @@ from collections.abc import Collection
 
 import msgspec
 
-from quorate import kernel
-from quorate.kernel import NodeId, Output, always, sometimes
+from quorate.kernel import GlobalState, NodeId, Output, always, sometimes
 
 
 class View(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
@@ -43,17 +42,17 @@ class Installed(Output, frozen=True):
     view: View
 
 
-def _same(view: kernel.View) -> bool:
-    return len({output.view for _, output in view.outputs(Installed)}) <= 1
+def _same(state: GlobalState) -> bool:
+    return len({output.view for _, output in state.outputs(Installed)}) <= 1
 
 
-def _inside(view: kernel.View) -> bool:
-    return all(node in output.view.members for node, output in view.outputs(Installed))
+def _inside(state: GlobalState) -> bool:
+    return all(node in output.view.members for node, output in state.outputs(Installed))
 
 
-def _rising(view: kernel.View) -> bool:
+def _rising(state: GlobalState) -> bool:
     latest: dict[tuple[NodeId, int], int] = {}
-    for node, output in view.outputs(Installed):
+    for node, output in state.outputs(Installed):
         incarnation = node, output.view.incarnation(node)
         if output.view.number <= latest.get(incarnation, 0):
             return False
@@ -76,6 +75,6 @@ rising = always("view order", _rising)
 
 succeeded = sometimes(
     "a view follows another",
-    lambda view: any(output.view.number > 1 for _, output in view.outputs(Installed)),
+    lambda state: any(output.view.number > 1 for _, output in state.outputs(Installed)),
 )
 """A second view is installed in some run, so that the other properties are not vacuous."""

@@ -115,7 +115,9 @@ class Protocol(msgspec.Struct, frozen=True):
 
 def paragraphs(thing: object) -> tuple[str, ...]:
     """The paragraphs of the docstring of a module or class, each on one line."""
-    return tuple(" ".join(each.split()) for each in (inspect.getdoc(thing) or "").split("\n\n"))
+    return tuple(
+        " ".join(paragraph.split()) for paragraph in (inspect.getdoc(thing) or "").split("\n\n")
+    )
 
 
 def names() -> tuple[str, ...]:
@@ -263,7 +265,7 @@ def load_module(path: Path) -> ModuleType:
 
 def _import_from(*folders: Path) -> None:
     """Make the modules in these folders importable, as `python -m` does, without hiding others."""
-    sys.path += [each for each in dict.fromkeys(map(str, folders)) if each not in sys.path]
+    sys.path += [folder for folder in dict.fromkeys(map(str, folders)) if folder not in sys.path]
 
 
 def allowed_file(recorded: str, imports: Sequence[str]) -> str:
@@ -311,14 +313,14 @@ def class_at(place: str, imports: Sequence[str] = ()) -> type:
 def _module_at(source: str, imports: Sequence[str]) -> ModuleType:
     if source.startswith(_RECORDED_PACKAGES) and not source.endswith(".py"):
         return importlib.import_module(source)
-    for each in imports:
-        if each.endswith(".py"):
-            module = load_module(Path(each).resolve())
-            if Path(each).name == Path(source).name:
+    for imported in imports:
+        if imported.endswith(".py"):
+            module = load_module(Path(imported).resolve())
+            if Path(imported).name == Path(source).name:
                 return module
         else:
             _import_from(Path.cwd())
-            importlib.import_module(each)
+            importlib.import_module(imported)
     file = str(Path(source).absolute())
     for name, module in list(sys.modules.items()):
         if source == name or file == getattr(module, "__dict__", {}).get("__file__"):
@@ -328,7 +330,9 @@ def _module_at(source: str, imports: Sequence[str]) -> ModuleType:
 
 def settings_of(maker: WorldMaker) -> dict[str, Any]:
     """The settings of a world, with their defaults."""
-    return {name: each.default for name, each in inspect.signature(maker).parameters.items()}
+    return {
+        name: parameter.default for name, parameter in inspect.signature(maker).parameters.items()
+    }
 
 
 def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
@@ -336,9 +340,9 @@ def unknown(what: str, name: str, known: Iterable[str]) -> UsageError:
     many."""
     options = list(known)
     names = [option.partition("=")[0] for option in options]
-    within = [each for each in names if len(name) > 2 and name in each]
-    as_typed = {each.lower(): each for each in names}
-    near = [as_typed[each] for each in difflib.get_close_matches(name.lower(), as_typed, 3, 0.5)]
+    within = [candidate for candidate in names if len(name) > 2 and name in candidate]
+    as_typed = {candidate.lower(): candidate for candidate in names}
+    near = [as_typed[match] for match in difflib.get_close_matches(name.lower(), as_typed, 3, 0.5)]
     near = near or within[:WITHIN_MAX]
     hint = f" Did you mean {' or '.join(near)}?" if near else ""
     if near and len(options) > LISTED_MAX:

@@ -198,11 +198,11 @@ class ConnectionPool:
         most. A flood from one host then displaces only its own connections, and not a peer's.
         """
         self._all[connection] = None
-        pending = [each for each in self._all if not each.authenticated]
+        pending = [other for other in self._all if not other.authenticated]
         if len(pending) > self.limits.handshakes:
-            busiest = Counter(each.host for each in pending).most_common(1)[0][0]
+            busiest = Counter(other.host for other in pending).most_common(1)[0][0]
             self.callbacks.reject(Rejection.TOO_MANY_HANDSHAKES)
-            oldest = next(each for each in pending if each.host == busiest)
+            oldest = next(other for other in pending if other.host == busiest)
             del self._all[oldest]  # `remove` is called only later
             oldest.abort()
 

@@ -70,7 +70,7 @@ async def own_addresses(host: str) -> list[str]:
         host or None, 0, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE
     )
     addresses = []
-    for address in dict.fromkeys(str(each[4][0]) for each in found):
+    for address in dict.fromkeys(str(info[4][0]) for info in found):
         with contextlib.suppress(OSError):
             check_can_listen(address, 0)
             addresses.append(address)

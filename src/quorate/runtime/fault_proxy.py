@@ -74,7 +74,7 @@ class FaultProxy:
 
     def partition(self, *sides: Collection[NodeId]) -> None:
         """Cut the links between nodes on different sides, and restore all others."""
-        side = {node: number for number, each in enumerate(sides) for node in each}
+        side = {node: number for number, members in enumerate(sides) for node in members}
         self.cut((src, to) for src, to in self._open if side[src] != side[to])
 
     async def stop(self) -> None:

@@ -53,8 +53,8 @@ class SyncMarks:
         lowest = min(map(read_file, found), default=b"")  # valid for both logs
         self._inner = self._disk.create(self._inner_path)  # first, to get a new inode number
         self._disk.write(self._inner, lowest, 0)
-        for each in found:
-            files.remove(each)
+        for mark in found:
+            files.remove(mark)
 
     def open_outer(self) -> None:
         """Open or create the outer mark, unless the parent directory is not writable."""

@@ -87,7 +87,7 @@ if TYPE_CHECKING:
     from quorate.testing.job_runs import stop_run as stop_run
     from quorate.testing.network import Link as Link
     from quorate.testing.service import start_service as start_service
-    from quorate.testing.single_run import Run as Run
+    from quorate.testing.single_run import SeedRun as SeedRun
     from quorate.testing.single_run import run_seed as run_seed
     from quorate.testing.world import World as World
 
@@ -103,7 +103,7 @@ _EXPORTS = {
     "quorate.testing.job_runs": ("job_run", "singleton_run", "stop_run"),
     "quorate.testing.network": ("Link",),
     "quorate.testing.service": ("start_service",),
-    "quorate.testing.single_run": ("Run", "run_seed"),
+    "quorate.testing.single_run": ("SeedRun", "run_seed"),
     "quorate.testing.world": ("World",),
 }
 

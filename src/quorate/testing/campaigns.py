@@ -15,7 +15,7 @@ from quorate.errors import UsageError
 from quorate.testing.event_queue import SimulationError
 from quorate.testing.programs import Program
 from quorate.testing.shrinker import shrink
-from quorate.testing.single_run import LIMIT_S, Run, run_seed
+from quorate.testing.single_run import LIMIT_S, SeedRun, run_seed
 
 __tracebackhide__ = True  # pytest shows the user's code only
 T = TypeVar("T")
@@ -31,7 +31,7 @@ class Failed(AssertionError):
 @overload
 def simulate(
     scenario: Program[T], *, seeds: int | Iterable[int] = SEEDS, limit_s: float = LIMIT_S
-) -> list[Run[T]]: ...
+) -> list[SeedRun[T]]: ...
 
 
 @overload
@@ -145,7 +145,7 @@ def _frozen_heap() -> Iterator[None]:
         gc.unfreeze()
 
 
-def _report(run: Run[T], kept: frozenset[int]) -> str:
+def _report(run: SeedRun[T], kept: frozenset[int]) -> str:
     lines = [f"seed {run.seed} fails after {run.seconds:.2f} s: {_describe(run.error)}"]
     if kept:
         lines.append("the faults that cause it:")

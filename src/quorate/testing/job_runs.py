@@ -19,7 +19,7 @@ from quorate.service.recipes.jobs.context import (
     StopSignal,
 )
 from quorate.service.recipes.jobs.schedule import timestamp_of
-from quorate.service.recipes.jobs.state import Run
+from quorate.service.recipes.jobs.state import DueRun
 from quorate.service.recipes.locks.lock_queue import Contender, LockSpec
 
 
@@ -112,7 +112,7 @@ def job_run(
         ('nightly/2026-05-01T03:00Z', False, True)
     """
     scheduled = datetime.now(UTC) if scheduled is None else scheduled
-    run_id = Run(timestamp_of(scheduled, "scheduled")).id(name)
+    run_id = DueRun(timestamp_of(scheduled, "scheduled")).id(name)
     if as_int(attempt, "attempt") < 1:
         raise InvalidValue(f"attempt must be at least 1, got {attempt}")
     signal = _ScriptedSignal(name, stop_after)

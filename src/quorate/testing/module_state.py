@@ -62,7 +62,7 @@ class Snapshot:
     @contextlib.contextmanager
     def importing(self) -> Iterator[None]:
         """Add the modules of an import, and keep what it adds to others, such as to a registry."""
-        contents = [each for module in self._modules.values() for each in module.contents]
+        contents = [content for module in self._modules.values() for content in module.contents]
         before = [_content(part) for _, part, _ in contents]
         yield
         for (_, part, saved), content in zip(contents, before, strict=True):
@@ -89,8 +89,8 @@ class _Module:
         self.contents = [
             (value, part, _content(part)) for value in held for part in _parts(value, own)
         ]
-        caches = [each for each in held if type(each) is functools._lru_cache_wrapper]
-        caches = [each for each in caches if each.__module__ in own]  # not those of libraries
+        caches = [value for value in held if type(value) is functools._lru_cache_wrapper]
+        caches = [cache for cache in caches if cache.__module__ in own]  # not those of libraries
         self._caches = [(cache, cache.cache_info().misses) for cache in caches]
 
     def restore(self) -> Iterator[str]:
@@ -119,14 +119,14 @@ def _parts(value: Any, own: Collection[str]) -> Iterator[Any]:
     todo = [value]
     seen = set[int]()
     while todo:
-        each = todo.pop()
-        if issubclass(type(each), _LoopBoundMixin) or type(each).__module__ in own:
-            each = getattr(each, "__dict__", None)
-            if type(each) is dict and id(each) not in seen:
-                todo += each.values()
-        if type(each) in _CONTAINERS and id(each) not in seen:
-            seen.add(id(each))
-            yield each
+        candidate = todo.pop()
+        if issubclass(type(candidate), _LoopBoundMixin) or type(candidate).__module__ in own:
+            candidate = getattr(candidate, "__dict__", None)
+            if type(candidate) is dict and id(candidate) not in seen:
+                todo += candidate.values()
+        if type(candidate) in _CONTAINERS and id(candidate) not in seen:
+            seen.add(id(candidate))
+            yield candidate
 
 
 def _content(value: Any) -> list[Any]:
@@ -138,7 +138,7 @@ def _content(value: Any) -> list[Any]:
 def _is_of_library(value: Any) -> bool:
     """Whether a module outside the project holds the value, too. Libraries may keep their state."""
     others = map(vars, LoadedModules.current().libraries)
-    return any(value is each for held in others for each in list(held.values()))
+    return any(value is member for held in others for member in list(held.values()))
 
 
 def _refill(value: Any, content: list[Any]) -> None:

@@ -34,8 +34,12 @@ class NativeResources:
         if _numbers(_THREADS) - self._threads - of_python:
             yield "a C library has started a real thread"
         if new := _sockets() - self._sockets:
-            objects = (each for each in gc.get_objects() if issubclass(type(each), _socket.socket))
-            known = {each.fileno() for each in objects}
+            objects = (
+                candidate
+                for candidate in gc.get_objects()
+                if issubclass(type(candidate), _socket.socket)
+            )
+            known = {resource.fileno() for resource in objects}
             if any(fd not in known for fd, _ in new & _sockets()):
                 yield "a C library has opened a real socket"
 

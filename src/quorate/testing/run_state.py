@@ -68,7 +68,7 @@ class Simulation:
         queue = self.queue
         task = self._processes[SCENARIO].run_scenario(scenario)
         if not queue.run_until(task.done, limit_s):
-            at = [f" {each.f_code.co_filename}:{each.f_lineno}" for each in task.get_stack()]
+            at = [f" {frame.f_code.co_filename}:{frame.f_lineno}" for frame in task.get_stack()]
             text = f"the scenario timed out after {queue.now:.1f} s; it is waiting at"
             raise SimulationError("".join([text, *at]))
         result = task.result()

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from quorate.testing.event_queue import SimulationError
-from quorate.testing.single_run import Run
+from quorate.testing.single_run import SeedRun
 
 __tracebackhide__ = True  # pytest shows the user's code only
 T = TypeVar("T")
@@ -20,8 +20,8 @@ _NOT_OF_USERS = sys.stdlib_module_names | {"quorate"}
 
 
 def shrink(
-    again: Callable[..., Run[T]], run: Run[T], only: frozenset[int] | None
-) -> tuple[Run[T], frozenset[int]]:
+    again: Callable[..., SeedRun[T]], run: SeedRun[T], only: frozenset[int] | None
+) -> tuple[SeedRun[T], frozenset[int]]:
     """Find a run that fails in the same way with as few random faults as possible."""
     kept = frozenset(fault.number for fault in run.faults)
     if only is not None:

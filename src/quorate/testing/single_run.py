@@ -37,7 +37,7 @@ _MEMORY = Path("/dev/shm")
 _LOCK = threading.RLock()  # system calls are replaced for all threads at once
 
 
-class Run(msgspec.Struct, Generic[T], frozen=True):
+class SeedRun(msgspec.Struct, Generic[T], frozen=True):
     """One run of a scenario: what it returned or raised, and what happened.
 
     Attributes:
@@ -66,7 +66,7 @@ def run_seed(
     seed: int,
     only: frozenset[int] | None = None,
     limit_s: float = LIMIT_S,
-) -> Run[T]:
+) -> SeedRun[T]:
     """Run a scenario with one seed. A failure is returned, not raised.
 
     If the run passes but a program bypassed the simulation, a `BypassWarning` is issued.
@@ -121,7 +121,7 @@ def run_seed(
                         raise
                     error = raised
                 bypasses = [*simulation.bypasses(), *native.bypasses()]
-                run = Run(
+                run = SeedRun(
                     seed, result, error, world.now, simulation.queue.digest(), world.faults,
                     world.counts, list(world.events),
                 )  # fmt: skip

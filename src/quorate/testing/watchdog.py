@@ -65,5 +65,5 @@ def watched(queue: EventQueue) -> Iterator[None]:
 
 def _in_debugger(frame: FrameType | None) -> bool:
     """Whether a program is stopped in a debugger."""
-    names = {each.f_globals.get("__name__") for each, _ in traceback.walk_stack(frame)}
+    names = {caller.f_globals.get("__name__") for caller, _ in traceback.walk_stack(frame)}
     return not names.isdisjoint(("bdb", "pydevd"))

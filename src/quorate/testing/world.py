@@ -22,7 +22,7 @@ class World:
         events: What has happened to hosts so far, and what programs have logged.
         faults: The random faults drawn so far, including those still to come.
         counts: How many random faults of each kind have happened. A test may add counts of its
-            own, to read them from `Run.counts`.
+            own, to read them from `SeedRun.counts`.
     """
 
     def __init__(self, simulation: Simulation) -> None:

@@ -29,9 +29,9 @@ if TYPE_CHECKING:
     from quorate.kernel.maps import Map as Map
     from quorate.kernel.process import Process as Process
     from quorate.kernel.process import instance as instance
+    from quorate.kernel.property import GlobalState as GlobalState
     from quorate.kernel.property import Observer as Observer
     from quorate.kernel.property import Property as Property
-    from quorate.kernel.property import View as View
     from quorate.kernel.property import always as always
     from quorate.kernel.property import at_rest as at_rest
     from quorate.kernel.property import eventually as eventually
@@ -83,7 +83,7 @@ _EXPORTS = {
     "quorate.kernel.property": (
         "Observer",
         "Property",
-        "View",
+        "GlobalState",
         "always",
         "at_rest",
         "eventually",

@@ -108,8 +108,8 @@ def print_step(number: int, line: str, mark: str = " ") -> None:
 
 def print_warnings(warnings: Iterable[str]) -> None:
     """Print likely mistakes in a world, below a report on stdout."""
-    for number, each in enumerate(warnings):
-        print(("" if number else "\n") + wrapped(f"Warning: {each}", "  "))
+    for number, warning in enumerate(warnings):
+        print(("" if number else "\n") + wrapped(f"Warning: {warning}", "  "))
 
 
 def lines_of(trace: Trace) -> tuple[str, ...]:

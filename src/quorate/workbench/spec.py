@@ -139,7 +139,9 @@ class Declaration:
         self.__name__ = self.name
         self.__doc__ = function.__doc__
         self.__wrapped__ = function
-        self.domains: dict[str, Any] = {name: _values(name, each) for name, each in domains.items()}
+        self.domains: dict[str, Any] = {
+            name: _values(name, domain) for name, domain in domains.items()
+        }
         # A class body can lose a declaration, for example by using its name twice. Leave a record
         # there, so that `Spec.__init_subclass__` notices.
         frame = sys._getframe()
@@ -163,7 +165,7 @@ class Declaration:
         Returns:
             For each combination, the values by name.
         """
-        values = [each(state) if callable(each) else each for each in self.domains.values()]
+        values = [domain(state) if callable(domain) else domain for domain in self.domains.values()]
         return (dict(zip(self.domains, chosen, strict=True)) for chosen in product(*values))
 
 
@@ -200,7 +202,7 @@ class Action(Declaration):
         name = _with_arguments(self.name, given.values())
         if self.fairness is None:
             return Label(name, None)
-        group = _with_arguments(self.name, [given[each] for each in self.fair_per])
+        group = _with_arguments(self.name, [given[parameter] for parameter in self.fair_per])
         return Label(name, FairnessCondition(group, self.fairness))
 
     def successors(self, state: Spec, given: dict[str, Any]) -> Iterable[Any]:
@@ -769,12 +771,12 @@ def _require_valid_members(spec: type[Spec]) -> None:
                 "actors: import its decorator from quorate.workbench.spec"
             )
     for parent in spec.__mro__:
-        kept = {each for _, each in declarations_in("", _own_members(parent))}
-        for line, each in vars(parent).get("__declarations__", ()):
-            if each not in kept:
+        kept = {declaration for _, declaration in declarations_in("", _own_members(parent))}
+        for line, declaration in vars(parent).get("__declarations__", ()):
+            if declaration not in kept:
                 raise UsageError(
                     "each action and property must have its own attribute or a place in a list, "
-                    f"but {parent.__name__} discards {each.name} from line {line}"
+                    f"but {parent.__name__} discards {declaration.name} from line {line}"
                 )
 
 
@@ -827,18 +829,18 @@ def initial_states(spec: Spec) -> list[Spec]:
     """The initial states of a specification; `initial` may also return a single one."""
     found = type(spec).initial(spec)
     some = [None] if found is None else list(_results(found))
-    for each in some:
-        if not isinstance(each, type(spec)):
-            raise UsageError(f"initial must return states, got {each!r}: use self.replace(…)")
+    for item in some:
+        if not isinstance(item, type(spec)):
+            raise UsageError(f"initial must return states, got {item!r}: use self.replace(…)")
     return some
 
 
 def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
     """The steps that `next` gives. Raises UsageError if they have the wrong form."""
-    for each in _results(spec.next(state)):
-        if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
-            raise UsageError(f"next must yield pairs of a name and a state, got {each!r}")
-        name, after = each
+    for result in _results(spec.next(state)):
+        if not isinstance(result, tuple) or len(result) != 2 or not isinstance(result[0], str):
+            raise UsageError(f"next must yield pairs of a name and a state, got {result!r}")
+        name, after = result
         condition = None
         if name in spec.strongly_fair:
             condition = FairnessCondition(name, Fairness.STRONG)
@@ -849,7 +851,7 @@ def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
 
 def fairness_of(spec: type[Spec]) -> dict[str, Fairness]:
     """The fair actions and the fair steps from `next`, by name."""
-    found = {each.name: each.fairness for each in declared(spec, Action) if each.fairness}
+    found = {action.name: action.fairness for action in declared(spec, Action) if action.fairness}
     found |= dict.fromkeys(spec.fair, Fairness.WEAK)
     return found | dict.fromkeys(spec.strongly_fair, Fairness.STRONG)
 
@@ -886,9 +888,9 @@ def declared(spec: type[Spec], kind: type[D]) -> list[D]:
     found = []
     for attribute, value in _members(spec).items():
         name = attribute.replace("_", " ") if kind is Property else attribute
-        for place, each in declarations_in(name, value):
-            if isinstance(each, kind):
-                named = copy.copy(each)
+        for place, declaration in declarations_in(name, value):
+            if isinstance(declaration, kind):
+                named = copy.copy(declaration)
                 named.name = place
                 found.append(named)
     return found

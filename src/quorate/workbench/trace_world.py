@@ -24,8 +24,8 @@ def world_of(header: Header) -> World:
     if header.lies:
         kinds: Any = reduce(or_, messages_of(world.processes))
         lies = {
-            name: tuple((to, msgspec.convert(raw, kinds, dec_hook=decode_hook)) for to, raw in each)
-            for name, each in header.lies.items()
+            name: tuple((to, msgspec.convert(raw, kinds, dec_hook=decode_hook)) for to, raw in lies)
+            for name, lies in header.lies.items()
         }
         world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
     return with_traitors(with_adversaries(world, header.adversaries))

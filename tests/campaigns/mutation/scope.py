@@ -38,7 +38,7 @@ PARTS = {
         (
             "store",
             "transports/native/test_session*.py",
-            "replication/paxos/test_lease_clock*.py",
+            "replication/paxos/test_lease_clock.py",
             "server/test_rights.py",
             "server/test_auth*.py",
             "server/etcd/test_kv.py",

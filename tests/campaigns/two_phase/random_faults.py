@@ -24,7 +24,7 @@ CUT_WAIT_S = 20.0
 
 
 @dataclass(frozen=True)
-class Run:
+class RandomFaultsResult:
     """The result of a run.
 
     Attributes:
@@ -56,7 +56,7 @@ class RandomFaults:
         self._tellers: list[Teller] = []
         self._free_s: list[float | None] = []
 
-    def run(self, faults: Collection[Fault], *, transfers: int, gap: int) -> Run:
+    def run(self, faults: Collection[Fault], *, transfers: int, gap: int) -> RandomFaultsResult:
         """Strike after every `gap` commits, until `transfers` have committed and each kind of
         fault has struck. The run ends early if rows stay locked."""
         site = self._site
@@ -78,7 +78,7 @@ class RandomFaults:
         audit = site.audit()
         told = Counter(answer.told for answer in site.answers.values())
         styles = Counter(answer.style for answer in self._committed())
-        return Run(struck, told, styles, self._free_s, audit)
+        return RandomFaultsResult(struck, told, styles, self._free_s, audit)
 
     def _shuffled(self, faults: Collection[Fault]) -> Iterator[Fault]:
         while True:

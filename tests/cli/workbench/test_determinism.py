@@ -44,7 +44,7 @@ class Peer(Actor):
 NAMES = ("amber", "birch", "cedar", "dogwood", "elm")
 early = always(
     "cedar is never last",
-    lambda view: all(root.heard[4:] != ("cedar",) for root in view.roles(Root)),
+    lambda state: all(root.heard[4:] != ("cedar",) for root in state.roles(Root)),
     reads_actors=True,
 )
 

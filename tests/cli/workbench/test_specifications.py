@@ -155,7 +155,7 @@ def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> 
 WORLD = """
 from quorate import workbench
 
-DARK = workbench.always("dark", lambda view: False)
+DARK = workbench.always("dark", lambda state: False)
 
 def world():
     return workbench.World(processes=(workbench.Actor("a"),), properties=())

@@ -10,7 +10,18 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
-from quorate.kernel import Emit, Ignore, Map, Receive, Send, SetTimer, Start, Timeout, View, at_rest
+from quorate.kernel import (
+    Emit,
+    GlobalState,
+    Ignore,
+    Map,
+    Receive,
+    Send,
+    SetTimer,
+    Start,
+    Timeout,
+    at_rest,
+)
 from quorate.properties.consensus import Commanded, Decided
 from quorate.protocols import build_world
 from quorate.protocols.byzantine.byzantine_generals import (
@@ -127,10 +138,10 @@ def executions(**settings: Any) -> dict[frozenset[tuple[str, Any]], set[str]]:
     """The orders that loyal lieutenants finally obey, by what each of them was told."""
     seen: dict[frozenset[tuple[str, Any]], set[str]] = {}
 
-    def look(view: View) -> bool:
-        told = frozenset((role.me, role.told) for role in view.roles(Lieutenant))
-        obeyed = {output.value for node, output in view.outputs(Decided) if node != "p1"}
-        if isinstance(view, View):  # not calls that test whether this reads anything
+    def look(state: GlobalState) -> bool:
+        told = frozenset((role.me, role.told) for role in state.roles(Lieutenant))
+        obeyed = {output.value for node, output in state.outputs(Decided) if node != "p1"}
+        if isinstance(state, GlobalState):  # not calls that test whether this reads anything
             seen[told] = obeyed
         return True
 

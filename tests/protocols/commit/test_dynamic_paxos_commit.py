@@ -150,7 +150,7 @@ def test_any_registrar_acceptor_or_leader_may_stop_after_all_have_joined() -> No
         if joined and moment.node in ("n1", "n2", "a3"):
             for sent in (*range(count), None):
                 ran = run_scripted(world, (Crash(at=moment, sent=sent),), UNTIL_MS)
-                found[ending(ran.monitor.view())] += 1
+                found[ending(ran.monitor.global_state())] += 1
     assert set(found) == {"commits", "aborts"}
 
 

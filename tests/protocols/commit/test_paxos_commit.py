@@ -164,7 +164,7 @@ def test_inquiries_do_not_delay_the_leader_that_takes_over() -> None:
     world = build_world("paxos_commit", settings={"participants": 30, "apart": True})
     start = Moment(node="l1", event="start")
     ran = run_scripted(world, [Crash(at=start)], until_ms=2_000)
-    assert ending(ran.monitor.view()) == "commits"
+    assert ending(ran.monitor.global_state()) == "commits"
 
 
 def test_with_no_faults_tolerated_it_is_two_phase_commit_with_one_acceptor() -> None:

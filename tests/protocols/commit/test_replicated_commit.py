@@ -96,7 +96,7 @@ def endings(protocol: str, nodes: tuple[str, ...]) -> Counter[str]:
         if moment.node in nodes:
             for sent in (*range(count), None):
                 ran = run_scripted(world, (Crash(at=moment, sent=sent),), UNTIL_MS)
-                found[ending(ran.monitor.view())] += 1
+                found[ending(ran.monitor.global_state())] += 1
     return found
 
 

@@ -37,7 +37,7 @@ from quorate.protocols.consensus import command_consensus
 from quorate.protocols.consensus.interactive_consistency import Collector, Selector, roles
 from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import Result, check
-from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
 from support.pins import pin
 
 COLLECTOR = Collector("n1", Map({"n1.1": "n1", "n1.2": "n2"}), "a")
@@ -151,7 +151,7 @@ def oral(nodes: int, faults: int) -> World:
     )
 
 
-def played(world: World, seed: int) -> Run:
+def played(world: World, seed: int) -> SimulationResult:
     faults = Faults(unsafe_ms=0, delay_us=(1_000, 90_000))
     return simulate(world, seed=seed, faults=faults, header=Header(protocol="", executor="sim"))
 

@@ -25,7 +25,7 @@ from quorate.properties.link import Delivered, Sent
 from quorate.protocols import build_world
 from quorate.protocols.links.reliable_link import RESEND_MS, Ack, Data, Give, Receiver, Sender
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
 from support.pins import pin
 
 ITEMS = ("a", "b", "c")
@@ -141,13 +141,13 @@ def test_the_state_spaces_of_two_links_multiply(items: int, window: int) -> None
     assert result.exit_code == 0
 
 
-def _run(seed: int = 0, settings: dict[str, Any] | None = None, **knobs: Any) -> Run:
+def _run(seed: int = 0, settings: dict[str, Any] | None = None, **knobs: Any) -> SimulationResult:
     header = Header(protocol="reliable_link", executor="sim")
     world = build_world("reliable_link", settings=settings or {})
     return simulate(world, seed=seed, faults=Faults(**knobs), header=header)
 
 
-def _arrivals(outcome: Run, kind: type) -> list[Any]:
+def _arrivals(outcome: SimulationResult, kind: type) -> list[Any]:
     assert outcome.trace is not None
     events = [core(record.event) for record in outcome.trace.records]
     return [e.msg for e in events if isinstance(e, Receive) and isinstance(e.msg, kind)]

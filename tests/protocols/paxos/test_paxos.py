@@ -10,6 +10,7 @@ from quorate.kernel import (
     Change,
     Emit,
     Flexible,
+    GlobalState,
     Ignore,
     Majority,
     NodeId,
@@ -20,7 +21,6 @@ from quorate.kernel import (
     Start,
     Threshold,
     Timeout,
-    View,
     always,
 )
 from quorate.properties.consensus import Decided, Proposed
@@ -321,9 +321,9 @@ def test_what_a_majority_has_accepted_survives_a_crash() -> None:
     assert result.distinct == 327_168
 
 
-def _who_knows_agrees(view: View) -> bool:
-    known = {learner.decided for learner in view.roles(Learner) if learner.decided is not None}
-    known |= {lead.chosen for lead in view.roles(Proposer) if lead.phase is Phase.DONE}
+def _who_knows_agrees(state: GlobalState) -> bool:
+    known = {learner.decided for learner in state.roles(Learner) if learner.decided is not None}
+    known |= {lead.chosen for lead in state.roles(Proposer) if lead.phase is Phase.DONE}
     return len(known) <= 1
 
 

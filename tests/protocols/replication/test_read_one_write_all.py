@@ -182,7 +182,9 @@ def test_both_sides_of_a_partition_accept_writes_and_conflicts_are_noticed() -> 
     ran = run_scripted(world, [Partition(side=minority, since_ms=100, until_ms=1_000)])
     assert ran.monitor.broken == {"atomic", "no conflict"}
     ends = [
-        op.returned for history in ran.monitor.view().roles(History) for op in history.operations
+        op.returned
+        for history in ran.monitor.global_state().roles(History)
+        for op in history.operations
     ]
     assert None not in ends
 

@@ -13,9 +13,10 @@ from quorate import Code
 from quorate.runtime.wal import SPARE_BYTES
 from quorate.service.api import messages as m
 from quorate.service.replication import client_memory, watchers
-from quorate.service.replication.client_memory import ClientMemory
+from quorate.service.replication.client_memory import RESERVE_BYTES, Charges, ClientMemory
 from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.replication.watchers import Watchers
+from quorate.service.store.state_machine import StateMachine
 from support.service.fakes import FakeClient
 from support.service.secured import ROOT, SecuredReplica
 from support.service.store.machines import opened, write
@@ -29,7 +30,7 @@ REQUESTS = {
 }
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture
 def small_reserve(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(client_memory, "RESERVE_BYTES", 10_000)
 
@@ -46,6 +47,7 @@ def errors_of(*clients: FakeClient) -> set[Code]:
     return {it.code for each in clients for it in each.received if type(it) is m.ErrorResponse}
 
 
+@pytest.mark.usefixtures("small_reserve")
 @pytest.mark.parametrize("kind", REQUESTS)
 def test_the_requests_of_all_connections_of_a_user_share_its_quota(
     kind: str, tmp_path: Path
@@ -67,6 +69,7 @@ def test_the_requests_of_all_connections_of_a_user_share_its_quota(
     asyncio.run(main())
 
 
+@pytest.mark.usefixtures("small_reserve")
 def test_the_keys_of_a_user_count_against_its_watches(tmp_path: Path) -> None:
     async def main() -> None:
         replica = await SecuredReplica(tmp_path).start()
@@ -80,6 +83,7 @@ def test_the_keys_of_a_user_count_against_its_watches(tmp_path: Path) -> None:
     asyncio.run(main())
 
 
+@pytest.mark.usefixtures("small_reserve")
 def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> None:
     async def main() -> None:
         replica, alice, bob = await with_users(tmp_path)
@@ -96,6 +100,7 @@ def test_responses_that_a_client_does_not_read_are_charged(tmp_path: Path) -> No
     asyncio.run(main())
 
 
+@pytest.mark.usefixtures("small_reserve")
 def test_one_user_fills_only_its_share_of_the_queue_of_writes(tmp_path: Path) -> None:
     async def main() -> None:
         replica, _, bob = await with_users(tmp_path)
@@ -107,6 +112,7 @@ def test_one_user_fills_only_its_share_of_the_queue_of_writes(tmp_path: Path) ->
     asyncio.run(main())
 
 
+@pytest.mark.usefixtures("small_reserve")
 def test_the_largest_write_gets_an_entry_that_fits_the_spare_space_of_the_log(
     tmp_path: Path,
 ) -> None:
@@ -131,6 +137,7 @@ class SlowClient(FakeClient):
         self.congested = True
 
 
+@pytest.mark.usefixtures("small_reserve")
 def test_a_stalled_watch_keeps_no_value_that_the_history_has_dropped() -> None:
     async def main() -> None:
         store = opened()
@@ -153,3 +160,41 @@ def test_a_stalled_watch_keeps_no_value_that_the_history_has_dropped() -> None:
         assert memory.by_user == {}
 
     asyncio.run(main())
+
+
+# The limits of the memory that a replica keeps for a user, and the refunds.
+
+
+@pytest.mark.parametrize(
+    ("user_quota", "store_quota", "limit"),
+    [
+        (0, 0, RESERVE_BYTES),
+        (None, 2 * RESERVE_BYTES, 2 * RESERVE_BYTES),
+        (3 * RESERVE_BYTES, 2 * RESERVE_BYTES, 3 * RESERVE_BYTES - 100),
+    ],
+)
+def test_a_user_has_room_up_to_its_reserve_or_its_quota(
+    user_quota: int | None, store_quota: int, limit: int
+) -> None:
+    store = mock.Mock(
+        quota_of=lambda _: user_quota, used_bytes_of=lambda _: 100, active_quota_bytes=store_quota
+    )
+    memory = ClientMemory(store)
+    memory.charge("", limit)
+    assert memory.has_room(FakeClient())
+    memory.charge("", 1)
+    assert not memory.has_room(FakeClient())
+
+
+def test_a_charge_replaces_an_earlier_one_and_is_refunded_once() -> None:
+    memory = ClientMemory(StateMachine())
+    charges = Charges(memory)
+    client = FakeClient()
+    for key, size in (("a", 1), ("a", 10), ("b", 100)):
+        charges.add(client, key, size)
+    assert memory.by_user == {"": 110}
+    for _ in range(2):
+        charges.refund(client, "a")
+    assert (memory.by_user, client in charges) == ({"": 100}, True)
+    charges.refund(client, "b")
+    assert (memory.by_user, client in charges) == ({}, False)

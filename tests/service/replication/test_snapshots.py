@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import errno
 import itertools
+import os
 import sys
 import time
 from collections.abc import Awaitable, Callable
@@ -17,30 +18,35 @@ import pytest
 
 from quorate.errors import StorageError, UsageError
 from quorate.runtime import Wal
+from quorate.service.replication import snapshots
 from quorate.service.replication.snapshots import (
+    CATCH_UP_S,
     FETCHING_FILE,
     KEEP_FETCHED_S,
     SAVING_FILE,
     FetchRecord,
     Record,
     SnapshotStore,
+    SnapshotWriter,
 )
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import Header, StateMachine, encode
 from quorate.testing import World, run_seed
 from support.runtime.fixtures import Box, FakeDisk
-from support.service.replication.stores import change, saved, store_at
+from support.service.replication.stores import ITEMS, change, saved, store_at
 from support.service.store.machines import encoded, store_of
+from support.virtual_time import in_virtual_time
 
 END_MARK = 0xA5
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture
 def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make a few items fill many chunks."""
     monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_snapshot_of_another_version_is_rejected_with_a_clear_message(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -67,10 +73,12 @@ def on_disk(directory: Path) -> bytes:
     return encoded(SnapshotStore(directory).load())
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_without_a_snapshot_the_store_is_empty(tmp_path: Path) -> None:
     assert on_disk(tmp_path) == encoded(StateMachine())
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_snapshot_is_the_store_as_it_was_when_saving_began(tmp_path: Path) -> None:
     store = store_at(1)
     store.members = b"members"
@@ -91,12 +99,14 @@ def test_a_snapshot_is_the_store_as_it_was_when_saving_began(tmp_path: Path) -> 
     assert on_disk(tmp_path) == expected
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_the_latest_snapshot_replaces_earlier_ones(tmp_path: Path) -> None:
     saved(tmp_path, 1, 2)
     assert [path.name for path in tmp_path.iterdir()] == ["000000000002.state"]
     assert on_disk(tmp_path) == encoded(store_at(2))
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_files_of_other_programs_are_left_alone(tmp_path: Path) -> None:
     for name in ("old.state", "._000000000002.state"):  # a copy, and a file that macOS adds for it
         (tmp_path / name).write_bytes(b"")
@@ -105,6 +115,7 @@ def test_files_of_other_programs_are_left_alone(tmp_path: Path) -> None:
     assert on_disk(tmp_path) == encoded(store_at(2))
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_snapshot_begun_earlier_does_not_replace_a_later_one(tmp_path: Path) -> None:
     """This happens when a state is fetched while an older one is being saved. The log begins after
     the fetched one."""
@@ -112,6 +123,7 @@ def test_a_snapshot_begun_earlier_does_not_replace_a_later_one(tmp_path: Path) -
     assert on_disk(tmp_path) == encoded(store_at(2))
 
 
+@pytest.mark.usefixtures("small_chunks")
 @pytest.mark.parametrize("fault", ["fail_write", "fail_sync"])
 def test_a_snapshot_that_cannot_be_written_leaves_the_previous_one(
     tmp_path: Path, fault: str
@@ -125,6 +137,7 @@ def test_a_snapshot_that_cannot_be_written_leaves_the_previous_one(
     assert [path.name for path in tmp_path.iterdir()] == ["000000000001.state"]
 
 
+@pytest.mark.usefixtures("small_chunks")
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at /proc")
 def test_the_space_of_earlier_snapshots_is_freed(tmp_path: Path) -> None:
     snapshots = saved(tmp_path, 1, 2)
@@ -138,6 +151,7 @@ def held(directory: Path) -> list[str]:
     return [line.partition(f"{directory}/")[2] for line in lines if f"{directory}/" in line]
 
 
+@pytest.mark.usefixtures("small_chunks")
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at /proc")
 @pytest.mark.parametrize("whole", [True, False])
 def test_the_space_of_a_fetched_snapshot_is_freed(whole: bool, tmp_path: Path) -> None:
@@ -154,6 +168,7 @@ def test_the_space_of_a_fetched_snapshot_is_freed(whole: bool, tmp_path: Path) -
     assert held(tmp_path) == ["000000000002.state"]
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_snapshot_is_written_soon_after_its_process_was_paused(tmp_path: Path) -> None:
     """The log grows until then."""
 
@@ -172,6 +187,7 @@ def test_a_snapshot_is_written_soon_after_its_process_was_paused(tmp_path: Path)
         raise error
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_what_a_killed_process_left_of_a_snapshot_is_removed(tmp_path: Path) -> None:
     """Otherwise, it would take space from the next snapshot and from a fetched one."""
     snapshots = saved(tmp_path, 1)
@@ -181,6 +197,7 @@ def test_what_a_killed_process_left_of_a_snapshot_is_removed(tmp_path: Path) -> 
     assert [path.name for path in tmp_path.iterdir()] == ["000000000001.state"]
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_an_unfinished_snapshot_takes_no_space_from_the_next_one(tmp_path: Path) -> None:
     snapshots = saved(tmp_path, 1)
     (tmp_path / SAVING_FILE).write_bytes(bytes(1000))
@@ -188,6 +205,7 @@ def test_an_unfinished_snapshot_takes_no_space_from_the_next_one(tmp_path: Path)
         assert snapshots.spare_bytes(StateMachine()) == 6000
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_replica_goes_on_when_its_directory_is_moved(tmp_path: Path) -> None:
     """This happens when the directory of a program that contains the cluster is renamed. The
     replica used to end."""
@@ -197,6 +215,7 @@ def test_a_replica_goes_on_when_its_directory_is_moved(tmp_path: Path) -> None:
     assert snapshots.spare_bytes(StateMachine()) > 0
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_replica_whose_directory_was_moved_leaves_its_successor_alone(tmp_path: Path) -> None:
     """The old path may now belong to a new cluster, whose snapshots and log would be removed."""
     data = tmp_path / "n1"
@@ -214,6 +233,7 @@ def test_a_replica_whose_directory_was_moved_leaves_its_successor_alone(tmp_path
     assert [*data.iterdir()] == there
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_damaged_snapshot_is_rejected_wherever_it_is_damaged(tmp_path: Path) -> None:
     saved(tmp_path, 1)
     (path,) = tmp_path.iterdir()
@@ -229,6 +249,7 @@ def test_a_damaged_snapshot_is_rejected_wherever_it_is_damaged(tmp_path: Path) -
                 SnapshotStore(tmp_path).load()
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_bad_sector_is_reported_clearly(tmp_path: Path) -> None:
     """It must not end the process by SIGBUS."""
     saved(tmp_path, 1)
@@ -255,6 +276,7 @@ def fetched(directory: Path, ask: Ask, slot: int = 1) -> StateMachine | None:
     return asyncio.run(SnapshotStore(directory, FakeDisk()).fetch(ask, slot))
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_a_fetched_snapshot_is_the_same_in_memory_and_on_disk(tmp_path: Path) -> None:
     store = fetched(tmp_path / "b", answers(saved(tmp_path / "a", 3)))
     assert store is not None
@@ -262,6 +284,7 @@ def test_a_fetched_snapshot_is_the_same_in_memory_and_on_disk(tmp_path: Path) ->
     assert store.keyspace.size_bytes == store_at(3).keyspace.size_bytes
 
 
+@pytest.mark.usefixtures("small_chunks")
 @pytest.mark.parametrize(("saves", "slot"), [(1, 1), (2, 3)])
 def test_a_source_may_save_more_snapshots_concurrently(
     tmp_path: Path, saves: int, slot: int
@@ -283,6 +306,7 @@ def test_a_source_may_save_more_snapshots_concurrently(
     assert encoded(store) == on_disk(tmp_path / "b") == encoded(store_at(slot))
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_nothing_is_taken_from_a_source_that_is_behind_or_goes_silent(tmp_path: Path) -> None:
     source = saved(tmp_path / "a", 1)
     asked = 0
@@ -299,6 +323,7 @@ def test_nothing_is_taken_from_a_source_that_is_behind_or_goes_silent(tmp_path: 
         assert on_disk(tmp_path / name) == encoded(StateMachine())
 
 
+@pytest.mark.usefixtures("small_chunks")
 def test_an_urgent_snapshot_takes_few_turns_of_the_event_loop(tmp_path: Path) -> None:
     """The log may grow by a large entry in each turn, and stays in memory until the end."""
     store = store_of(64)
@@ -309,3 +334,145 @@ def test_an_urgent_snapshot_takes_few_turns_of_the_event_loop(tmp_path: Path) ->
         asyncio.run(SnapshotStore(tmp_path).save(store, urgent=lambda: True))
     assert to_thread.call_count < 10
     assert encoded(SnapshotStore(tmp_path).load()) == encoded(store)
+
+
+# The durability of a snapshot, the pace of its writing, and which snapshot is served.
+
+
+@pytest.mark.parametrize(
+    ("slot", "offset", "is_response"),
+    [
+        (5, 10, True),
+        (6, 0, True),  # the source has a later snapshot now
+        (0, 0, True),  # it has none
+        (5, 0, False),
+        (4, 0, False),
+        (5, 20, False),
+        (6, 10, False),
+    ],
+)
+def test_a_duplicate_of_an_earlier_record_is_no_response(
+    slot: int, offset: int, is_response: bool
+) -> None:
+    assert Record(slot, offset, b"", 0).responds_to(FetchRecord(5, 10)) == is_response
+
+
+def test_a_snapshot_is_synced_before_it_is_renamed_and_its_directory_afterwards(
+    tmp_path: Path,
+) -> None:
+    disk = FakeDisk()
+    writer = SnapshotWriter(tmp_path, SAVING_FILE, disk)
+    steps = []
+    with mock.patch.multiple(
+        disk,
+        sync=lambda _: steps.append(("file", os.listdir(tmp_path))),
+        sync_directory=lambda _: steps.append(("directory", os.listdir(tmp_path))),
+    ):
+        fd = writer._fd
+        writer.finish_as("final")
+    assert steps == [("file", [SAVING_FILE]), ("directory", ["final"])]
+    with pytest.raises(OSError, match="descriptor"):
+        os.fstat(fd)
+
+
+@pytest.mark.parametrize("is_urgent", [False, True])
+@in_virtual_time
+async def test_only_a_snapshot_that_is_not_urgent_is_written_with_delays(
+    tmp_path: Path, is_urgent: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", ITEMS // 4)
+    monkeypatch.setattr(snapshots, "asyncio", mock.Mock(wraps=asyncio))
+    written: list[int] = []
+    await SnapshotStore(tmp_path, FakeDisk()).save(
+        store_at(1), lambda: is_urgent, on_progress=lambda _, done, __: written.append(done)
+    )
+    assert snapshots.asyncio.sleep.call_count == (0 if is_urgent else len(written))
+    assert set(written) - {0} == ({40} if is_urgent else {10, 20, 30, 40})
+
+
+@in_virtual_time
+async def test_an_urgent_snapshot_writes_large_chunks_one_by_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", ITEMS // 4)
+    monkeypatch.setattr(snapshots, "URGENT_BYTES", 1)
+    written: set[int] = set()
+    await SnapshotStore(tmp_path, FakeDisk()).save(
+        store_at(1), lambda: True, on_progress=lambda _, done, __: written.add(done)
+    )
+    assert written - {0} == {10, 20, 30, 40}
+
+
+def test_a_snapshot_that_was_loaded_or_fetched_is_served(tmp_path: Path) -> None:
+    saved(tmp_path / "a", 3)
+    source, target = SnapshotStore(tmp_path / "a"), saved(tmp_path / "b")
+    source.load()
+
+    async def ask(request: FetchRecord) -> Record:
+        return source.serve(request)
+
+    asyncio.run(target.fetch(ask, 3))
+    assert target.serve(FetchRecord(0, 0)).slot == 3
+
+
+@pytest.mark.parametrize(
+    ("slot", "is_damaged", "is_replaced"),
+    [(1, False, False), (1, True, False), (2, False, False), (2, True, True), (3, False, True)],
+)
+def test_the_latest_snapshot_is_replaced_only_by_a_later_one_or_by_its_repair(
+    tmp_path: Path, slot: int, is_damaged: bool, is_replaced: bool
+) -> None:
+    store = saved(tmp_path, 2)
+    before = store.latest
+    assert before is not None
+    before.is_damaged = is_damaged
+    asyncio.run(store.save(store_at(slot)))
+    assert (store.latest is not before) == is_replaced
+
+
+@in_virtual_time
+async def test_a_fetch_is_recent_for_a_while(tmp_path: Path) -> None:
+    store = SnapshotStore(tmp_path)
+    assert not store.recently_fetched
+    store.serve(FetchRecord(0, 0))
+    assert store.recently_fetched
+    await asyncio.sleep(CATCH_UP_S + 1)
+    assert not store.recently_fetched
+
+
+def test_an_incomplete_snapshot_is_written_as_it_grows_and_then_removed(tmp_path: Path) -> None:
+    writer = SnapshotWriter(tmp_path, SAVING_FILE, FakeDisk())
+    writer.write(bytes(1_000))
+    assert (tmp_path / SAVING_FILE).stat().st_size > 1_000
+    writer.close()
+    assert os.listdir(tmp_path) == []
+
+
+def test_no_snapshot_is_saved_in_a_directory_that_has_replaced_the_own_one(tmp_path: Path) -> None:
+    directory = tmp_path / "data"
+    directory.mkdir()
+    store = SnapshotStore(directory)
+    store.load()
+    directory.rename(tmp_path / "moved")
+    directory.mkdir()
+    with pytest.raises(OSError, match="was replaced by another directory"):
+        asyncio.run(store.save(store_at(1)))
+
+
+@in_virtual_time
+async def test_an_older_snapshot_is_served_until_nobody_fetches_it(tmp_path: Path) -> None:
+    store = SnapshotStore(tmp_path, FakeDisk())
+    await store.save(store_at(1))
+    first = store.serve(FetchRecord(0, 0))
+    await store.save(store_at(2))
+    assert store.serve(FetchRecord(1, first.next)).slot == 1
+    await asyncio.sleep(snapshots.KEEP_FETCHED_S + 1)
+    store.spare_bytes(store_at(2))
+    assert store.serve(FetchRecord(1, first.next)).slot == 2
+
+
+def test_a_snapshot_that_a_later_one_has_removed_is_not_opened(tmp_path: Path) -> None:
+    """A fetch and a save finish in threads of their own, and open their files afterwards."""
+    store = saved(tmp_path, 1)
+    store._open(2)
+    assert store.serve(FetchRecord(0, 0)).slot == 1

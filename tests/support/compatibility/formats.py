@@ -31,7 +31,7 @@ from quorate.service.config.files import Clocks, Members, Replica
 from quorate.service.recipes.fencing.tokens import storage_name
 from quorate.service.recipes.jobs.repository import JobRepository
 from quorate.service.recipes.jobs.roster import Version
-from quorate.service.recipes.jobs.state import JobState, Run
+from quorate.service.recipes.jobs.state import DueRun, JobState
 from quorate.service.recipes.jobs.status import RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder
 from quorate.service.server.auth import Principal
@@ -223,7 +223,7 @@ def derived_values() -> dict[str, Any]:
         "interval of checkpoints": credentials.CHECKPOINT_INTERVAL,
         "window": credentials.WINDOW,
         "keys of a job": [job.state, job.versions, job.record(123)],
-        "id of a run": Run(90.0, "trigger").id("a job"),
+        "id of a run": DueRun(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
         "key of a decision counter": decision_log.PREFIX + transaction.counter_name,
         "name of a branch": transaction.branch_name(1),

@@ -75,14 +75,14 @@ def test_g3_a_silent_general_does_not_delay_the_others(traitor: str, faults: int
     world = generals(generals=5 - (faults == 1), faults=faults, traitors=traitor)
     ended = at_rest(
         "after f + 1 rounds",
-        lambda view: all(role.round == faults + 2 for role in view.roles(Lieutenant)),
+        lambda state: all(role.round == faults + 2 for role in state.roles(Lieutenant)),
         reads_actors=True,
     )
     early = always(
         "not before",
-        lambda view: all(
-            node == "p1" or view.actors[node].round == faults + 2  # type: ignore[union-attr]
-            for node, _ in view.emitted
+        lambda state: all(
+            node == "p1" or state.actors[node].round == faults + 2  # type: ignore[union-attr]
+            for node, _ in state.emitted
         ),
         reads_actors=True,
     )

@@ -75,7 +75,7 @@ def test_c2_a_request_that_only_the_primary_can_verify_costs_one_view() -> None:
     world = build_world("pbft")
     few = always(
         "few views",
-        lambda view: sum(replica.view > 1 for replica in view.roles(Replica)) <= 1,
+        lambda state: sum(replica.view > 1 for replica in state.roles(Replica)) <= 1,
         reads_actors=True,
     )
     bad: Universe = {
@@ -153,9 +153,9 @@ def test_p7_a_primary_cannot_add_its_own_requests() -> None:
 def test_b1_two_signed_votes_for_one_number_are_evidence(
     liar: NodeId | None,
 ) -> None:
-    caught = sometimes("caught", lambda view: any(view.outputs(Equivocation)))
+    caught = sometimes("caught", lambda state: any(state.outputs(Equivocation)))
     framed = always(
-        "framed", lambda view: {f.one.signer for _, f in view.outputs(Equivocation)} <= {liar}
+        "framed", lambda state: {f.one.signer for _, f in state.outputs(Equivocation)} <= {liar}
     )
     adversaries = ((liar, "equivocator"),) if liar else ()
     world = Task(protocol="pbft", settings={"signed": True}, adversaries=adversaries).build()

@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.kernel import Message, NodeId, Output, Property, View, World, sometimes
+from quorate.kernel import GlobalState, Message, NodeId, Output, Property, World, sometimes
 from quorate.properties.replication import Committed, Prepared
 from quorate.protocols import build_world, worlds_of
 from quorate.protocols.byzantine.pbft import Replica
@@ -95,8 +95,8 @@ def test_the_rules_for_a_new_view_defeat_a_conspiracy(
 def stand(node: NodeId, output: type[Output], digest: bytes, other: NodeId) -> Property:
     """Whether this node can output this before another has even prepared the request."""
 
-    def holds(view: View) -> bool:
-        said = {(who, type(what), getattr(what, "digest", b"")) for who, what in view.emitted}
+    def holds(state: GlobalState) -> bool:
+        said = {(who, type(what), getattr(what, "digest", b"")) for who, what in state.emitted}
         return (node, output, digest) in said and (other, Prepared, digest) not in said
 
     return sometimes(f"{node} {output.__name__} {digest.hex()} before {other}", holds)

@@ -329,9 +329,11 @@ def test_one_equivocating_proposer_breaks_paxos() -> None:
 
 
 def test_outputs_and_writes_of_an_adversary_are_not_judged() -> None:
-    nobody_heard = always("nobody heard", lambda view: not any(view.outputs(Heard)))
+    nobody_heard = always("nobody heard", lambda state: not any(state.outputs(Heard)))
     nobody_counts = always(
-        "nobody counts", lambda view: all(not r.count for r in view.roles(Crier)), reads_actors=True
+        "nobody counts",
+        lambda state: all(not r.count for r in state.roles(Crier)),
+        reads_actors=True,
     )
     for prop in (nobody_heard, nobody_counts):
         world = World(processes=(Crier("a"), Crier("b", ("a",))), properties=(prop,))
@@ -381,7 +383,7 @@ def test_a_strategy_may_relay_signed_messages() -> None:
 def test_the_executor_stamps_the_sender_whatever_a_message_claims() -> None:
     def violated(text: str) -> str | None:
         stamped = always(
-            "stamped", lambda view: all(f.text == text for _, f in view.outputs(Heard))
+            "stamped", lambda state: all(f.text == text for _, f in state.outputs(Heard))
         )
         world = World(processes=(Boaster("a"), Witness("b")), properties=(stamped,))
         return simulate(world, seed=0, faults=Faults()).violated

@@ -11,13 +11,13 @@ from quorate.cli import run
 from quorate.kernel import (
     Actor,
     Context,
+    GlobalState,
     Header,
     Map,
     Message,
     NodeId,
     Property,
     Trace,
-    View,
     World,
     always,
     at_rest,
@@ -90,9 +90,9 @@ def test_an_output_that_is_justified_by_another_is_not_blamed() -> None:
 
 
 def test_a_property_of_states_names_the_fields_and_the_steps_that_set_them() -> None:
-    def one_leader(view: View) -> bool:
+    def one_leader(state: GlobalState) -> bool:
         """At most one node leads."""
-        return sum(node.leads for node in view.roles(Says)) <= 1
+        return sum(node.leads for node in state.roles(Says)) <= 1
 
     why = explanation_of(always("one leader", one_leader), Says("a"), Says("b"), Says("c"))
     assert why.statement == one_leader.__doc__
@@ -107,9 +107,9 @@ def test_a_property_of_an_observer_names_the_outputs_that_the_observer_saw() -> 
 
 
 def test_a_property_of_the_end_names_the_node_that_is_stuck() -> None:
-    def all_decide(view: View) -> bool:
-        deciders = {node for node, _ in view.outputs(Decided)}
-        return bool(deciders) and set(view.actors) <= deciders
+    def all_decide(state: GlobalState) -> bool:
+        deciders = {node for node, _ in state.outputs(Decided)}
+        return bool(deciders) and set(state.actors) <= deciders
 
     done = (Decided("x"),)
     why = explanation_of(at_rest("all", all_decide), Says("a", done), Says("b"), Says("c", done))
@@ -128,8 +128,8 @@ def test_an_exception_is_explained_by_its_step() -> None:
 
 
 def test_an_undocumented_property_is_stated_by_its_source() -> None:
-    prop = always("few", lambda view: len(view.emitted) < 2, nodes=False)
-    assert statement_of(prop).endswith(": len(view.emitted) < 2")
+    prop = always("few", lambda state: len(state.emitted) < 2, nodes=False)
+    assert statement_of(prop).endswith(": len(state.emitted) < 2")
 
 
 def test_each_property_of_the_catalogue_has_a_sentence() -> None:

@@ -235,7 +235,7 @@ def test_a_search_of_infinitely_many_states_is_cut_short(tmp_path: Path) -> None
     ("fields", "mark", "named"),
     [
         ("network=Network.MULTISET", Mark.CUT_SHORT, "copies"),
-        ("within=lambda view: not view.actors['n1'].ticks", Mark.PASSED, "within"),
+        ("within=lambda state: not state.actors['n1'].ticks", Mark.PASSED, "within"),
     ],
 )
 def test_a_grade_names_what_limited_its_search(

@@ -12,6 +12,7 @@ from quorate.kernel import (
     Actor,
     Context,
     Crash,
+    GlobalState,
     Header,
     Message,
     NodeId,
@@ -19,7 +20,6 @@ from quorate.kernel import (
     Output,
     Property,
     Stable,
-    View,
     World,
     always,
     at_rest,
@@ -60,41 +60,41 @@ class Watcher(Observer, frozen=True):
         return msgspec.structs.replace(self, seen=self.seen + 1)
 
 
-def highest(view: View) -> int:
-    return max((climber.height for climber in view.roles(Climber)), default=0)
+def highest(state: GlobalState) -> int:
+    return max((climber.height for climber in state.roles(Climber)), default=0)
 
 
-def halves(view: View) -> int:
-    return len(view.outputs(Half))
+def halves(state: GlobalState) -> int:
+    return len(state.outputs(Half))
 
 
-def _carefully(view: View) -> bool:
+def _carefully(state: GlobalState) -> bool:
     """A predicate that treats any error as a failure."""
     try:
-        return bool(view.actors["a"].height < 5)  # type: ignore[union-attr]
+        return bool(state.actors["a"].height < 5)  # type: ignore[union-attr]
     except Exception:
         return False
 
 
-def _carelessly(view: View) -> bool:
+def _carelessly(state: GlobalState) -> bool:
     """A predicate that treats any exception as a success."""
     try:
-        return bool(view.actors["a"].height < 3)  # type: ignore[union-attr]
+        return bool(state.actors["a"].height < 3)  # type: ignore[union-attr]
     except:  # noqa: E722
         return True
 
 
-PREDICATES: dict[str, Callable[[View], bool]] = {
-    "at once": lambda view: highest(view) < 3,
-    "late": lambda view: halves(view) < 2 or highest(view) < 4,
-    "never": lambda view: halves(view) < 2,
-    "all the time": lambda view: highest(view) < 5,
+PREDICATES: dict[str, Callable[[GlobalState], bool]] = {
+    "at once": lambda state: highest(state) < 3,
+    "late": lambda state: halves(state) < 2 or highest(state) < 4,
+    "never": lambda state: halves(state) < 2,
+    "all the time": lambda state: highest(state) < 5,
     "carefully": _carefully,
     "carelessly": _carelessly,
-    "by name": lambda view: "a" in view.actors and len(view.actors) == 3,
-    "an observer": lambda view: next(view.roles(Watcher)).seen < 2,
-    "both there": lambda view: halves(view) == 2 and highest(view) == 4,
-    "only one": lambda view: halves(view) == 1 and highest(view) == 4,
+    "by name": lambda state: "a" in state.actors and len(state.actors) == 3,
+    "an observer": lambda state: next(state.roles(Watcher)).seen < 2,
+    "both there": lambda state: halves(state) == 2 and highest(state) == 4,
+    "only one": lambda state: halves(state) == 1 and highest(state) == 4,
 }
 WAYS: list[dict[str, Any]] = [{"engine": "plain"}, {}, {"reduce": True}, {"symmetry": True}]
 
@@ -164,8 +164,8 @@ def test_both_engines_agree(name: str) -> None:
 def test_groups_are_judged_separately_even_if_actors_are_read() -> None:
     """Each group has one output for every property."""
 
-    def single(view: View) -> bool:
-        return len(view.emitted) == 1 and highest(view) < 5
+    def single(state: GlobalState) -> bool:
+        return len(state.emitted) == 1 and highest(state) < 5
 
     for says in (False, True):
         prop = always("single", single, per=lambda output: output, reads_actors=says)
@@ -186,8 +186,8 @@ class Pair(Actor):
 
 
 def test_no_property_is_judged_during_a_step() -> None:
-    even = always("even", lambda view: halves(view) % 2 == 0)
-    odd = sometimes("odd", lambda view: halves(view) % 2 == 1)
+    even = always("even", lambda state: halves(state) % 2 == 0)
+    odd = sometimes("odd", lambda state: halves(state) % 2 == 1)
     world = World(processes=(Pair("a"),), properties=(even, odd))
     assert [each.verdict for each in check(world).verdicts] == ["holds", "violated"]
     run = simulate(world, seed=0, faults=Faults())
@@ -217,10 +217,10 @@ class Account(Actor):
 def test_a_crashed_node_is_seen_in_its_last_state(disk_us: int) -> None:
     """For the checker, it is a slow node, and a step is atomic, however long its write takes."""
 
-    def told(view: View) -> bool:
+    def told(state: GlobalState) -> bool:
         """Whether both are open, and have output what they received."""
-        said = {(node, half.number) for node, half in view.outputs(Half)}
-        both = tuple(view.roles(Account))
+        said = {(node, half.number) for node, half in state.outputs(Half)}
+        both = tuple(state.roles(Account))
         return len(both) == 2 and all(
             each.open and (not each.got or (each.me, each.got) in said) for each in both
         )
@@ -237,7 +237,7 @@ def test_a_crashed_node_is_seen_in_its_last_state(disk_us: int) -> None:
 
 def test_a_node_that_has_stopped_for_good_is_not_seen() -> None:
     """Not in the shrunk run, either."""
-    both = always("both", lambda view: len(view.actors) == 2)
+    both = always("both", lambda state: len(state.actors) == 2)
     world = World(processes=(Account("a"), Account("b")), properties=(both,))
     back = Faults(unsafe_ms=500, crash_rate=20)
     assert simulate(world, seed=0, faults=back, header=HEADER, steps_max=500).violated is None
@@ -255,7 +255,7 @@ def test_a_shrunk_run_does_not_blame_a_node_that_was_about_to_return() -> None:
     """Money is lost at the third payment, not because a node is down at that moment."""
     whole = always(
         "whole",
-        lambda view: len(view.actors) == 2 and all(a.saved < 3 for a in view.roles(Account)),
+        lambda state: len(state.actors) == 2 and all(a.saved < 3 for a in state.roles(Account)),
     )
     world = World(processes=(Account("a"), Account("b")), properties=(whole,))
     for seed in range(5):
@@ -284,10 +284,10 @@ class Payer(Account):
 
 
 def test_outputs_are_not_compared_with_a_state_lost_in_a_crash() -> None:
-    def saved(view: View) -> bool:
+    def saved(state: GlobalState) -> bool:
         """Whether both have saved what they have output."""
-        has = {each.me: each.saved for each in view.roles(Account)}
-        return all(half.number <= has[node] for node, half in view.outputs(Half))
+        has = {each.me: each.saved for each in state.roles(Account)}
+        return all(half.number <= has[node] for node, half in state.outputs(Half))
 
     world = World(processes=(Payer("a"), Payer("b")), properties=(always("saved", saved),))
     assert check(world, crashes=1, depth_max=5).verdicts[0].verdict == "unknown"

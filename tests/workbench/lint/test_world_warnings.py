@@ -13,12 +13,12 @@ from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
+    GlobalState,
     Message,
     Network,
     NodeId,
     Output,
     Property,
-    View,
     World,
     always,
     eventually,
@@ -72,7 +72,7 @@ class Shop(Actor):
 
 
 def about(kind: type[Output]) -> Property:
-    return always("paid by banks", lambda view: all(n == "bank" for n, _ in view.outputs(kind)))
+    return always("paid by banks", lambda state: all(n == "bank" for n, _ in state.outputs(kind)))
 
 
 def world(prop: Property | None = None, **fields: object) -> World:
@@ -88,25 +88,27 @@ WRONG = [
     (world(msg=Deposits()), ("Deposits", " Deposit?")),
     (world(timer="agian"), ("on_timer", "'again'", "'agian'")),
     (world(about(Payed)), ("Payed", " Paid?")),
-    (world(always("never", lambda view: not view.outputs(Payed))), ()),
+    (world(always("never", lambda state: not state.outputs(Payed))), ()),
     (
-        world(always("sent", lambda view: not view.outputs(Deposit))),
+        world(always("sent", lambda state: not state.outputs(Deposit))),
         (
             "'sent'",
             " Deposit,",
         ),  # it is a message, not an output
     ),
-    (world(always("true", lambda view: True)), ("'true'",)),
+    (world(always("true", lambda state: True)), ("'true'",)),
     (
         world(
-            always("few", lambda view: len(view.emitted) < 9, per=lambda o: getattr(o, "nr", None))
+            always(
+                "few", lambda state: len(state.emitted) < 9, per=lambda o: getattr(o, "nr", None)
+            )
         ),
         ("'few'", "`per`"),
     ),
-    (world(always("none", lambda view: False, per=lambda o: getattr(o, "nr", None))), ()),
-    (world(always("one", lambda view: bool(view.emitted), per=type)), ()),
+    (world(always("none", lambda state: False, per=lambda o: getattr(o, "nr", None))), ()),
+    (world(always("one", lambda state: bool(state.emitted), per=type)), ()),
     (
-        world(eventually("open", lambda view: all(view.roles(Shop)), reads_actors=True)),
+        world(eventually("open", lambda state: all(state.roles(Shop)), reads_actors=True)),
         ("'open'", "Shop"),
     ),
 ]
@@ -123,13 +125,13 @@ def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ..
 
 
 def test_a_property_that_returns_no_result_is_rejected() -> None:
-    endless = always("all paid", lambda view: (each for each in view.outputs(Paid)))  # type: ignore
+    endless = always("all paid", lambda state: (each for each in state.outputs(Paid)))  # type: ignore
     with pytest.raises(UsageError, match=r"'all paid'.*generator"):
         check(world(endless))
 
 
-def _asserted(view: View) -> bool:  # type: ignore[return]
-    assert len(view.emitted) < 100
+def _asserted(state: GlobalState) -> bool:  # type: ignore[return]
+    assert len(state.emitted) < 100
 
 
 def test_a_property_made_of_asserts_is_rejected() -> None:
@@ -145,22 +147,22 @@ def test_a_grouping_function_without_return_is_rejected() -> None:
         type(output)
 
     with pytest.raises(UsageError, match=r"`per`.*'never'"):
-        check(world(always("never", lambda view: not view.emitted, per=by_kind)))
+        check(world(always("never", lambda state: not state.emitted, per=by_kind)))
 
 
 def test_a_property_may_return_none() -> None:
-    some = always("some", lambda view: next(iter(view.outputs(Paid)), None) or None)  # type: ignore
+    some = always("some", lambda state: next(iter(state.outputs(Paid)), None) or None)  # type: ignore
     assert check(world(some)).exit_code == 1
 
 
 def test_a_property_may_not_return_a_list() -> None:
-    each = always("each", lambda view: [bool(view.outputs(Paid)), False])  # type: ignore
+    each = always("each", lambda state: [bool(state.outputs(Paid)), False])  # type: ignore
     with pytest.raises(UsageError, match=r"'each'.*list.*all\("):
         check(world(each))
 
 
 def test_a_wrong_response_in_a_later_state_is_rejected_too() -> None:
-    late = always("late", lambda view: not view.outputs(Paid) or (lambda: False))  # type: ignore
+    late = always("late", lambda state: not state.outputs(Paid) or (lambda: False))  # type: ignore
     for executor in (check, lambda wrong: simulate(wrong, seed=0, faults=Faults())):
         with pytest.raises(UsageError, match=r"'late'.*function"):
             executor(world(late))  # type: ignore[operator]
@@ -189,7 +191,7 @@ def test_worlds_of_the_catalogue_have_no_warnings(name: str) -> None:
 @pytest.mark.parametrize("most", [1, 2])
 def test_a_property_that_counts_repeated_outputs_is_named(most: int) -> None:
     """A bank that gets the deposit twice has two equal outputs, but the property sees only one."""
-    rarely = always("paid rarely", lambda view: len(view.outputs(Paid)) <= most)
+    rarely = always("paid rarely", lambda state: len(state.outputs(Paid)) <= most)
     found = [check(world(rarely)).warnings]
     forget()
     simulate(world(rarely), seed=0, faults=Faults())
@@ -257,7 +259,7 @@ class Ordinary(Bank):
 
 
 def test_ordinary_actors_and_properties_cause_no_warning() -> None:
-    few = always("few", lambda view: len(view.outputs(Paid)) < 9 or late)
+    few = always("few", lambda state: len(state.outputs(Paid)) < 9 or late)
     processes = Customer("customer", "bank"), Ordinary("bank")
     assert check(World(processes=processes, properties=(few,))).warnings == ()
     late = True
@@ -267,9 +269,9 @@ def test_a_property_that_remembers_other_states_is_named() -> None:
     """After one state in which a bank was paid, the property would be violated in all others."""
     most = {"paid": 0}
 
-    def never_less(view: View) -> bool:
-        paid, most["paid"] = most["paid"], max(most["paid"], len(view.outputs(Paid)))
-        return len(view.outputs(Paid)) >= paid
+    def never_less(state: GlobalState) -> bool:
+        paid, most["paid"] = most["paid"], max(most["paid"], len(state.outputs(Paid)))
+        return len(state.outputs(Paid)) >= paid
 
     (said,) = check(world(always("never less", never_less))).warnings
     assert said.startswith("'never less' ")
@@ -278,8 +280,8 @@ def test_a_property_that_remembers_other_states_is_named() -> None:
 
 def test_properties_made_in_a_loop_for_the_same_node_are_named() -> None:
     nodes = ("customer", "bank")
-    late = tuple(always(f"{n} is", lambda view: view.actors[n].me == "bank") for n in nodes)  # noqa: B023
-    bound = tuple(always(f"{n} is", lambda view, n=n: view.actors[n].me == n) for n in nodes)  # type: ignore
+    late = tuple(always(f"{n} is", lambda state: state.actors[n].me == "bank") for n in nodes)  # noqa: B023
+    bound = tuple(always(f"{n} is", lambda state, n=n: state.actors[n].me == n) for n in nodes)  # type: ignore
     for properties, count in ((late, 1), (bound, 0)):
         found = check(msgspec.structs.replace(world(), properties=properties)).warnings
         assert sum("'customer is' and 'bank is'" in each for each in found) == count

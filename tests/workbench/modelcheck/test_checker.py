@@ -162,14 +162,14 @@ class Undecided(Actor):
 @pytest.mark.parametrize("network", [Network.SET, Network.FIFO])
 def test_a_choice_is_made_before_messages_of_others_arrive(network: Network) -> None:
     nodes = (Undecided("a", "b"), Undecided("b", "a"))
-    decided = always("decided", lambda view: not view.outputs(Said))
+    decided = always("decided", lambda state: not state.outputs(Said))
     of = World(processes=nodes, properties=(decided,), network=network, crashes=1)
     assert check(of).exit_code == 0
     assert simulate(of, seed=0, faults=Faults()).violated is None
 
 
 def test_a_nodes_message_to_itself_may_arrive_before_a_choice() -> None:
-    decided = always("decided", lambda view: not view.outputs(Said))
+    decided = always("decided", lambda state: not state.outputs(Said))
     assert check(World(processes=(Undecided("a", "a"),), properties=(decided,))).exit_code == 1
 
 
@@ -261,7 +261,7 @@ def test_an_actor_with_a_clock_is_rejected() -> None:
 
 
 def test_a_bound_makes_the_verdict_unknown() -> None:
-    never = always("never more than nine", lambda view: True)
+    never = always("never more than nine", lambda state: True)
     world = World(processes=ping_pong(50).processes, properties=(never,))
     result = check(world, states_max=10)
     assert (result.exit_code, result.verdicts[0].verdict) == (2, "unknown")
@@ -308,8 +308,8 @@ class Reader(Actor):
 
 
 def test_a_property_that_reads_a_stopped_node_gets_an_explanation() -> None:
-    first = always("first", lambda view: view.actors["a"].hops < 3, reads_actors=True)  # type: ignore[union-attr]
-    ends = at_rest("ends", lambda view: True)
+    first = always("first", lambda state: state.actors["a"].hops < 3, reads_actors=True)  # type: ignore[union-attr]
+    ends = at_rest("ends", lambda state: True)
     of = World(processes=ping_pong(1).processes, properties=(first, ends), crashes=1)
     with pytest.raises(KeyError, match=r"node a "):
         check(of)

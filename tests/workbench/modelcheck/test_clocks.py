@@ -107,14 +107,14 @@ def test_a_naive_search_counts_the_same(network: Network, crashes: int) -> None:
 
 
 def test_no_state_is_at_rest_before_time_ends() -> None:
-    still = at_rest("told", lambda view: any(view.outputs(Apart)))
+    still = at_rest("told", lambda state: any(state.outputs(Apart)))
     assert check(msgspec.structs.replace(clocks(0), properties=(still,))).exit_code == 0
 
 
 def test_timed_actors_need_clocks_which_exclude_liveness() -> None:
     with pytest.raises(UsageError, match=r"Timed.* t .*World\.clocks"):
         check(clocks(0, None))
-    told = eventually("told", lambda view: any(view.outputs(Apart)))
+    told = eventually("told", lambda state: any(state.outputs(Apart)))
     (verdict,) = check(msgspec.structs.replace(clocks(0), properties=(told,))).verdicts
     assert (verdict.verdict, verdict.reason.split(",")[0]) == (
         "unknown",

@@ -113,7 +113,7 @@ class Idle(Actor):
 
 def test_any_of_three_nodes_may_stop_if_one_crash_is_allowed() -> None:
     # Published: Stateright, crashes. A restart that changes nothing is not a step.
-    rests = at_rest("rests", lambda view: True)
+    rests = at_rest("rests", lambda state: True)
     world = World(processes=(Idle("a"), Idle("b"), Idle("c")), properties=(rests,))
     pin("Stateright, published", check(world, crashes=1), distinct=4)
     pin("each of three may stop", check(world, crashes=3), distinct=2**3)

@@ -230,7 +230,7 @@ class Printer(Actor):
 
 @pytest.mark.parametrize("network", [Network.SET, Network.FIFO])
 def test_the_outputs_of_a_step_may_be_lost_although_its_write_is_done(network: Network) -> None:
-    printed = eventually("printed", lambda view: bool(view.outputs(Said)))
+    printed = eventually("printed", lambda state: bool(state.outputs(Said)))
     world = World(processes=(Printer("a"),), properties=(printed,), network=network)
     assert check(world).exit_code == 0
     (verdict,) = check(world, crashes=1).verdicts

@@ -142,8 +142,10 @@ def first_is_not_two(numbers: frozenset[int]) -> bool:
     return len(numbers) < 2 or next(iter(numbers)) != 2
 
 
-ON_ACTORS = always("first", lambda view: first_is_not_two(view.actors["desk"].waiting))
-ON_OUTPUTS = always("first", lambda view: all(first_is_not_two(o.numbers) for _, o in view.emitted))
+ON_ACTORS = always("first", lambda state: first_is_not_two(state.actors["desk"].waiting))
+ON_OUTPUTS = always(
+    "first", lambda state: all(first_is_not_two(o.numbers) for _, o in state.emitted)
+)
 
 
 @pytest.mark.parametrize(

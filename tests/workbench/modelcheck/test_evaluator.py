@@ -8,13 +8,13 @@ from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     Context,
+    GlobalState,
     Kind,
     Message,
     Network,
     NodeId,
     Output,
     Property,
-    View,
     World,
     always,
     at_rest,
@@ -51,8 +51,8 @@ def counting(*properties: Property, states: frozenset[int] = frozenset()) -> Wor
     return World(processes=(Counter("c", 5, states),), properties=properties)
 
 
-def number(view: View) -> int:
-    return next(iter(view.roles(Counter))).number
+def number(state: GlobalState) -> int:
+    return next(iter(state.roles(Counter))).number
 
 
 def test_a_property_that_reads_actors_is_judged_without_outputs() -> None:
@@ -72,8 +72,8 @@ def test_a_property_that_reads_actors_is_judged_without_outputs() -> None:
 def test_groups_are_judged_separately_and_other_outputs_are_ignored() -> None:
     seen: list[tuple[int, ...]] = []
 
-    def small(view: View) -> bool:
-        seen.append(tuple(output.number for _, output in view.outputs(Count)))
+    def small(state: GlobalState) -> bool:
+        seen.append(tuple(output.number for _, output in state.outputs(Count)))
         return True
 
     even = Property(
@@ -86,8 +86,8 @@ def test_groups_are_judged_separately_and_other_outputs_are_ignored() -> None:
 def test_no_predicate_is_called_twice_with_the_same_outputs() -> None:
     asked: list[tuple[int, ...]] = []
 
-    def holds(view: View) -> bool:
-        asked.append(tuple(output.number for _, output in view.outputs(Count)))
+    def holds(state: GlobalState) -> bool:
+        asked.append(tuple(output.number for _, output in state.outputs(Count)))
         return True
 
     world = World(
@@ -297,7 +297,7 @@ def test_at_rest_reports_if_no_state_is_at_rest() -> None:
             self.is_odd = not self.is_odd
             ctx.set_timer("tick", 1)
 
-    never = at_rest("never", lambda view: False)
+    never = at_rest("never", lambda state: False)
     (verdict,) = check(World(processes=(Tick("tick"),), properties=(never,))).verdicts
     assert (verdict.verdict, verdict.reason) == ("holds", "no state is at rest")
     assert check(counting(never)).exit_code == 1

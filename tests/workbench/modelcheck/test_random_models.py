@@ -170,9 +170,9 @@ def observed(world: World, run: Callable[[World], object]) -> set[Observation]:
     """The outputs of all nodes, in each state in which `run` evaluates properties."""
     seen: set[Observation] = set()
 
-    def record(view: Any) -> bool:
-        if type(view.actors) is not dict:  # as in the made-up views of the search for warnings
-            seen.add(tuple(sorted(view.emitted, key=lambda each: each[0])))
+    def record(state: Any) -> bool:
+        if type(state.actors) is not dict:  # as in the made-up views of the search for warnings
+            seen.add(tuple(sorted(state.emitted, key=lambda each: each[0])))
         return True
 
     run(msgspec.structs.replace(world, properties=(always("recorded", record),)))

@@ -76,8 +76,8 @@ class Runner(Actor):
 def runners(count: int = 3, rounds: int = 2, crashes: int = 0, **more: Any) -> World:
     names = [f"n{index}" for index in range(1, count + 1)]
     properties = (
-        always("no news is missed", lambda view: not any(view.outputs(Missed))),
-        at_rest("all are done", lambda view: len(list(view.outputs(Done))) == count),
+        always("no news is missed", lambda state: not any(state.outputs(Missed))),
+        at_rest("all are done", lambda state: len(list(state.outputs(Done))) == count),
     )
     return World(
         processes=tuple(
@@ -143,9 +143,9 @@ def test_both_engines_and_reduced_searches_agree_on_crashes_at_the_end_of_a_roun
 
 
 ANY = (
-    sometimes("one misses news", lambda view: any(view.outputs(Missed))),
-    sometimes("all miss news", lambda view: len({n for n, _ in view.outputs(Missed)}) == 2),
-    at_rest("someone is done", lambda view: any(view.outputs(Done))),
+    sometimes("one misses news", lambda state: any(state.outputs(Missed))),
+    sometimes("all miss news", lambda state: len({n for n, _ in state.outputs(Missed)}) == 2),
+    at_rest("someone is done", lambda state: any(state.outputs(Done))),
 )
 
 
@@ -159,7 +159,8 @@ def test_liveness_is_judged_in_lock_step_too() -> None:
 
 def test_rounds_end_in_turn_in_every_trace() -> None:
     world = msgspec.structs.replace(
-        runners(3, 2), properties=(always("never done", lambda view: not any(view.outputs(Done))),)
+        runners(3, 2),
+        properties=(always("never done", lambda state: not any(state.outputs(Done))),),
     )
     violation = check(world).violation
     assert violation is not None

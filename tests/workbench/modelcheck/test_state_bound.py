@@ -9,8 +9,8 @@ import pytest
 from quorate.kernel import (
     Actor,
     Context,
+    GlobalState,
     Property,
-    View,
     World,
     always,
     at_rest,
@@ -32,11 +32,11 @@ class Counter(Actor):
         ctx.set_timer("tick", 100)
 
 
-def highest(view: View) -> int:
-    return max(counter.term for counter in view.roles(Counter))
+def highest(state: GlobalState) -> int:
+    return max(counter.term for counter in state.roles(Counter))
 
 
-def counters(*properties: Property, within: Any = lambda view: highest(view) <= 2) -> World:
+def counters(*properties: Property, within: Any = lambda state: highest(state) <= 2) -> World:
     processes = (Counter("a"), Counter("b"))
     symmetry = ((("a",), ("b",)),)
     return World(processes=processes, properties=properties, within=within, symmetry=symmetry)
@@ -51,10 +51,10 @@ def test_states_just_beyond_the_bound_are_judged_but_not_explored(
     engine: str, options: dict[str, bool], distinct: int, cut: int
 ) -> None:
     world = counters(
-        always("below 3", lambda view: highest(view) < 3),
-        always("below 4", lambda view: highest(view) < 4),
-        sometimes("reaches 4", lambda view: highest(view) == 4),
-        at_rest("never rests", lambda view: highest(view) < 0),
+        always("below 3", lambda state: highest(state) < 3),
+        always("below 4", lambda state: highest(state) < 4),
+        sometimes("reaches 4", lambda state: highest(state) == 4),
+        at_rest("never rests", lambda state: highest(state) < 0),
     )
     result = check(world, engine=engine, keep_going=True, **options)
     assert (result.distinct, result.cut, result.stop_reason) == (distinct, cut, None)
@@ -64,15 +64,15 @@ def test_states_just_beyond_the_bound_are_judged_but_not_explored(
 
 def test_the_scope_names_the_bound_only_if_it_cut_the_search() -> None:
     assert any("`within`" in sentence for sentence in check(counters()).scope)
-    idle = World(processes=(Actor("a"),), properties=(), within=lambda view: True)
+    idle = World(processes=(Actor("a"),), properties=(), within=lambda state: True)
     assert not any("`within`" in sentence for sentence in check(idle).scope)
 
 
 @pytest.mark.parametrize("engine", ["numpy", "plain"])
 def test_a_run_that_the_bound_ends_neither_violates_nor_proves_liveness(engine: str) -> None:
     world = counters(
-        eventually("reaches 9", lambda view: highest(view) >= 9),
-        eventually("reaches 1", lambda view: highest(view) >= 1),
+        eventually("reaches 9", lambda state: highest(state) >= 9),
+        eventually("reaches 1", lambda state: highest(state) >= 1),
     )
     far, near = check(world, engine=engine).verdicts
     assert (far.verdict, far.bounded) == ("unknown", True)
@@ -80,15 +80,15 @@ def test_a_run_that_the_bound_ends_neither_violates_nor_proves_liveness(engine: 
 
 
 def test_with_symmetry_a_bound_on_one_node_hides_no_violation() -> None:
-    prop = always("b stays low", lambda view: view.actors["b"].term < 3)
+    prop = always("b stays low", lambda state: state.actors["b"].term < 3)
     for name in "ab":
-        world = counters(prop, within=lambda view, name=name: view.actors[name].term < 1)
+        world = counters(prop, within=lambda state, name=name: state.actors[name].term < 1)
         found = check(world, symmetry=True, depth_max=6).violation
         assert found is not None
 
 
 def test_without_a_bound_the_unknown_verdict_names_the_growing_field() -> None:
-    world = counters(always("true", lambda view: highest(view) >= 0), within=None)
+    world = counters(always("true", lambda state: highest(state) >= 0), within=None)
     (verdict,) = check(world, states_max=500).verdicts
     assert verdict.verdict == "unknown"
     assert "Counter.term" in verdict.reason

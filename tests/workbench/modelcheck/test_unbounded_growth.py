@@ -8,7 +8,7 @@ from quorate.kernel import Actor, Context, Message, Network, NodeId, Output, Wor
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 
-ALWAYS = always("true", lambda view: len(view.emitted) >= 0)
+ALWAYS = always("true", lambda state: len(state.emitted) >= 0)
 
 
 class Token(Message, frozen=True):

@@ -24,7 +24,7 @@ class TurnsOn(Lamp):
         self.on = True
 
 def world() -> World:
-    dark = always("dark", lambda view: not view.actors["lamp"].on)
+    dark = always("dark", lambda state: not state.actors["lamp"].on)
     return World(processes=(Lamp("lamp"),), properties=(dark,))
 """
 

@@ -16,7 +16,7 @@ from quorate.workbench.mutants import build_world, find_mutants
 from quorate.workbench.playground import violation_search
 from quorate.workbench.playground.api import COUNT_MAX, NODES_MAX, Playground
 from quorate.workbench.playground.autoplay import next_move
-from quorate.workbench.playground.links import Run, fragment_of, run_in
+from quorate.workbench.playground.links import Playthrough, fragment_of, run_in
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.playground.verdicts import Status, verdicts
@@ -43,10 +43,10 @@ class Light(Actor):
         self.on = {"switch": True}[timer]
 
 def world():
-    def is_on(view):
-        return view.actors["light"].on
+    def is_on(state):
+        return state.actors["light"].on
 
-    properties = (always("dark", lambda view: not is_on(view)), eventually("lit", is_on))
+    properties = (always("dark", lambda state: not is_on(state)), eventually("lit", is_on))
     return World(processes=(Light("light"),), properties=properties)
 """
 
@@ -210,7 +210,7 @@ def test_a_bad_link_is_explained(fragment: str, error: str) -> None:
 def test_a_link_cannot_ask_for_a_huge_world(acceptors: str) -> None:
     header = Header(protocol="paxos", settings={"acceptors": acceptors}, executor="play")
     assert re.search(
-        rf"\b({NODES_MAX}|{COUNT_MAX})\b", Game(fragment_of(Run(header))).state["error"]
+        rf"\b({NODES_MAX}|{COUNT_MAX})\b", Game(fragment_of(Playthrough(header))).state["error"]
     )
 
 

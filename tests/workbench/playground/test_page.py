@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from quorate.kernel import Header
-from quorate.workbench.playground.links import Run, fragment_of
+from quorate.workbench.playground.links import Playthrough, fragment_of
 from quorate.workbench.playground.server import PlaygroundServer
 from support.workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
 
@@ -53,7 +53,7 @@ def test_a_link_reproduces_a_run_and_one_can_try_another_future(player: Player) 
 def test_texts_from_a_link_are_not_markup(player: Player, server: PlaygroundServer) -> None:
     markup = "<img src=x id=injected>"
     header = Header(protocol="byzantine_generals", settings={"order": markup}, executor="play")
-    player.page.goto(f"{server.url}#{fragment_of(Run(header, title=markup))}")
+    player.page.goto(f"{server.url}#{fragment_of(Playthrough(header, title=markup))}")
     for part in ("#notice", "#ring", "#messages", "#run"):
         expect(player.page.locator(part)).to_contain_text(markup, timeout=TIMEOUT_MS)
     assert player.page.locator("#injected").count() == 0

@@ -43,8 +43,8 @@ class Diary(Reader):
     read: Stable[tuple[int, ...]] = ()
 
 
-def says(view: View, test: object) -> bool:
-    return all(test(reader.read) for reader in view.roles(Reader))
+def says(state: GlobalState, test: object) -> bool:
+    return all(test(reader.read) for reader in state.roles(Reader))
 
 
 def world(network: Network, crashes: int, again: bool, keeps: bool) -> World:
@@ -104,6 +104,6 @@ def test_checker_and_simulator_agree(
 
 @pytest.mark.parametrize("network", list(Network))
 def test_no_node_crashes_if_the_world_allows_none(network: Network) -> None:
-    rests = at_rest("rests", lambda view: True)
+    rests = at_rest("rests", lambda state: True)
     calm = World(processes=(Actor("a"),), properties=(rests,), network=network)
     assert not any(Faults.swarm(seed, calm, as_declared=True).crashes for seed in range(50))

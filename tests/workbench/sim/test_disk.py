@@ -13,7 +13,7 @@ from quorate.errors import StorageError, UsageError
 from quorate.kernel import Actor, Crash, Lazy, Map, Message, Receive, Stable, Start
 from quorate.kernel import Context as Ctx
 from quorate.protocols import build_world
-from quorate.workbench.sim import Faults, Run, Task, campaign
+from quorate.workbench.sim import Faults, SimulationResult, Task, campaign
 from quorate.workbench.sim.campaigns import run_seeds
 from quorate.workbench.sim.disk import SimDisk, _Log
 from quorate.workbench.sim.engine import Simulation
@@ -193,7 +193,7 @@ def test_a_failed_force_stops_the_node_before_anyone_hears_of_the_step() -> None
         simulation.run(62_000, 1_000)
         (crash,) = crashes(simulation.recorder.records)
         assert (crash.unheard, simulation.nodes[1].up) == (1, False)
-        assert len(simulation.monitor.view().emitted) == 2 * 5
+        assert len(simulation.monitor.global_state().emitted) == 2 * 5
         kept.add(simulation.nodes[1].actor.kept)
         simulation.run(175_000, 1_000)
         assert simulation.nodes[1].up
@@ -253,7 +253,7 @@ def test_only_undetected_damage_breaks_properties() -> None:
 # Nodes that never return, and the fault atlas.
 
 
-def _gone(outcome: Run) -> set[str]:
+def _gone(outcome: SimulationResult) -> set[str]:
     """Nodes that were down when the run ended."""
     assert outcome.trace is not None
     down = set()

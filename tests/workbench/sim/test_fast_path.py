@@ -38,8 +38,8 @@ def test_the_fast_path_gives_the_same_result(name: str, conditions: str) -> None
         simulation.heal()
         assert simulation.calm == (not tracing)
         simulation.run(3_000_000, 100_000)
-        view = simulation.monitor.view()
-        return simulation.steps, simulation.deliveries, simulation.lost, view.emitted, view.actors
+        state = simulation.monitor.global_state()
+        return simulation.steps, simulation.deliveries, simulation.lost, state.emitted, state.actors
 
     assert end(tracing=False) == end(tracing=True)
 

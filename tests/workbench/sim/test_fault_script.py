@@ -41,7 +41,7 @@ def times_ms(run: ScriptedRun, line: str) -> list[int]:
 
 def test_two_runs_are_identical() -> None:
     assert ran().trace == ran().trace
-    assert (ending(ran().monitor.view()), ran().changed_ms) == ("commits", 4)
+    assert (ending(ran().monitor.global_state()), ran().changed_ms) == ("commits", 4)
 
 
 def test_steps_and_messages_have_the_names_that_faults_use() -> None:
@@ -70,7 +70,7 @@ def test_a_node_can_crash_before_during_and_after_a_step(down: Crash, told: int)
 
 def test_the_writes_of_a_step_survive_a_crash_within_it() -> None:
     back = Crash(at=COMMITS, sent=0, restart_ms=100)
-    assert ending(ran(back).monitor.view()) == "commits"
+    assert ending(ran(back).monitor.global_state()) == "commits"
     assert times_ms(ran(back), "tm restart") == [103]
     lost = Crash(at=COMMITS, sent=0, restart_ms=100, loses_disk=True)
     # Only the coordinator itself had committed; now it presumes abort.

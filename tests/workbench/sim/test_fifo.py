@@ -54,7 +54,7 @@ def violated(holds: Any, faults: Faults) -> bool:
 
 
 def fifo(holds: Any) -> World:
-    prop = always("property", lambda view: holds(view.actors["receiver"]), reads_actors=True)
+    prop = always("property", lambda state: holds(state.actors["receiver"]), reads_actors=True)
     processes = (Sender("sender"), Relay("relay"), Receiver("receiver"))
     return World(processes=processes, properties=(prop,), network=Network.FIFO)
 

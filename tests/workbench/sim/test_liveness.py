@@ -88,7 +88,7 @@ class Slow(Actor):
 
 
 def lit(on: bool) -> Property:
-    return eventually("lit", lambda view: all(lamp.on is on for lamp in view.roles(Lamp)))
+    return eventually("lit", lambda state: all(lamp.on is on for lamp in state.roles(Lamp)))
 
 
 def ring(size: int) -> World:
@@ -96,12 +96,12 @@ def ring(size: int) -> World:
     names = [f"m{number}" for number in range(size)]
     members = tuple(Member(me, names[n - 1], n == 0) for n, me in enumerate(names))
     elsewhere = eventually(
-        "elsewhere", lambda view: not next(m for m in view.roles(Member) if m.me == "m0").has
+        "elsewhere", lambda state: not next(m for m in state.roles(Member) if m.me == "m0").has
     )
     return World(processes=members, properties=(elsewhere,), delivers=True)
 
 
-ready = eventually("ready", lambda view: bool(view.outputs(Ready)))
+ready = eventually("ready", lambda state: bool(state.outputs(Ready)))
 WORLDS = {
     "on and off": (World(processes=(Lamp("a", 50),), properties=(lit(True),)), "violated"),
     "off and on": (World(processes=(Lamp("a", 50),), properties=(lit(False),)), "violated"),

@@ -62,7 +62,7 @@ def test_a_choice_is_one_of_the_options_and_seeds_differ() -> None:
 def _readings(**knobs: Any) -> list[int]:
     simulation = _simulation(world(Clock("c")), **knobs)
     simulation.run(5_000_000, 100)
-    return [output.at_ms for _, output in simulation.monitor.view().emitted]
+    return [output.at_ms for _, output in simulation.monitor.global_state().emitted]
 
 
 def test_a_timed_actor_reads_its_clock() -> None:
@@ -101,9 +101,9 @@ def test_writes_are_done_one_after_the_other() -> None:
 def test_outputs_wait_for_the_disk_too() -> None:
     simulation = _simulation(world(Sender("s", ("c",)), Counter("c")), disk_us=5_000)
     simulation.run(5_999, 100)
-    assert simulation.monitor.view().emitted == ()
+    assert simulation.monitor.global_state().emitted == ()
     simulation.run(6_000, 100)
-    assert len(simulation.monitor.view().emitted) == 1
+    assert len(simulation.monitor.global_state().emitted) == 1
 
 
 # Crashes.
@@ -174,7 +174,7 @@ def test_a_crash_may_lose_an_unfinished_write_and_its_messages() -> None:
         simulation.crash(simulation.nodes[1])
         kept.add(simulation.nodes[1].actor.kept)
         simulation.run(40_000, 100)
-        heard = [output for _, output in simulation.monitor.view().emitted]
+        heard = [output for _, output in simulation.monitor.global_state().emitted]
         assert [output.number for output in heard] == [1, 1]
     assert kept == {1, 2, 3}
 
@@ -242,10 +242,10 @@ def test_a_paused_node_sends_nothing_although_its_write_is_done() -> None:
     simulation.run(2_000, 100)
     simulation.nodes[1].awake = False
     simulation.run(50_000, 100)
-    assert simulation.monitor.view().emitted == ()
+    assert simulation.monitor.global_state().emitted == ()
     simulation.resume(simulation.nodes[1])
     simulation.run(60_000, 100)
-    assert len(simulation.monitor.view().emitted) == 2
+    assert len(simulation.monitor.global_state().emitted) == 2
 
 
 def test_a_crash_after_a_pause_keeps_messages_in_order() -> None:
@@ -257,7 +257,7 @@ def test_a_crash_after_a_pause_keeps_messages_in_order() -> None:
         simulation.nodes[1].crash_pending = True
         simulation.resume(simulation.nodes[1])
         simulation.run(60_000, 100)
-        emitted = [output for _, output in simulation.monitor.view().emitted]
+        emitted = [output for _, output in simulation.monitor.global_state().emitted]
         assert emitted[0] == Got(-1)
         assert emitted[1:]
 

@@ -113,7 +113,7 @@ def test_a_violation_of_eventually_replays() -> None:
     of = world(
         Sender("s", ("c",)),
         Counter("c"),
-        properties=(eventually("two", lambda view: Got(2) in dict(view.emitted).values()),),
+        properties=(eventually("two", lambda state: Got(2) in dict(state.emitted).values()),),
     )
     outcome = replay(of, _traced(of, 0, Faults(unsafe_ms=10, heal_ms=10)))
     assert (outcome.violated, outcome.difference) == ("two", None)
@@ -147,7 +147,7 @@ def test_the_readings_of_a_clock_are_part_of_the_trace() -> None:
 
 
 def test_outputs_lost_in_a_crash_are_not_judged() -> None:
-    silent = always("silence", lambda view: not view.emitted)
+    silent = always("silence", lambda state: not state.emitted)
     of = world(Sender("s", ("c",)), Counter("c"), properties=(silent,), may_crash="c")
     knobs = {"delay_us": (10, 10), "disk_us": 50_000, "crash_rate": 40.0, "mid_step": 0.0}
     found = 0

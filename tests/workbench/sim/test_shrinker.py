@@ -13,6 +13,7 @@ from quorate.kernel import (
     Actor,
     Context,
     Crash,
+    GlobalState,
     Header,
     Lazy,
     Message,
@@ -26,7 +27,6 @@ from quorate.kernel import (
     Timeout,
     Trace,
     TraceEvent,
-    View,
     World,
     always,
     at_rest,
@@ -80,8 +80,8 @@ def ring(size: int, *properties: Property) -> World:
 
 
 def seen(hops: int) -> Property:
-    return always(f"no token hops {hops} times", lambda view: all(
-        output.hops < hops for _, output in view.outputs(Seen)
+    return always(f"no token hops {hops} times", lambda state: all(
+        output.hops < hops for _, output in state.outputs(Seen)
     ))  # fmt: skip
 
 
@@ -135,8 +135,8 @@ def test_an_interruption_keeps_the_smallest_trace_so_far() -> None:
 
 
 def test_only_necessary_crashes_remain() -> None:
-    def twice(view: View) -> bool:
-        return sum(actor.heard == 1 and actor.kept > 1 for actor in view.roles(Counter)) == 0
+    def twice(state: GlobalState) -> bool:
+        return sum(actor.heard == 1 and actor.kept > 1 for actor in state.roles(Counter)) == 0
 
     of = world(
         Sender("s", ("c", "d"), count=30, every_ms=20),
@@ -171,7 +171,7 @@ def small_error(of: World, trace: Trace) -> Shrunk:
 
 
 def test_at_rest_no_message_can_change_anything() -> None:
-    odd = at_rest("odd pings are missing", lambda view: len(list(view.outputs(Got))) != 4)
+    odd = at_rest("odd pings are missing", lambda state: len(list(state.outputs(Got))) != 4)
     of = world(Sender("s", ("c",), count=2), Counter("c"), Counter("idle"), properties=(odd,))
     trace = traced(of, 0, Faults())
     assert trace.header.violated == odd.name
@@ -192,7 +192,7 @@ class Strict(Counter):
 
 
 def test_a_node_that_could_still_fail_is_not_at_rest() -> None:
-    one = at_rest("one ping", lambda view: len(list(view.outputs(Got))) < 2)
+    one = at_rest("one ping", lambda state: len(list(state.outputs(Got))) < 2)
     of = world(Sender("s", ("c",), count=2), Strict("c", answers=False), properties=(one,))
     trace = traced(of, 0, Faults(delay_us=(1_000, 1_000)))
     assert small(of, trace).after == len(trace.records)
@@ -227,7 +227,7 @@ class AnswersOnce(Actor):
             ctx.send(src, Token(1))
 
 
-ANSWERED = eventually("answered", lambda view: any(True for _ in view.outputs(Seen)))
+ANSWERED = eventually("answered", lambda state: any(True for _ in state.outputs(Seen)))
 
 
 @pytest.mark.slow
@@ -256,8 +256,8 @@ def test_a_property_that_only_held_late_is_not_shrunk() -> None:
 
 def test_only_relevant_faults_are_reported() -> None:
     # Ping 2 arrives before ping 1, and ping 3 never. Other losses do not matter.
-    def first(view: View) -> bool:
-        return [output.number for node, output in view.outputs(Got) if node == "c"] != [2, 1, 4]
+    def first(state: GlobalState) -> bool:
+        return [output.number for node, output in state.outputs(Got) if node == "c"] != [2, 1, 4]
 
     of = world(
         Sender("s", ("c", "idle"), count=4, every_ms=10),
@@ -286,8 +286,8 @@ class Dated(Timed):
 
 
 def test_losses_matter_to_nodes_with_clocks_too() -> None:
-    def begins(view: View) -> bool:
-        return [output.number for _, output in view.outputs(Got)][:1] != [2]
+    def begins(state: GlobalState) -> bool:
+        return [output.number for _, output in state.outputs(Got)][:1] != [2]
 
     late = Sender("s", ("c",), count=2, every_ms=10)
     of = world(late, Dated("c"), properties=(always("first", begins),))
@@ -357,7 +357,7 @@ class Forgetful(Actor):
 
 def test_a_crash_within_a_step_can_still_lose_its_write_after_shrinking() -> None:
     none_left = always(
-        "something is left", lambda view: all(note.kept for _, note in view.outputs(Note))
+        "something is left", lambda state: all(note.kept for _, note in state.outputs(Note))
     )
     built = world(Sender("s", ("f",), 1), Forgetful("f"), properties=(none_left,), may_crash="f")
     knobs = {"crash_points": 1, "crash_within": 2, "mid_step": 1.0}
@@ -393,7 +393,7 @@ class Once(Actor):
 
 
 def test_a_crash_that_suppresses_an_output_remains() -> None:
-    said = eventually("said", lambda view: any(view.outputs(Note)))
+    said = eventually("said", lambda state: any(state.outputs(Note)))
     of = world(Once("a"), properties=(said,), may_crash="a")
     for seed in range(200):
         run_of = run(of, seed, crash_rate=20, disk_us=50_000, mid_step=0)
@@ -430,9 +430,9 @@ class Announcer(Actor):
 @pytest.mark.parametrize(
     ("holds", "events"),
     [
-        (lambda view: not view.outputs(Note), [Start(), Timeout("announce")]),
+        (lambda state: not state.outputs(Note), [Start(), Timeout("announce")]),
         (
-            lambda view: ("a", Seen(1)) not in view.emitted,
+            lambda state: ("a", Seen(1)) not in state.emitted,
             [Start(), Timeout("announce"), Crash(), Start(True)],
         ),
     ],
@@ -459,7 +459,7 @@ BOTH_SENT = (("c", Start()), ("s", Start()), ("s", Timeout("second")))
 
 
 def test_a_needless_delay_is_not_blamed() -> None:
-    few = always("few", lambda view: len(view.outputs(Got)) < 2)
+    few = always("few", lambda state: len(state.outputs(Got)) < 2)
     of = world(Twice("s"), Counter("c", answers=False), properties=(few,))
     trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))), ("c", Receive("s", Ping(1))))
     assert len(faults_in(of, trace)) == 1
@@ -467,7 +467,7 @@ def test_a_needless_delay_is_not_blamed() -> None:
 
 
 def test_a_needless_loss_is_not_blamed_for_a_lack_of_progress() -> None:
-    silence = eventually("silence", lambda view: not view.outputs(Got))
+    silence = eventually("silence", lambda state: not state.outputs(Got))
     of = world(Twice("s"), Counter("c", answers=False), properties=(silence,))
     trace = scripted(of, *BOTH_SENT, ("c", Receive("s", Ping(2))))
     assert len(faults_in(of, trace)) == 1

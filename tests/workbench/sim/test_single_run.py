@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
-    View,
+    GlobalState,
     World,
     always,
     at_rest,
@@ -52,22 +52,22 @@ def test_each_kind_of_random_draw_has_its_own_stream() -> None:
     assert own(quiet.trace.records) == own(lossy.trace.records)
 
 
-def _numbers(view: View) -> list[int]:
-    return [output.number for _, output in view.outputs(Got)]
+def _numbers(state: GlobalState) -> list[int]:
+    return [output.number for _, output in state.outputs(Got)]
 
 
 PINGED = (Sender("s", ("c",), count=9), Counter("c"))
 
 
 def test_an_output_that_violates_an_always_property_ends_the_run() -> None:
-    few = always("few", lambda view: len(_numbers(view)) <= 3)
+    few = always("few", lambda state: len(_numbers(state)) <= 3)
     outcome = run(world(*PINGED, properties=(few,)), delay_us=(100, 100))
     assert (outcome.verdict, outcome.violated, outcome.deliveries) == ("violated", "few", 4)
 
 
 def test_a_property_may_be_violated_before_the_first_output() -> None:
     """The checker judges the first state, too."""
-    some = always("some", lambda view: len(_numbers(view)) > 0)
+    some = always("some", lambda state: len(_numbers(state)) > 0)
     outcome = run(world(*PINGED, properties=(some,)))
     assert (outcome.violated, outcome.deliveries) == ("some", 0)
     assert outcome.trace is not None
@@ -94,13 +94,13 @@ class Account(Actor):
 def test_the_first_state_is_that_in_which_every_node_has_started() -> None:
     """The same holds in the checker, and when a run is shrunk."""
 
-    def total(view: View) -> int:
-        return sum(account.balance for account in view.roles(Account))
+    def total(state: GlobalState) -> int:
+        return sum(account.balance for account in state.roles(Account))
 
-    opened = always("opened", lambda view: total(view) > 100, reads_actors=True)
+    opened = always("opened", lambda state: total(state) > 100, reads_actors=True)
     of = world(Account("a"), Account("b"), properties=(opened,))
     assert run(of).violated is None
-    all_there = always("all there", lambda view: total(view) == 200, reads_actors=True)
+    all_there = always("all there", lambda state: total(state) == 200, reads_actors=True)
     of = world(Account("a"), Account("b"), properties=(all_there,))
     outcome = run(of)
     assert (outcome.violated, outcome.virtual_ms) == ("all there", 100)
@@ -126,8 +126,8 @@ def test_a_state_that_lasts_for_one_step_is_judged() -> None:
 def test_outputs_are_judged_in_groups_and_others_are_ignored() -> None:
     seen = []
 
-    def note(view: View) -> bool:
-        seen.append(sorted(_numbers(view)))
+    def note(state: GlobalState) -> bool:
+        seen.append(sorted(_numbers(state)))
         return True
 
     even = always("even", note, per=lambda output: None if output.number % 2 else output.number)
@@ -137,17 +137,17 @@ def test_outputs_are_judged_in_groups_and_others_are_ignored() -> None:
 
 def test_a_state_that_violates_an_always_property_is_found() -> None:
     low = always(
-        "low", lambda view: all(c.kept < 9 for c in view.roles(Counter)), reads_actors=True
+        "low", lambda state: all(c.kept < 9 for c in state.roles(Counter)), reads_actors=True
     )
     assert run(world(*PINGED, properties=(low,))).violated == "low"
 
 
 def test_a_sometimes_property_is_reported_when_it_is_reached() -> None:
     goals = (
-        sometimes("all", lambda view: len(_numbers(view)) == 18),
-        sometimes("more", lambda view: len(_numbers(view)) == 19),
+        sometimes("all", lambda state: len(_numbers(state)) == 18),
+        sometimes("more", lambda state: len(_numbers(state)) == 19),
         sometimes(
-            "kept", lambda view: any(c.kept == 9 for c in view.roles(Counter)), reads_actors=True
+            "kept", lambda state: any(c.kept == 9 for c in state.roles(Counter)), reads_actors=True
         ),
     )
     outcome = run(world(*PINGED, properties=goals))
@@ -158,7 +158,7 @@ def test_an_eventually_property_may_wait_for_the_end_of_faults() -> None:
     of = world(
         Sender("s", ("c",), count=50, every_ms=100),
         Counter("c"),
-        properties=(eventually("one", lambda view: bool(_numbers(view))),),
+        properties=(eventually("one", lambda state: bool(_numbers(state))),),
     )
     outcome = run(of, drop=1.0, unsafe_ms=1_000)
     assert outcome.verdict == "holds"
@@ -166,14 +166,14 @@ def test_an_eventually_property_may_wait_for_the_end_of_faults() -> None:
 
 
 def test_an_eventually_property_that_never_holds_is_violated() -> None:
-    ten = eventually("ten", lambda view: 10 in _numbers(view))
+    ten = eventually("ten", lambda state: 10 in _numbers(state))
     outcome = run(world(*PINGED, properties=(ten,)), unsafe_ms=1_000, heal_ms=5_000)
     assert (outcome.verdict, outcome.violated) == ("violated", "ten")
 
 
 @pytest.mark.parametrize(("drop", "verdict"), [(0.0, "violated"), (1.0, "holds")])
 def test_rest_is_judged_unless_something_was_lost(drop: float, verdict: str) -> None:
-    never = at_rest("never at rest", lambda view: False)
+    never = at_rest("never at rest", lambda state: False)
     assert run(world(*PINGED, properties=(never,)), drop=drop).verdict == verdict
 
 
@@ -188,14 +188,14 @@ class Beating(Actor):
 
 
 def test_a_world_whose_timers_change_nothing_is_at_rest() -> None:
-    never = at_rest("never at rest", lambda view: False)
+    never = at_rest("never at rest", lambda state: False)
     beating = World(processes=(Beating("a"),), properties=(never,))
     assert check(beating).exit_code == 1
     assert run(beating).violated == "never at rest"
 
 
 def test_the_verdict_of_an_incomplete_run_is_unknown() -> None:
-    of = world(*PINGED, properties=(eventually("ten", lambda view: 10 in _numbers(view)),))
+    of = world(*PINGED, properties=(eventually("ten", lambda state: 10 in _numbers(state)),))
     outcome = simulate(of, seed=0, faults=Faults(), steps_max=5)
     assert (outcome.verdict, outcome.violated, outcome.steps) == ("unknown", None, 5)
 

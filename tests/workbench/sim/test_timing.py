@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.kernel import Actor, Context, NodeId, Output, Receive, Timed, Timeout
-from quorate.workbench.sim import Faults, Run, Task, campaign, simulate
+from quorate.workbench.sim import Faults, SimulationResult, Task, campaign, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
 from support.workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
@@ -91,7 +91,7 @@ def _suspects(timing: str, stops: bool = False, **knobs: Any) -> bool:
     if stops:
         simulation.crash(simulation.nodes[1])
         simulation.run(5_010_000, 100_000)
-    return any(simulation.monitor.view().outputs(Suspected))
+    return any(simulation.monitor.global_state().outputs(Suspected))
 
 
 def test_with_a_known_bound_timeouts_detect_stopped_nodes() -> None:
@@ -141,7 +141,7 @@ NAMES = ("a", "b", "c")
 MARCH = world(*[Marcher(n, tuple(m for m in NAMES if m != n), round_ms=10) for n in NAMES])
 
 
-def _in_step(outcome: Run) -> bool:
+def _in_step(outcome: SimulationResult) -> bool:
     """Whether each round began at all nodes at once, with all messages of the previous round."""
     assert outcome.trace is not None
     said = [(r.at_us, r.line.partition("! ")[2]) for r in outcome.trace.records if "! " in r.line]

@@ -78,7 +78,7 @@ class Watch(Timed):
 
 
 def world_of(reader: Actor, holds: Callable[[Any], bool], **fields: Any) -> World:
-    prop = always("property", lambda view: holds(view.actors["reader"]), reads_actors=True)
+    prop = always("property", lambda state: holds(state.actors["reader"]), reads_actors=True)
     return World(processes=(Sender("sender"), reader), properties=(prop,), **fields)
 
 

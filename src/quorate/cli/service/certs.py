@@ -96,21 +96,27 @@ def list_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json =
     trust = rollout.trust_of(config.node)
     revoked = config.tls.revoked if config.tls else ()
     rows = []
-    for each in read_issued(directory):
-        is_revoked = each.id in revoked or not trust.issuer_of(each.certificate)
+    for certificate in read_issued(directory):
+        is_revoked = certificate.id in revoked or not trust.issuer_of(certificate.certificate)
         rows.append(
             {
-                "id": each.id,
-                "kind": "user" if each.user else "replica",
-                "name": each.user or each.replica,
-                "expires": each.certificate.not_valid_after_utc.date().isoformat(),
-                "status": "revoked" if is_revoked else "valid" if each.is_valid(()) else "expired",
+                "id": certificate.id,
+                "kind": "user" if certificate.user else "replica",
+                "name": certificate.user or certificate.replica,
+                "expires": certificate.certificate.not_valid_after_utc.date().isoformat(),
+                "status": "revoked"
+                if is_revoked
+                else "valid"
+                if certificate.is_valid(())
+                else "expired",
             }
         )
     if json:
         terminal.print_json(rows)
     else:
-        terminal.table(["id", "kind", "name", "expires", "status"], [[*it.values()] for it in rows])
+        terminal.table(
+            ["id", "kind", "name", "expires", "status"], [[*row.values()] for row in rows]
+        )
 
 
 def _write(file: Path, pem: bytes, directory: Path) -> None:

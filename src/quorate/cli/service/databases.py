@@ -72,7 +72,7 @@ def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
 def _without_passwords(text: str, urls: Iterable[str]) -> str:
     """Mask the passwords. A driver quotes parts of a URL if a bare @ or / makes it misparse one."""
     passwords = [match[1] or match[2] or "" for url in urls for match in _PASSWORD.finditer(url)]
-    parts = {part for each in passwords for part in re.split(r"[@/?#:,&=\s]", each)}
+    parts = {part for password in passwords for part in re.split(r"[@/?#:,&=\s]", password)}
     for secret in sorted({*parts, *map(unquote, parts)} - {""}, key=len, reverse=True):
         text = text.replace(secret, "***")
     return text

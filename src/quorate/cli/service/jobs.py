@@ -66,7 +66,7 @@ def show_command(
     """
     with connect(endpoints, timeout, namespace) as client:
         runs = client.jobs.runs(name)[:limit]
-        job = {each.name: each for each in client.jobs.list()}[name]
+        job = {job.name: job for job in client.jobs.list()}[name]
     if json:
         terminal.print_json({"job": _job_fields(job), "runs": [asdict(run) for run in runs]})
         return

@@ -32,7 +32,7 @@ def list_command(
     with connect(endpoints, timeout) as client:
         leases = client.users.leases(user=user)
     if json:
-        terminal.print_json([asdict(it) | {"first_key": _first_key(it)} for it in leases])
+        terminal.print_json([asdict(lease) | {"first_key": _first_key(lease)} for lease in leases])
     else:
         terminal.table(("id", "user", "ttl", "remaining", "keys", "first key"), map(_row, leases))
 

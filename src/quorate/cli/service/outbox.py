@@ -86,15 +86,17 @@ def list_command(
     states = [state] if state else list(MessageState)
 
     async def read(messages: MessageTable, scheduled: ScheduledTable) -> list[list[_Listed]]:
-        return [await _read(each, messages, scheduled, limit + 1) for each in states]
+        return [
+            await _read(listed_state, messages, scheduled, limit + 1) for listed_state in states
+        ]
 
     groups = _in_transaction(database, outbox, read, is_write=False)
-    listed = [each for group in groups for each in group[:limit]]
+    listed = [message for group in groups for message in group[:limit]]
     if json:
-        terminal.print_json([_data(each) for each in listed])
+        terminal.print_json([_data(entry) for entry in listed])
     elif listed:
-        for each in listed:
-            _print(each)
+        for entry in listed:
+            _print(entry)
     else:
         kind = f"{state} messages" if state else "messages"
         terminal.say(f"This database has no {kind} for the outbox {outbox!r}.")
@@ -194,7 +196,7 @@ def _change(
 
     changes = _in_transaction(database, outbox, change_all, is_write=True)
     if json:
-        terminal.print_json([each._asdict() for each in changes])
+        terminal.print_json([made._asdict() for made in changes])
     elif not changes:
         terminal.say(f"This database has no dead messages for the outbox {outbox!r}.")
     for id, is_done, result in changes:
@@ -202,7 +204,7 @@ def _change(
             fail(f"{_shown(id)} {result}", NOT_FOUND)
         elif not json:
             print(f"{_shown(id)}: {result}")
-    return 0 if all(each.is_done for each in changes) else NOT_FOUND
+    return 0 if all(made.is_done for made in changes) else NOT_FOUND
 
 
 def _in_transaction(

@@ -164,7 +164,7 @@ def _check_adversary(strategy: str, allowed: bool) -> None:
 def _stop_signal() -> threading.Event:
     """Return an event that SIGTERM, SIGINT and SIGHUP set. Under nohup, SIGHUP stays ignored."""
     event = threading.Event()
-    hangup = [each for each in existing("SIGHUP") if signal.getsignal(each) != signal.SIG_IGN]
+    hangup = [number for number in existing("SIGHUP") if signal.getsignal(number) != signal.SIG_IGN]
     for number in (*STOP_SIGNALS, *hangup):
         signal.signal(number, lambda *_: event.set())
     return event

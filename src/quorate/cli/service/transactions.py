@@ -155,7 +155,7 @@ def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
 
 
 def _print_branches(branches: Sequence[PreparedBranch]) -> None:
-    rows = [(each.id, each.database, _age(each.age), _outcome(each)) for each in branches]
+    rows = [(branch.id, branch.database, _age(branch.age), _outcome(branch)) for branch in branches]
     terminal.table(("transaction", "database", "age", "outcome"), rows)
     if any(branch.foreign for branch in branches):
         print()

@@ -155,7 +155,9 @@ def list_users_command(
     if json:
         terminal.print_json([asdict(user) for user in found])
     else:
-        terminal.table(("user", "roles"), [(it.name, " ".join(it.roles) or "–") for it in found])
+        terminal.table(
+            ("user", "roles"), [(user.name, " ".join(user.roles) or "–") for user in found]
+        )
 
 
 def usage_command(

@@ -102,14 +102,14 @@ def _import_client(target: str) -> Client | AsyncClient:
         traceback.print_exception(error)  # the mistake is in the user's code
         raise UsageError(f"cannot import {module_name!r}: {error}") from None
     clients = {
-        each: value
-        for each, value in vars(module).items()
+        attribute: value
+        for attribute, value in vars(module).items()
         if issubclass(type(value), Client | AsyncClient)  # isinstance would evaluate lazy proxies
     }
     if not clients and "quorate.contrib.django" in sys.modules:
         raise UsageError(IN_DJANGO)
     if name not in clients:
-        found = " or ".join(f"{module_name}:{each}" for each in clients)
+        found = " or ".join(f"{module_name}:{client}" for client in clients)
         advice = f"try {found}" if found else "create one at the top level of the module"
         raise UsageError(f"{target} must be a quorate.Client or AsyncClient; {advice}")
     client: Client | AsyncClient = clients[name]

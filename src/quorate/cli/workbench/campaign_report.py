@@ -15,7 +15,7 @@ from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, tr
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
 from quorate.workbench.lint.world_warnings import find_warnings
-from quorate.workbench.sim import Campaign, Run, Shrunk, Task, campaign
+from quorate.workbench.sim import Campaign, Shrunk, SimulationResult, Task, campaign
 
 FAILURES_SHOWN = 5
 SEEDS_FOR_WARNINGS = 20
@@ -92,7 +92,7 @@ def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) 
     return shrunk
 
 
-def run_as_data(task: Task, run: Run) -> dict[str, Any]:
+def run_as_data(task: Task, run: SimulationResult) -> dict[str, Any]:
     """A run for JSON, without its trace, but with the command that repeats it."""
     data = msgspec.structs.asdict(run)
     del data["trace"]
@@ -135,7 +135,7 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
     if any(result.failures for _, result in results):
         return 1
     short = (result.bounded or result.interrupted for _, result in results)
-    return 2 if any(short) or any(_unreached(*each) for each in results) else 0
+    return 2 if any(short) or any(_unreached(*result) for result in results) else 0
 
 
 def _table(task: Task, result: Campaign) -> None:

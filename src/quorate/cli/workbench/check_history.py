@@ -190,7 +190,7 @@ def _print_json(result: LinearizabilityResult, began: float) -> None:
 def _with_sets_in_order(value: Any) -> Any:
     """The data with sets, which have become lists, in a fixed order."""
     if isinstance(value, dict):
-        return {name: _with_sets_in_order(each) for name, each in value.items()}
+        return {name: _with_sets_in_order(member) for name, member in value.items()}
     if isinstance(value, tuple):
         return tuple(map(_with_sets_in_order, value))
     return sorted(map(_with_sets_in_order, value), key=repr) if isinstance(value, list) else value
@@ -240,7 +240,11 @@ def _load_model(file: str, name: str) -> Model:
             found = found()
         except Exception as error:
             raise UsageError(f"cannot create the model {file}:{name}(): {error}") from error
-    lacking = [each for each in ("name", "operations", "initial") if not hasattr(found, each)]
+    lacking = [
+        attribute
+        for attribute in ("name", "operations", "initial")
+        if not hasattr(found, attribute)
+    ]
     if isinstance(found, Model) and lacking:
         raise UsageError(f"the model {file}:{name} must define {' and '.join(lacking)}")
     if not isinstance(found, Model):

@@ -20,7 +20,7 @@ def unchecked_in_file(protocol: str, world: World) -> Iterator[str]:
         is_spec = isinstance(value, type) and issubclass(value, Spec)
         if is_spec and value.__module__ == module.__name__ and not broken_property(value):
             yield f"the specification {name} is not checked: name it, as in {protocol}:{name}"
-        for each in value if isinstance(value, list | tuple) else (value,):
-            if isinstance(each, Property) and each.name not in known:
-                known.add(each.name)
-                yield f"{each.name!r} is not checked: it is not among the properties of this world"
+        for item in value if isinstance(value, list | tuple) else (value,):
+            if isinstance(item, Property) and item.name not in known:
+                known.add(item.name)
+                yield f"{item.name!r} is not checked: it is not among the properties of this world"

@@ -122,10 +122,10 @@ def grade_command(
         if stage is not None and names and stage not in names:
             raise unknown("stage", stage, names)
         stages = []
-        for each in _grades(worker, names if stage is None else (stage,), failure, keep_going):
-            stages.append(each)
+        for grade in _grades(worker, names if stage is None else (stage,), failure, keep_going):
+            stages.append(grade)
             if not json:
-                _print_stage(each, max(map(len, (each.stage, *names))))
+                _print_stage(grade, max(map(len, (grade.stage, *names))))
     report = LabReport(name, file, tuple(stages))
     if json:
         terminal.print_json(report.to_json())
@@ -143,7 +143,7 @@ def _solution_file(path: Path) -> Path:
     file = path / SOLUTION if path.is_dir() else path
     if file.suffix == ".py" and file.is_file():
         return file
-    nearby = sorted(str(each.parent) for each in Path().glob(f"*/{SOLUTION}"))
+    nearby = sorted(str(solution.parent) for solution in Path().glob(f"*/{SOLUTION}"))
     if nearby:
         advice = (
             f"pass the directory of your lab, as in: quorate lab grade {shell.quote(nearby[0])}"

@@ -31,10 +31,10 @@ def protocols(json: terminal.Json = False) -> None:
     """List the protocols, each with a summary."""
     known = all_protocols()
     if json:
-        return terminal.print_json([_listed(each) for each in known])
-    column = max(len(each.name) for each in known)
-    for each in known:
-        terminal.entry(each.name, each.summary, column)
+        return terminal.print_json([_listed(protocol) for protocol in known])
+    column = max(len(protocol.name) for protocol in known)
+    for protocol in known:
+        terminal.entry(protocol.name, protocol.summary, column)
     print()
     terminal.say("Describe one, with its messages, cost and a run: quorate show PROTOCOL")
 
@@ -82,7 +82,7 @@ def show(
     _entries("Properties", _properties(found))
     worlds = {name: settings_of(maker).items() for name, maker in found.worlds.items()}
     _entries(
-        "Worlds", {name: " ".join(f"{k}={v}" for k, v in each) for name, each in worlds.items()}
+        "Worlds", {name: " ".join(f"{k}={v}" for k, v in maker) for name, maker in worlds.items()}
     )
     _entries("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
     print("A failure-free run")

@@ -77,7 +77,11 @@ def _by_walks(seeds: range, steps_max: int, spec: Spec, breaks: str) -> Findings
 
 def _named(verdicts: Iterable[Verdict], name: str) -> list[Verdict]:
     """The verdicts on a property, for any arguments."""
-    return [each for each in verdicts if name in (each.name, each.name.partition("(")[0])]
+    return [
+        connection
+        for connection in verdicts
+        if name in (connection.name, connection.name.partition("(")[0])
+    ]
 
 
 def _expected(verdicts: Iterable[Verdict], breaks: str) -> Verdict | None:

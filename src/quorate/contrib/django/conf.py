@@ -91,7 +91,11 @@ def create_coordinator(client: Client) -> Coordinator:
     @functools.wraps(functools.partial(Coordinator, client))
     def create(databases: list[str] | None = None, **options: Any) -> Coordinator:
         if databases is None:
-            databases = [each.alias for each in connections.all() if each.vendor != "sqlite"]
+            databases = [
+                connection.alias
+                for connection in connections.all()
+                if connection.vendor != "sqlite"
+            ]
         if unknown := set(databases) - set(connections):
             raise InvalidValue(f"alias {min(unknown)!r} is not in Django's DATABASES setting")
         return Coordinator(client, {alias: alias for alias in databases}, **options)

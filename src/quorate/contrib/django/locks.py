@@ -35,7 +35,9 @@ class TransactionScope:
 
     def defer(self, contender: Contender, release: Callable[[], None]) -> bool:
         """Call `release` when the caller's transactions have ended; False if none is open."""
-        waiting_for = [each for each in _own_connections() if _is_in_transaction(each)]
+        waiting_for = [
+            acquisition for acquisition in _own_connections() if _is_in_transaction(acquisition)
+        ]
         for connection in waiting_for:
             self._deferred.setdefault(connection, {})[contender] = release
         return bool(waiting_for)
@@ -46,11 +48,11 @@ class TransactionScope:
         Without this, a view that calls a locked function twice would wait for its own commit.
         """
         entries = self._own_entries()
-        for contender in [each for entry in entries for each in entry]:
+        for contender in [outbox for entry in entries for outbox in entry]:
             own = contender.spec
             # The lease may have expired since the first block, and another process may hold the
             # lock now. The second block must then queue, or it would run beside that holder.
-            if (own.store, own.prefix) == (spec.store, spec.prefix) and contender.held:
+            if (own.core, own.prefix) == (spec.core, spec.prefix) and contender.held:
                 for entry in entries:
                     entry.pop(contender, None)
                 return contender
@@ -76,7 +78,11 @@ class TransactionScope:
                 release()
 
     def _own_entries(self) -> list[dict[Contender, Callable[[], None]]]:
-        return [entry for each in _own_connections() if (entry := self._deferred.get(each))]
+        return [
+            entry
+            for acquisition in _own_connections()
+            if (entry := self._deferred.get(acquisition))
+        ]
 
 
 def _own_connections() -> list[Any]:

@@ -81,7 +81,9 @@ class TaskBackend(BaseTaskBackend):
 
     def _call(self, message: OutboxMessage) -> None:
         payload = message.payload
-        queue = next(name for name, it in self.outboxes.items() if it.name == message.outbox)
+        queue = next(
+            name for name, effect in self.outboxes.items() if effect.name == message.outbox
+        )
         task = _find(payload["task"]).using(backend=self.alias, queue_name=queue)
         enqueued_at = message.created if settings.USE_TZ else timezone.make_naive(message.created)
         result = dataclasses.replace(

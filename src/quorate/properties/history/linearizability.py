@@ -134,6 +134,8 @@ def _round_robin(searches: Iterable[Search]) -> Counterexample | None:
         if not unfinished:
             return None
         if turn == TURN:
-            unfinished = [simplified for each in unfinished if (simplified := each.simplified())]
+            unfinished = [
+                simplified for operation in unfinished if (simplified := operation.simplified())
+            ]
         searches = unfinished
         turn = 4 * turn

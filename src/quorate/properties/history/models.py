@@ -198,7 +198,9 @@ def validate_model(model: Model) -> None:
 
 def fields_of(model: Model) -> str:
     """The fields of a model as text; no step may change them."""
-    shared = [each for each in vars(type(model)).values() if isinstance(each, list | dict | set)]
+    shared = [
+        member for member in vars(type(model)).values() if isinstance(member, list | dict | set)
+    ]
     return repr((vars(model), shared))
 
 
@@ -554,7 +556,7 @@ class UnorderedQueue(Model):
         # If a value surely entered before it left, its stay is made minimal.
         parts: dict[Hashable, Sequence[Operation]] = {}
         for key, part in (
-            super().partition([each for op in operations for each in _single(op)]).items()
+            super().partition([step for op in operations for step in _single(op)]).items()
         ):
             entered: dict[Any, float] = {}
             left: dict[Any, float] = {}
@@ -668,11 +670,11 @@ class Set(Model):
         if not len(set(result)) - len(late) <= values.revision <= len(result):
             return None
         read = set(map(with_type, result))
-        new = {each for each in read if each not in values.items}
+        new = {observed for observed in read if observed not in values.items}
         if not new <= late or len(read) - len(new) < values.revision:
             return None
-        for each in new:
-            values = values.bind(each, True)
+        for fresh in new:
+            values = values.bind(fresh, True)
         return values, late - new
 
     def format_state(self, state: Any) -> str:
@@ -691,7 +693,7 @@ def _moved(op: Operation, lacked: Mapping[Any, int], seen: Mapping[Any, int]) ->
 def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
     """Format marked values for people, with others that may be present."""
     some, others = (
-        format_value(tuple(sorted([each for each, _ in which], key=repr)))
+        format_value(tuple(sorted([name for name, _ in which], key=repr)))
         for which in (values, late)
     )
     return some if others == "()" else f"{some}, perhaps with some of {others}"

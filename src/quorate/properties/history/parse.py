@@ -57,9 +57,9 @@ def read_entries(path: Path | str, independent: bool | None = None) -> list[Entr
     """
     text = _text(path) + "\n"
     entries = [
-        each
-        for each in _entries(path, text)
-        if each.process not in _NO_CLIENTS and (each.process, each.type) != (None, "info")
+        entry
+        for entry in _entries(path, text)
+        if entry.process not in _NO_CLIENTS and (entry.process, entry.type) != (None, "info")
     ]
     if not entries:
         raise UsageError(f"{path} contains no history entries")
@@ -85,9 +85,9 @@ def _check_field_names(path: Path | str, text: str, entries: Sequence[Entry]) ->
     Without them, the verdict on the history would mean nothing.
     """
     for (kind, name), others in _MISNAMED.items():
-        if not any(getattr(each, name) is not None for each in entries if each.type == kind):
+        if not any(getattr(entry, name) is not None for entry in entries if entry.type == kind):
             other = re.search(rf'"({others})"\s*:\s*{_MEANINGFUL}', text, re.IGNORECASE)
-            if other and repr(other[1]) not in repr([each.value for each in entries]):
+            if other and repr(other[1]) not in repr([entry.value for entry in entries]):
                 raise UsageError(
                     f'{path}: {kind} entries must have the field "{name}"; rename "{other[1]}" to '
                     f'"{name}"'
@@ -108,7 +108,7 @@ def _by_client(entries: list[Entry]) -> list[Entry]:
             timed = list(zip(entries, times, strict=True))
             if times == sorted(times, reverse=True):
                 timed.reverse()  # including those with equal times
-            timed.sort(key=lambda each: (str(each[0].process), each[1]))
+            timed.sort(key=lambda pair: (str(pair[0].process), pair[1]))
             return [entry for entry, _ in timed]
     return entries
 
@@ -139,8 +139,8 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
     try:
         if _MAPS.match(text):
             for at, form in read_edn(text):  # noqa: B007
-                for each in form if isinstance(form, tuple) else (form,):
-                    yield from _of_map(each)
+                for item in form if isinstance(form, tuple) else (form,):
+                    yield from _of_map(item)
             return
         in_log = False
         opening = ("{", "[") if text.lstrip().startswith("[") else "{"
@@ -194,7 +194,7 @@ def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
     value = None
     if kind in ("invoke", "ok"):  # others may give a reason, as free text
         try:
-            values = [each for _, each in read_edn((rest or "").partition("\t")[0])]
+            values = [form for _, form in read_edn((rest or "").partition("\t")[0])]
         except NotEdn as error:
             raise ValueError(str(error)) from None
         if len(values) != 1:

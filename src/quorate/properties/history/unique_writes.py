@@ -227,7 +227,9 @@ def _overtaken(through: Sequence[_Stay]) -> Sequence[Operation]:
     latest = None
     for stay in sorted(through, key=lambda stay: stay.put.called):
         while waiting and _ends(waiting[-1].put) < stay.put.called:
-            latest = max(filter(None, (latest, waiting.pop())), key=lambda each: each.until)
+            latest = max(
+                filter(None, (latest, waiting.pop())), key=lambda candidate: candidate.until
+            )
         if latest and stay.take and latest.until > _ends(stay.take):
             return _by_call_time([*latest.evidence, *stay.evidence])
     return ()
@@ -250,7 +252,9 @@ def _not_empty(through: Sequence[_Stay], empty: Sequence[Operation]) -> Sequence
         if at >= 0 and chains[at][-1].until > _ends(op):
             there = [stay for stay in chains[at] if stay.until >= op.called]
             there = [stay for stay in there if _ends(stay.put) <= _ends(op)]
-            return _by_call_time([op, *(each for stay in there for each in stay.evidence)])
+            return _by_call_time(
+                [op, *(operation for stay in there for operation in stay.evidence)]
+            )
     return ()
 
 

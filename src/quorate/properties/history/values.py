@@ -12,7 +12,7 @@ from quorate.kernel import brief
 def with_type(value: Any) -> tuple[Any, Any]:
     """A value for use in states: unlike in Python, True and 1 differ, even inside other values."""
     if type(value) is tuple:
-        return value, tuple([with_type(each)[1] for each in value])
+        return value, tuple([with_type(item)[1] for item in value])
     if type(value) is frozenset:
         return value, frozenset(map(with_type, value))
     return value, type(value) is bool

@@ -133,7 +133,7 @@ class Lieutenant(Subordinate):
 
 def majority(orders: list[str]) -> str:
     """The order that more than half of them agree on, otherwise retreat, the default."""
-    return next((each for each in set(orders) if 2 * orders.count(each) > len(orders)), RETREAT)
+    return next((order for order in set(orders) if 2 * orders.count(order) > len(orders)), RETREAT)
 
 
 PROPERTIES = (agreement, obedience, decision, full_termination)
@@ -167,7 +167,7 @@ def lies(
         paths: list[Path] = [(commander,)]
     else:
         between = (p for length in range(faults) for p in permutations(others, length))
-        paths = [(commander, *each, traitor) for each in between]
+        paths = [(commander, *relay, traitor) for relay in between]
     return tuple(
         (to, Says(order, path))
         for path in paths

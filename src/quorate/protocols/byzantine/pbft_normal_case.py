@@ -130,7 +130,7 @@ class Replica(Actor):
         self.votes -= {(node, v) for node, v in self.votes if type(v) is phase and v.seq == seq}
 
     def voters(self, vote: Prepare | Commit) -> frozenset[NodeId]:
-        return frozenset(node for node, each in self.votes if each == vote)
+        return frozenset(node for node, voted in self.votes if voted == vote)
 
     def is_valid(self, operation: Signed[Operation]) -> bool:
         return operation.signer in self.clients and operation not in self.accepted.values()

@@ -123,7 +123,7 @@ class Node(Actor):
         for round, _, values in self.heard:
             if round == self.round:
                 self.known |= values
-        self.heard = frozenset(each for each in self.heard if each[0] > self.round)
+        self.heard = frozenset(senders for senders in self.heard if senders[0] > self.round)
         if self.round == self.rounds:
             self.decide(ctx)
         else:
@@ -153,7 +153,7 @@ class Node(Actor):
         """Treat nodes as failed, in this round and all later ones."""
         self.failed |= nodes
         self.heard = frozenset(
-            each for each in self.heard if each[1] not in nodes or each[0] == self.round
+            senders for senders in self.heard if senders[1] not in nodes or senders[0] == self.round
         )
         self.listen(ctx)
 

@@ -84,7 +84,7 @@ class Node(heartbeat.Node, Timed):
         """The mean and the deviation of a node's heartbeat intervals, in ms."""
         window = self.window(node)
         mean_ms = sum(window) / len(window)
-        variance = sum([(each - mean_ms) ** 2 for each in window]) / len(window)
+        variance = sum([(interval - mean_ms) ** 2 for interval in window]) / len(window)
         return mean_ms, max(math.sqrt(variance), self.deviation_min_ms)
 
     def phi(self, node: NodeId, at_ms: int) -> float:

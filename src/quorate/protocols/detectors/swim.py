@@ -162,11 +162,11 @@ class Node(Monitor):
         return (own, *(self.known[node] for node in sorted(set(nodes))))
 
     def learn(self, ctx: Context, news: tuple[News, ...]) -> None:
-        for each in news:
-            if each.node == self.me:
-                self.refute(each)
-            elif each > self.known[each.node]:
-                self.believe(ctx, each)
+        for update in news:
+            if update.node == self.me:
+                self.refute(update)
+            elif update > self.known[update.node]:
+                self.believe(ctx, update)
 
     def refute(self, news: News) -> None:
         """Refute a suspicion of this node, by a higher incarnation number."""

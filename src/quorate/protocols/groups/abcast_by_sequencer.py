@@ -103,7 +103,7 @@ class Member(Speaker[Payload | Next]):
     def installed(self, ctx: Context, view: View) -> None:
         self.sequencer = view.members[0]
         self.waiting = ()
-        self.outbox = tuple(each for each in self.outbox if isinstance(each, Payload))
+        self.outbox = tuple(queued for queued in self.outbox if isinstance(queued, Payload))
         super().installed(ctx, view)
 
 

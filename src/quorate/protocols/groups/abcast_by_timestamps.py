@@ -90,7 +90,7 @@ class Member(Speaker[Payload | Place]):
             return ctx.ignore("its position is final, or it gets none in this view")
         self.offers = self.offers.put((m.message, src), m.time)
         # A member that is alone in its view gets its offers while it is still sending its outbox.
-        queued = {each.message for each in self.outbox if isinstance(each, Place)}
+        queued = {queued.message for queued in self.outbox if isinstance(queued, Place)}
         mine = (
             (message, entry)
             for message, entry in self.waiting.items()
@@ -107,7 +107,9 @@ class Member(Speaker[Payload | Place]):
     def place(self, payload: Place, deliverable: bool = False) -> None:
         """Set a message's final timestamp; timestamps proposed from now on are higher."""
         self.clock = max(self.clock, payload.time.count)
-        self.offers = self.offers.drop([each for each in self.offers if each[0] == payload.message])
+        self.offers = self.offers.drop(
+            [offer for offer in self.offers if offer[0] == payload.message]
+        )
         sender = self.waiting[payload.message].sender
         entry = Entry(sender, payload.time, is_final=True, deliverable=deliverable)
         self.waiting = self.waiting.put(payload.message, entry)
@@ -118,7 +120,7 @@ class Member(Speaker[Payload | Place]):
         elif payload.message not in self.waiting:
             self.add(src, payload.message)
         while self.waiting:
-            message, entry = min(self.waiting.items(), key=lambda each: each[1].time)
+            message, entry = min(self.waiting.items(), key=lambda item: item[1].time)
             if not entry.deliverable:
                 return
             self.waiting = self.waiting.drop([message])
@@ -146,7 +148,7 @@ class Member(Speaker[Payload | Place]):
         self.clock = 0
         self.waiting = Map()
         self.offers = Map()
-        self.outbox = tuple(each for each in self.outbox if isinstance(each, Payload))
+        self.outbox = tuple(queued for queued in self.outbox if isinstance(queued, Payload))
         super().installed(ctx, view)
 
 

@@ -49,9 +49,9 @@ class Member(Speaker[Stamped]):
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
         self.waiting += ((src, payload),)
-        while ready := next((each for each in self.waiting if self.is_ready(*each)), None):
+        while ready := next((stamped for stamped in self.waiting if self.is_ready(*stamped)), None):
             sender, stamped = ready
-            self.waiting = tuple(each for each in self.waiting if each != ready)
+            self.waiting = tuple(stamped for stamped in self.waiting if stamped != ready)
             self.vector = tuple(
                 count + (node == sender)
                 for node, count in zip(self.members, self.vector, strict=True)
@@ -76,7 +76,7 @@ class Member(Speaker[Stamped]):
         delivers them."""
         self.vector = (0,) * len(view.members)
         self.waiting = ()
-        self.outbox = tuple(Stamped(each.message, self.vector) for each in self.outbox)
+        self.outbox = tuple(Stamped(queued.message, self.vector) for queued in self.outbox)
         super().installed(ctx, view)
 
 

@@ -19,6 +19,7 @@ from quorate.kernel import (
     Ballot,
     Context,
     Flexible,
+    GlobalState,
     Majority,
     Message,
     Network,
@@ -27,7 +28,6 @@ from quorate.kernel import (
     QuorumSystem,
     Stable,
     Threshold,
-    View,
     World,
     always,
 )
@@ -264,8 +264,8 @@ def world(
     )
 
 
-def _ran_out(view: View) -> bool:
-    leads = view.roles(Proposer)
+def _ran_out(state: GlobalState) -> bool:
+    leads = state.roles(Proposer)
     return any(p.round == p.rounds_max and p.phase is not Phase.DONE for p in leads)
 
 
@@ -322,14 +322,14 @@ def flexible(
     return base
 
 
-def _chosen_for_good(view: View) -> bool:
-    acceptors = list(view.roles(Acceptor))
+def _chosen_for_good(state: GlobalState) -> bool:
+    acceptors = list(state.roles(Acceptor))
     votes = [acceptor.vote for acceptor in acceptors if acceptor.vote is not None]
     for vote in votes:
         if 2 * votes.count(vote) > len(acceptors):
             later = {other.value for other in votes if other.ballot > vote.ballot}
-            later |= {output.value for _, output in view.outputs(Decided)}
-            for lead in view.roles(Proposer):
+            later |= {output.value for _, output in state.outputs(Decided)}
+            for lead in state.roles(Proposer):
                 if lead.phase is Phase.ACCEPTING and lead.ballot > vote.ballot:
                     later.add(lead.chosen)
             if later - {vote.value}:
@@ -357,7 +357,7 @@ def late(acceptors: int = 3) -> World:
         base,
         processes=(first, comer, *base.processes[2:]),
         bounds=("p1 and p2 lead one round each",),
-        bounded=lambda view: any(comer.round for comer in view.roles(Latecomer)),
+        bounded=lambda state: any(comer.round for comer in state.roles(Latecomer)),
     )
 
 

@@ -177,17 +177,19 @@ def read_issued(directory: Path) -> list[Issued]:
     """Return the recorded certificates, oldest first. Raises UsageError."""
 
     def field(certificate: x509.Certificate, oid: x509.ObjectIdentifier) -> str:
-        return "".join(str(it.value) for it in certificate.subject.get_attributes_for_oid(oid))
+        return "".join(
+            str(attribute.value) for attribute in certificate.subject.get_attributes_for_oid(oid)
+        )
 
     file = directory / ISSUED_FILE
     return [
         Issued(
-            key_id(each),
-            field(each, NameOID.COMMON_NAME),
-            field(each, NameOID.ORGANIZATIONAL_UNIT_NAME),
-            each,
+            key_id(issued),
+            field(issued, NameOID.COMMON_NAME),
+            field(issued, NameOID.ORGANIZATIONAL_UNIT_NAME),
+            issued,
         )
-        for each in (_read(file) if file.exists() else [])
+        for issued in (_read(file) if file.exists() else [])
     ]
 
 

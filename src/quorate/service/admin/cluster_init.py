@@ -76,7 +76,9 @@ class NewCluster(Redacted, msgspec.Struct):
             credentials = replace(connection.credentials, token=new_token(), ca=(ca.fingerprint,))
             connection = replace(connection, credentials=credentials)
             auth = Auth(hash_token(credentials.token))
-            configs = [replace(with_certificate(it, ca, directory), auth=auth) for it in configs]
+            configs = [
+                replace(with_certificate(config, ca, directory), auth=auth) for config in configs
+            ]
             ca.save(directory)
             save_connection(connection, directory)
         for config in configs:
@@ -102,7 +104,7 @@ def with_keys(members: Members) -> NewCluster:
     }
     operator_key = new_private_key()
     signed = signed_by(operator_key, replace(members, replicas=replicas))
-    return NewCluster(signed, [signed.of(*each) for each in secret_of.items()], operator_key)
+    return NewCluster(signed, [signed.of(*pair) for pair in secret_of.items()], operator_key)
 
 
 def init_cluster(

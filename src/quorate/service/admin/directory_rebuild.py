@@ -41,7 +41,7 @@ def rebuild(directory: Path) -> None:
     if (directory / CLUSTER_FILE).exists():
         return
     configs = _read_configs(directory)
-    replicas = {node: it for config in configs for node, it in config.replicas.items()}
+    replicas = {node: replica for config in configs for node, replica in config.replicas.items()}
     members = replace(configs[0].public(), replicas=replicas)
     files = load_config(directory / f"{configs[0].node}.toml", environ={}).tls
     assert files is not None

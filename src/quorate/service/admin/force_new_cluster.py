@@ -83,7 +83,7 @@ def salvage(directories: Sequence[Path], scratch: Path) -> Salvaged:
     damage = []
     for directory in directories:
         survivor = _read_directory(directory, scratch / "data")
-        store = max(store, survivor.snapshot, key=lambda each: each.slot)
+        store = max(store, survivor.snapshot, key=lambda snapshot: snapshot.slot)
         clusters.add(survivor.cluster)
         damage += survivor.damage
         # For each slot, take the vote with the highest ballot, as a new Paxos leader does. Votes

@@ -138,7 +138,9 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     if settings.etcd:
         cluster.configs = list(map(with_etcd, cluster.configs))
     if http and settings.port == 0:
-        taken = {address(at)[1] for it in replicas.values() for at in (it.peer, it.client)}
+        taken = {
+            address(at)[1] for replica in replicas.values() for at in (replica.peer, replica.client)
+        }
         taken |= {port + ETCD_PORT_OFFSET for port in taken}
         cluster.configs = list(map(with_http, cluster.configs, _free_ports(len(replicas), taken)))
     elif http:

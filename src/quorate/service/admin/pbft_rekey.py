@@ -122,7 +122,8 @@ class OperatorFiles:
             for node in members.replicas
         ]
         replicas = {
-            it.node: replace(members.replicas[it.node], key=public_key(it.secret)) for it in configs
+            config.node: replace(members.replicas[config.node], key=public_key(config.secret))
+            for config in configs
         }
         # The directory may be a copy from before a `quorate recover`. With the next epoch of that
         # copy, running clients would ignore the restored cluster. The generation is a Unix time.
@@ -203,7 +204,7 @@ class Rekeying:
             while time.monotonic() < deadline:
                 reports = reports_in(await find_target(self._target).replicas())
                 others = [report for report in reports if report.node != self._node]
-                stable = reached_by_a_correct_one([it.snapshot for it in others], faults_max)
+                stable = reached_by_a_correct_one([other.snapshot for other in others], faults_max)
                 if point is None and len(others) > 2 * faults_max:
                     # A correct replica's checkpoint is at most one window ahead of this
                     # estimate, and it takes votes for one more.
@@ -221,7 +222,10 @@ class Rekeying:
         mine = next((report for report in reports if report.node == self._node), None)
         if mine is None or mine.snapshot <= point:
             return 0
-        digests = {it.node: it.checkpoints.get(it.node, {}).get(mine.snapshot) for it in reports}
+        digests = {
+            report.node: report.checkpoints.get(report.node, {}).get(mine.snapshot)
+            for report in reports
+        }
         digest = digests.pop(self._node)
         is_agreed = digest is not None and digest in agreed(digests, self._members.faults_max)
         return mine.snapshot if is_agreed else 0
@@ -231,7 +235,7 @@ class Rekeying:
         for _ in range(NULL_REQUESTS):
             timeout_s = min(REQUEST_S, deadline - time.monotonic())
             if not await inspector.ask(
-                [query], lambda it: len(it) > self._members.faults_max, timeout_s
+                [query], lambda responses: len(responses) > self._members.faults_max, timeout_s
             ):
                 return await asyncio.sleep(POLL_S)
 

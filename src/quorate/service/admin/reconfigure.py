@@ -37,7 +37,7 @@ async def reports_by_node(where: Where) -> dict[str, Report]:
     Raises UsageError as `_survey_one_cluster` does.
     """
     reports = reports_in(await _survey_one_cluster(find_target(where).connection_string()))
-    return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
+    return {report.node: report for report in sorted(reports, key=lambda report: report.leads)}
 
 
 async def _survey_one_cluster(target: ConnectionString) -> list[ReplicaStatus]:
@@ -54,10 +54,10 @@ async def _survey_one_cluster(target: ConnectionString) -> list[ReplicaStatus]:
             f"addresses must belong to one cluster, got {' and '.join(names)}; correct them, or "
             f"select a cluster, as in {names[0]}@{target.endpoints[0]}"
         )
-    for each in statuses:
-        if not names and isinstance(each.error, WrongCluster | TlsError | Unauthenticated):
-            raise each.error
-    return [each for each in statuses if each.report]
+    for status in statuses:
+        if not names and isinstance(status.error, WrongCluster | TlsError | Unauthenticated):
+            raise status.error
+    return [status for status in statuses if status.report]
 
 
 async def reconfigure(where: Where, request: Reconfigure) -> None:
@@ -162,7 +162,10 @@ class _MemberChange:
 
 
 def _find_leader(statuses: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:
-    return next(((it, it.report) for it in statuses if it.report and it.report.leads), None)
+    return next(
+        ((status, status.report) for status in statuses if status.report and status.report.leads),
+        None,
+    )
 
 
 def _is_applied(request: Reconfigure, leader: Report) -> bool:

@@ -108,7 +108,9 @@ class ClusterRestore:
     def __init__(self, directory: Path, without: Collection[str] = ()) -> None:
         self._directory = directory
         self._former = former = load_members(directory / CLUSTER_FILE)
-        replicas = {node: it for node, it in former.replicas.items() if node not in without}
+        replicas = {
+            node: replica for node, replica in former.replicas.items() if node not in without
+        }
         if not replicas or not former.replicas.keys() >= set(without):
             raise UsageError(
                 f"--without must name some but not all of {', '.join(former.replicas)}, "
@@ -152,8 +154,8 @@ class ClusterRestore:
         except Unavailable:  # under PBFT, no replica has sent the signed config
             return
         # A replica that rejects root's token is running, too.
-        running = {each.endpoint for each in statuses if each.report or each.rejection}
-        leads = self._operator is None and any(it.leads for it in reports_in(statuses))
+        running = {status.endpoint for status in statuses if status.report or status.rejection}
+        leads = self._operator is None and any(report.leads for report in reports_in(statuses))
         if leads or 2 * len(running) > len(self._former.replicas):
             raise UsageError(
                 f"replicas are still running at {', '.join(sorted(running))}; "
@@ -198,9 +200,9 @@ def lock_wait_s(info: BackupInfo, store: StateMachine) -> float:
     if info.retired:  # no lock was held then, and none has been granted since
         return 0.0
     held = (
-        it
+        item
         for prefix in LEASED_PREFIXES
-        for _, it in store.keyspace.items(prefix, prefix_end(prefix))
+        for _, item in store.keyspace.items(prefix, prefix_end(prefix))
     )
     return max([LOCK_WAIT_MIN_S, *(store.leases[item[LEASE]].ttl_ms / 1000 for item in held)])
 

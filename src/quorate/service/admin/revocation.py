@@ -38,7 +38,11 @@ def id_of(file_or_id: str) -> str:
 def ids_issued_to(rollout: Rollout, *, user: str = "", replica: str = "") -> set[str]:
     """Return the IDs of all certificates of a user or a replica. Raises UsageError if none."""
     issued = read_issued(rollout.directory)
-    ids = {each.id for each in issued if (each.user, each.replica) == (user, replica)}
+    ids = {
+        certificate.id
+        for certificate in issued
+        if (certificate.user, certificate.replica) == (user, replica)
+    }
     if replica in (config.node for config in rollout.configs()):
         ids.add(key_id(rollout.trust_of(replica).chain[0]))
     if not ids:
@@ -62,7 +66,9 @@ async def revoke(rollout: Rollout, ids: Collection[str]) -> list[str]:
     configs = rollout.configs()
     if any(config.tls is None for config in configs):
         raise UsageError(f"the cluster in {rollout.directory} has no TLS, and so no certificates")
-    trusts = {it.node: rollout.trust_of(it.node) for it in configs if rollout.has_own_ca}
+    trusts = {
+        config.node: rollout.trust_of(config.node) for config in configs if rollout.has_own_ca
+    }
     if any(trust.trusted_ids.intersection(ids) for trust in trusts.values()):
         raise UsageError("that is the ID of the cluster's CA; replace it with `quorate rotate ca`")
     await rollout.check_is_latest()

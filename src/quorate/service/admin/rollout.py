@@ -148,7 +148,7 @@ class Rollout:
     ) -> list[str]:
         reports = {report.node: report for report in reports_in(statuses)}
         if not reports:
-            rejection = next((each.rejection for each in statuses if each.rejection), "")
+            rejection = next((status.rejection for status in statuses if status.rejection), "")
             return [f"no replica responds{rejection and f' ({rejection})'}"]
         # Ask the cluster who its members are: one that was added from another directory would
         # otherwise be overlooked, and locked out by the last step of a rotation.

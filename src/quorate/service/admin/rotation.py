@@ -185,11 +185,15 @@ class Rotation:
         if not plan.cross:
             return "the old CA, if it has issued any"  # its record is lost with its key
         old = x509.load_pem_x509_certificate(plan.old)
-        revoked = {it for each in self._rollout.configs() if each.tls for it in each.tls.revoked}
+        revoked = {
+            key for config in self._rollout.configs() if config.tls for key in config.tls.revoked
+        }
         users = {
-            each.user
-            for each in certificates.read_issued(self._directory)
-            if each.user and each.is_valid(revoked) and has_signed(old, each.certificate)
+            certificate.user
+            for certificate in certificates.read_issued(self._directory)
+            if certificate.user
+            and certificate.is_valid(revoked)
+            and has_signed(old, certificate.certificate)
         }
         return ", ".join(sorted(users))
 

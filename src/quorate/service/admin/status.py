@@ -137,7 +137,7 @@ async def folder_status(target: StoreTarget) -> StatusTable:
     # The name, the role and the ballot of the only replica mean nothing to a folder's user.
     replica = dict(zip(status.headings, status.rows[0], strict=True))
     state = "available" if status.is_available else "unavailable"
-    row = (target.endpoints[0], state, *(replica[it] for it in FOLDER_HEADINGS[2:]))
+    row = (target.endpoints[0], state, *(replica[heading] for heading in FOLDER_HEADINGS[2:]))
     return msgspec.structs.replace(status, headings=FOLDER_HEADINGS, rows=[row])
 
 

@@ -182,8 +182,10 @@ class PbftAdmin(NativeAdmin):
         # The replicas go by what each has announced in the log. One that is down may have gone
         # back to an older release since, and one that has just started has announced nothing yet.
         replicas = await self.target.replicas()
-        silent = {each.endpoint: 0 for each in replicas if each.report is None}
-        check_members(format, silent | {it.node: it.newest_format for it in reports_in(replicas)})
+        silent = {replica.endpoint: 0 for replica in replicas if replica.report is None}
+        check_members(
+            format, silent | {report.node: report.newest_format for report in reports_in(replicas)}
+        )
         while True:
             try:
                 return await super().raise_format(format, timeout_s)

@@ -326,7 +326,9 @@ def _is_running(config: Config, credentials: Credentials) -> bool:
             reports = _run_in_thread(
                 collect_reports([replica.client], 1.0, credentials=credentials)
             )
-            if any((it.cluster, it.node) == (config.cluster, config.node) for it in reports):
+            if any(
+                (report.cluster, report.node) == (config.cluster, config.node) for report in reports
+            ):
                 return True
             raise UsageError(
                 f"port {port} is in use by another program; stop that program, or create a new "

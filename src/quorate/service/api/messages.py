@@ -642,7 +642,9 @@ def _count_parts(txn: Txn, depth: int = 0) -> int:
     operations = (*txn.success, *txn.failure)
     count = len(txn.compares) + len(operations)
     if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:
-        count += sum(_count_parts(it, depth + 1) for it in operations if type(it) is Txn)
+        count += sum(
+            _count_parts(operation, depth + 1) for operation in operations if type(operation) is Txn
+        )
     return count
 
 

@@ -119,7 +119,9 @@ def requested_format(write: messages.Write) -> int:
     """The highest format to which a write raises the store; 0 if it has no such command."""
     if messages.RaiseFormat not in map(type, write.commands):
         return 0
-    return max(each.format for each in write.commands if type(each) is messages.RaiseFormat)
+    return max(
+        command.format for command in write.commands if type(command) is messages.RaiseFormat
+    )
 
 
 def check_members(format: int, announced: Mapping[str, int]) -> None:

@@ -106,7 +106,7 @@ class ConnectionString(msgspec.Struct, frozen=True):
     def reveal(self) -> str:
         """Return the whole string, including the token."""
         credentials = self.credentials
-        options = [f"ca={each}" for each in credentials.ca]
+        options = [f"ca={authority}" for authority in credentials.ca]
         files = {name: getattr(credentials, name) for name in FILE_OPTIONS}
         options += [f"{name}={quote(file)}" for name, file in files.items() if file]
         if credentials.operator:

@@ -34,8 +34,8 @@ def override(
     for variable, ((*tables, name), of) in variables(kind).items():
         if text := environ.get(variable):
             table = fields
-            for each in tables:
-                table = table.setdefault(each, {})
+            for section in tables:
+                table = table.setdefault(section, {})
             try:
                 table[name] = msgspec.to_builtins(_parse(text, of))
             except DECODE_ERRORS as error:

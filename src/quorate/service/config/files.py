@@ -328,8 +328,8 @@ class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only
         """Return a hash of each of `secrets`, to compare them; none under PBFT."""
         shared = () if self.protocol == "pbft" else self.secrets()
         return [
-            hashlib.blake2b(each.encode(), digest_size=16, person=b"quorate secret").hexdigest()
-            for each in shared
+            hashlib.blake2b(secret.encode(), digest_size=16, person=b"quorate secret").hexdigest()
+            for secret in shared
         ]
 
     def peer_listener(self) -> Address:
@@ -417,7 +417,11 @@ def _read(
         if environ:
             environment.override(fields, kind, environ)
         if kind is Members:  # also accept a replica's own file
-            fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
+            fields = {
+                name: setting
+                for name, setting in fields.items()
+                if name not in Config.__annotations__
+            }
         config = msgspec.convert(fields, kind)
         config.validate()
     # tomllib raises a plain ValueError for an integer with thousands of digits.
@@ -445,13 +449,13 @@ def save_config(members: Members, path: Path) -> None:
 def without_defaults(value: Any) -> Any:
     """Convert a configuration to nested dicts, omitting the fields that have their default."""
     if isinstance(value, dict):
-        return {name: without_defaults(each) for name, each in value.items()}
+        return {name: without_defaults(member) for name, member in value.items()}
     if not isinstance(value, msgspec.Struct):
         return value
     return {
-        field.encode_name: without_defaults(each)
+        field.encode_name: without_defaults(setting)
         for field in msgspec.structs.fields(value)
-        if (each := getattr(value, field.name)) != field.default and each is not None
+        if (setting := getattr(value, field.name)) != field.default and setting is not None
     }
 
 

@@ -148,7 +148,7 @@ def locate(where: NativeWhere) -> Location:
         where = os.path.join(".", os.path.expanduser(where))
     if not isinstance(where, str):
         endpoints = list(where) if isinstance(where, Iterable) else [where]
-        if any(not isinstance(each, str) for each in endpoints):
+        if any(not isinstance(endpoint, str) for endpoint in endpoints):
             shown = redact(repr(where))
             raise InvalidType(
                 f"endpoints must be a folder or addresses such as host1:7001, got {shown}"

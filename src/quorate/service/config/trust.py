@@ -40,7 +40,9 @@ class Trust:
     def __init__(self, files: Tls) -> None:
         self.chain = read_certificates(Path(files.cert))
         self.offered = list(filter(is_ca, read_certificates(Path(files.ca or files.cert))))
-        self.trusted = [each for each in self.offered if key_id(each) not in files.revoked]
+        self.trusted = [
+            certificate for certificate in self.offered if key_id(certificate) not in files.revoked
+        ]
         self.trusted_ids = frozenset(map(key_id, self.trusted))
         if not self.chain or not self.trusted:
             raise ValueError(
@@ -59,7 +61,7 @@ class Trust:
             latest = max(issuers, key=lambda ca: ca.not_valid_after_utc, default=None)
             if latest is not None and latest not in needed:
                 needed.append(latest)
-        return min(each.not_valid_after_utc for each in needed)
+        return min(certificate.not_valid_after_utc for certificate in needed)
 
     def issuer_of(self, certificate: x509.Certificate) -> str:
         """Return the key ID of the trusted CA that has signed a certificate directly, or ""."""
@@ -74,12 +76,12 @@ def read_certificates(file: Path) -> list[x509.Certificate]:
 
 def to_pem(certificates: Iterable[x509.Certificate]) -> bytes:
     """Return the content of a PEM file with these certificates."""
-    return b"".join(each.public_bytes(Encoding.PEM) for each in certificates)
+    return b"".join(certificate.public_bytes(Encoding.PEM) for certificate in certificates)
 
 
 def to_der(certificates: Iterable[x509.Certificate]) -> list[bytes]:
     """Return each certificate as DER."""
-    return [each.public_bytes(Encoding.DER) for each in certificates]
+    return [certificate.public_bytes(Encoding.DER) for certificate in certificates]
 
 
 def key_id(certificate: x509.Certificate) -> str:
@@ -91,7 +93,10 @@ def key_id(certificate: x509.Certificate) -> str:
 def is_ca(certificate: x509.Certificate) -> bool:
     """Return whether a certificate may sign others."""
     extensions = certificate.extensions
-    return any(isinstance(it.value, x509.BasicConstraints) and it.value.ca for it in extensions)
+    return any(
+        isinstance(extension.value, x509.BasicConstraints) and extension.value.ca
+        for extension in extensions
+    )
 
 
 def has_signed(ca: x509.Certificate, certificate: x509.Certificate) -> bool:

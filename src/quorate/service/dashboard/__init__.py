@@ -1,7 +1,8 @@
 """The dashboard: a web page that is served by an ordinary client of the service.
 
-`server` runs the HTTP server, and `app` has its routes and access checks. `cluster_view` reads the
-replicas' status, which needs no leader; `views` reads the store. The page itself is in `static/`.
+`server` runs the HTTP server, and `app` has its routes and access checks. `cluster_poller` reads
+the replicas' status, which needs no leader; `views` reads the store. The page itself is in
+`static/`.
 
 The dashboard has only its client's permissions, and the client's token never reaches the browser.
 """

@@ -22,7 +22,7 @@ from quorate.service.api.errors import (
 )
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.config.location import Where
-from quorate.service.dashboard.cluster_view import ClusterView
+from quorate.service.dashboard.cluster_poller import ClusterPoller
 from quorate.service.dashboard.views import JOB_ACTIONS, VIEWS
 
 STATIC = Path(__file__).with_name("static")
@@ -35,7 +35,7 @@ class _JobRequest(msgspec.Struct):
 
 def create_app(where: Where, client: AsyncClient, secret: str) -> web.Application:
     """Return an application that serves the dashboard under /SECRET/, acting as `client`."""
-    cluster = ClusterView(where, client)
+    cluster = ClusterPoller(where, client)
 
     @web.middleware
     async def admit(request: web.Request, handler: Handler) -> web.StreamResponse:

@@ -33,7 +33,9 @@ async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
     """The client's user, and the prefixes at which it can begin to browse."""
     me = await client.users.whoami()
     root = qualified_name(client.namespace, "").encode()
-    prefixes = [each[len(root) :] for each in me.read if each.startswith(root) and not me.admin]
+    prefixes = [
+        readable[len(root) :] for readable in me.read if readable.startswith(root) and not me.admin
+    ]
     readable = [_key(prefix) for prefix in prefixes if prefix]
     return {"name": me.user, "admin": me.admin, "readable": readable, "namespace": client.namespace}
 

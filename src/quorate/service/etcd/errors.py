@@ -109,7 +109,7 @@ class EtcdError(enum.Enum):
     @classmethod
     def of(cls, error: GrpcError) -> EtcdError | None:
         """Identify an error by its text. The status and the prefix vary with etcd's version."""
-        return next((it for it in cls if it.text.removeprefix(PREFIX) in error.message), None)
+        return next((code for code in cls if code.text.removeprefix(PREFIX) in error.message), None)
 
 
 _BY_CODE = {

@@ -68,7 +68,10 @@ def build(declarations: Iterable[type[Message]]) -> dict[str, type[Any]]:
     pool = descriptor_pool.DescriptorPool()
     pool.Add(file)
     descriptors = pool.FindFileByName(file.name).message_types_by_name
-    return {name: message_factory.GetMessageClass(each) for name, each in descriptors.items()}
+    return {
+        name: message_factory.GetMessageClass(descriptor)
+        for name, descriptor in descriptors.items()
+    }
 
 
 def _add_field(

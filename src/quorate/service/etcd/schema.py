@@ -588,7 +588,9 @@ class HealthCheckResponse(Message):
     status: int = field(1, ServingStatus)
 
 
-globals().update(build(each for each in Message.__subclasses__() if each.__module__ == __name__))
+globals().update(
+    build(subclass for subclass in Message.__subclasses__() if subclass.__module__ == __name__)
+)
 
 
 class Method(enum.Enum):

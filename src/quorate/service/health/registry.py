@@ -121,8 +121,8 @@ class HealthRegistry:
         reminder_s = WARNING_REMINDER_S if problem.is_warning else REMINDER_S
         if now < last.at + (reminder_s if last.open_problem else RECURRENCE_S):
             return
-        for topic, each in logged.copy().items():  # subjects such as locks are unbounded in number
-            if not each.open_problem and now > each.at + RECURRENCE_S:
+        for topic, entry in logged.copy().items():  # subjects such as locks are unbounded in number
+            if not entry.open_problem and now > entry.at + RECURRENCE_S:
                 logged.pop(topic, None)
         logged[_topic(problem)] = _Logged(now, last.open_problem or problem)
         may_pass = problem.is_warning or problem.reason is HealthReason.STORE_UNAVAILABLE
@@ -134,7 +134,7 @@ class HealthRegistry:
         topic = _topic(problem)
         last = state.logged.get(topic, _NEVER_LOGGED)
         first = last.open_problem
-        if not first or any(_topic(each) == topic for each in state.problems.copy().values()):
+        if not first or any(_topic(other) == topic for other in state.problems.copy().values()):
             return
         if topic == _OUTAGE and not has_recovered:
             return  # a lease that expires ends its own problem, but not the outage

@@ -89,7 +89,7 @@ class Renewal:
     """Renews a lease in the background until `stop` is called or the lease expires.
 
     Args:
-        store: The store that granted the lease.
+        core: The store that granted the lease.
         lease_id: The id of the lease.
         ttl_s: The TTL of the lease, in seconds.
         sent_at: When the grant or the latest renewal was sent, according to `clock.now()`.
@@ -104,7 +104,7 @@ class Renewal:
 
     def __init__(
         self,
-        store: ClientCore,
+        core: ClientCore,
         lease_id: int,
         ttl_s: float,
         sent_at: float,
@@ -114,7 +114,7 @@ class Renewal:
         subject: str = "a lease",
     ) -> None:
         self.noticed_late = False
-        self._store = store
+        self._core = core
         self._lease_id = lease_id
         self._ttl_s = ttl_s
         self._on_expiry = on_expiry
@@ -158,7 +158,7 @@ class Renewal:
         # rely on the lock for up to 4 s after the leader had granted it to the next waiter.
         self._sent_at = clock.now()
         try:
-            self._request = self._store.write(KeepAlive(self._lease_id))
+            self._request = self._core.write(KeepAlive(self._lease_id))
         except ServiceError as error:
             return self._on_error(error)
         self._request.add_done_callback(self._on_response)
@@ -174,7 +174,7 @@ class Renewal:
             return
         stalls_in_s = self._sent_at + STALL_S - clock.now()
         if stalls_in_s <= 0:  # the client's timeout may be minutes
-            self._report(Unavailable(self._store.timeout_message))
+            self._report(Unavailable(self._core.timeout_message))
         self._set_timer(stalls_in_s if stalls_in_s > 0 else STALL_S, self.supervise)
 
     def _on_response(self, request: asyncio.Future[WriteResult]) -> None:
@@ -187,8 +187,8 @@ class Renewal:
             return
         if error is not None:
             return self._on_error(error)
-        if self._store.renewed_at < self._sent_at:  # once is enough for a whole batch
-            self._store.note_renewal()
+        if self._core.renewed_at < self._sent_at:  # once is enough for a whole batch
+            self._core.note_renewal()
         if not request.result().succeeded:
             return self._expire()
         self._deadline = self._sent_at + SAFE_FRACTION * self._ttl_s
@@ -198,7 +198,7 @@ class Renewal:
         self._retry_if_due()
 
     def _on_error(self, error: BaseException) -> None:
-        if not self._store.closed:
+        if not self._core.closed:
             self._report(error)
         if isinstance(error, ACCESS_ERRORS):
             self._expire()
@@ -206,7 +206,7 @@ class Renewal:
             self._retry_if_due()
 
     def _report(self, error: BaseException) -> None:
-        self._health = self._health or self._store.health.indicator(self._subject)
+        self._health = self._health or self._core.health.indicator(self._subject)
         self._health.report_error(error, "cannot renew the lease")
 
     def _retry_if_due(self) -> None:
@@ -324,13 +324,13 @@ class LeasedKey:
         on_end: Called when the lease expires, and when `end` is first called.
     """
 
-    def __init__(self, store: ClientCore, ttl_s: float, subject: str = "a lease") -> None:
+    def __init__(self, core: ClientCore, ttl_s: float, subject: str = "a lease") -> None:
         self.id = 0
         self.key = b""
         self.value = b""
         self.expired = asyncio.Event()
         self.on_end: Callable[[], None] | None = None
-        self._store = store
+        self._core = core
         self._ttl_s = seconds(ttl_s)
         self._subject = subject
         self._process = this_process()
@@ -365,7 +365,7 @@ class LeasedKey:
         """
         # As with a renewal, count from before the request is sent: see `Renewal.send`.
         sent_at = clock.now()
-        self._creation = self._store.enqueue(prefix, value, self._ttl_s)
+        self._creation = self._core.enqueue(prefix, value, self._ttl_s)
         try:
             # A cancellation must not discard the response, because only the response has the lease
             # id. If a waiter timed out here and forgot the request, its key would still be created
@@ -375,13 +375,13 @@ class LeasedKey:
             # `end` revokes the lease if it was granted, so the caller can safely retry.
             raise Unavailable(str(error)) from None
         self.id = result.lease
-        self.key = self._store.queue_key(prefix, result)
+        self.key = self._core.queue_key(prefix, result)
         self.value = value
         # A failover of PostgreSQL may lose this lease with its TTL, and the lock is granted again
         # after the store's grace period. A holder with a TTL of an hour must have stopped by then.
-        ttl_s = min(self._ttl_s, self._store.target.renewal_validity_s)
+        ttl_s = min(self._ttl_s, self._core.target.renewal_validity_s)
         self._renewal = Renewal(
-            self._store, self.id, ttl_s, sent_at, self._expire, subject=self._subject
+            self._core, self.id, ttl_s, sent_at, self._expire, subject=self._subject
         )
         return result
 
@@ -395,12 +395,12 @@ class LeasedKey:
 
     async def _expire_with_key(self) -> None:
         try:
-            with self._store.watching(self.key, self.key + b"\0") as watch:
+            with self._core.watching(self.key, self.key + b"\0") as watch:
                 while any(event.item for event in (await watch.next()).events):
                     pass
             # The watch suggests that the key is gone, but a watch may start from a stale snapshot.
             # Confirm with the leader, so that a valid lock is never abandoned by mistake.
-            if not await self._store.keep_alive(self.id):
+            if not await self._core.keep_alive(self.id):
                 self._expire()
         except ACCESS_ERRORS as error:
             log.error("abandoning %s, because access to it was denied: %s", self._subject, error)
@@ -431,7 +431,7 @@ class LeasedKey:
             return
         if self._revocation is None:
             if self._is_worth_waiting_for(self._creation):
-                self._wait_until = clock.now() + self._store.timeout
+                self._wait_until = clock.now() + self._core.timeout
             # Stop relying on the lease BEFORE the revocation is sent. The next waiter may get the
             # lock before the response arrives, and other threads must not see `held` as True then.
             self._stop()
@@ -446,15 +446,15 @@ class LeasedKey:
         if self.id:
             return self.remaining_s > 0
         has_failed = creation.done() and creation.exception() is not None
-        return self._store.is_connected and not has_failed
+        return self._core.is_connected and not has_failed
 
     async def _revoke(self, creation: asyncio.Future[WriteResult]) -> None:
         # Retry for a whole TTL, because the lease may survive an outage and would block waiters.
-        timeout_s = max(self._ttl_s, self._store.timeout)
+        timeout_s = max(self._ttl_s, self._core.timeout)
         with contextlib.suppress(ServiceError):
             try:
                 created: WriteResult | None = await creation
             except OutcomeUnknown as error:
                 created = await outcome_of(error, timeout_s)
             if created is not None:
-                await self._store.revoke(created.lease, timeout_s)
+                await self._core.revoke(created.lease, timeout_s)

@@ -23,7 +23,7 @@ async def visible_parts(
         return {prefix: await snapshot(core, prefix, timeout)}
     except PermissionDenied:
         prefixes = await core.readable_below(prefix, timeout)
-    return {each: await snapshot(core, each, timeout) for each in prefixes}
+    return {readable: await snapshot(core, readable, timeout) for readable in prefixes}
 
 
 async def visible_snapshot(core: ClientCore, prefix: bytes, timeout: float | None) -> Change:

@@ -292,9 +292,9 @@ class SnapshotStore:
             keys_written = 0
             for chunk in chunks:
                 bodies: list[bytes] = []
-                for each in chain([chunk], islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)):
-                    bodies.append(encode(each))
-                    keys_written += len(each.items)
+                for piece in chain([chunk], islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)):
+                    bodies.append(encode(piece))
+                    keys_written += len(piece.items)
                     if sum(map(len, bodies)) >= URGENT_BYTES:
                         break
                 await asyncio.to_thread(writer.write, *bodies)

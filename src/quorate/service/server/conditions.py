@@ -209,6 +209,7 @@ STATUS_CONDITIONS: tuple[HealthCondition[Status], ...] = (
 
 def evaluate(report: Report, statuses: Sequence[Status]) -> dict[str, bool]:
     """Return whether each condition holds, by name."""
-    return {it.name: any(it.problems(report)) for it in REPLICA_CONDITIONS} | {
-        it.name: any(any(it.problems(status)) for status in statuses) for it in STATUS_CONDITIONS
+    return {condition.name: any(condition.problems(report)) for condition in REPLICA_CONDITIONS} | {
+        condition.name: any(any(condition.problems(status)) for status in statuses)
+        for condition in STATUS_CONDITIONS
     }

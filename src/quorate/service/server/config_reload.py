@@ -92,7 +92,7 @@ class ConfigReloader:
             log.info("loaded a new root_token_hash")
         if new.secrets() != old.secrets():
             log.info("loaded new secrets; the number of accepted ones is %d", len(new.secrets()))
-            self._transport.set_secrets([each.encode() for each in new.secrets()])
+            self._transport.set_secrets([secret.encode() for secret in new.secrets()])
         if not set(old.secrets()) <= set(new.secrets()):
             # A forwarded identity is checked only when its connection is opened. Whoever stole
             # the old secret could otherwise remain root for as long as that connection lasts.

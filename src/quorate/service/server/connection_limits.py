@@ -165,7 +165,13 @@ class Connections:
             # connections until another's lock holder is disconnected between any two renewals.
             most = max(self._clients_of.values())
             clients = self._clients.items()
-            self._evict(next(it for it, account in clients if self._clients_of[account] == most))
+            self._evict(
+                next(
+                    connection
+                    for connection, account in clients
+                    if self._clients_of[account] == most
+                )
+            )
         while (
             len(self) + len(self._relayed) > self.limit
             or self.unauthenticated > UNAUTHENTICATED_MAX
@@ -173,7 +179,11 @@ class Connections:
             self.warn("too many unauthenticated connections: closing the oldest")
             # Evict from the host with the most connections, so its flood cannot lock others out.
             ((busiest, _),) = self._unauthenticated_at.most_common(1)
-            self._evict(next(each for each in self._unauthenticated if each.host == busiest))
+            self._evict(
+                next(
+                    connection for connection in self._unauthenticated if connection.host == busiest
+                )
+            )
 
     def _evict(self, connection: LimitedConnection) -> None:
         self.remove(connection)  # `connection_lost` is called only later

@@ -89,7 +89,7 @@ class Handler:
         secrets = self._replicator.config.secrets()
         found = (Principal.from_forwarded(identity, secret, address) for secret in secrets)
         anonymous = Principal(address=address)
-        return next((each for each in found if each != anonymous), anonymous)
+        return next((item for item in found if item != anonymous), anonymous)
 
     def identify(self, principal: Principal, client: Requester) -> None:
         """Note a client's token and address, for the audit log."""

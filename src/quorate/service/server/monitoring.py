@@ -130,9 +130,9 @@ async def serving(server: Server, address: Address) -> AsyncIterator[None]:
     tasks = TaskSet()
     with contextlib.ExitStack() as stack:
         try:
-            for each in await own_addresses(host) or [host]:
-                family = socket.AF_INET6 if ":" in each else socket.AF_INET
-                listener = socket.create_server((each, port), family=family, backlog=BACKLOG)
+            for own_address in await own_addresses(host) or [host]:
+                family = socket.AF_INET6 if ":" in own_address else socket.AF_INET
+                listener = socket.create_server((own_address, port), family=family, backlog=BACKLOG)
                 stack.enter_context(listener)
                 tasks.spawn(_keep_accepting(listener, runner.server, server.connections.scheduler))
         except OSError as error:

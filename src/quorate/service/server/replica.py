@@ -134,7 +134,7 @@ class Server:
             self.replicator.invariants = InvariantChecker(self.replicator.machine)
         self.node = self.replicator.node
         if config.accepted_secrets:
-            self.node.transport.set_secrets([each.encode() for each in config.secrets()])
+            self.node.transport.set_secrets([secret.encode() for secret in config.secrets()])
         self.keys: ReplicaKeys | None = None
         if config.protocol == "pbft":
             from quorate.service.server import pbft_keys

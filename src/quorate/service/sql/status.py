@@ -71,8 +71,8 @@ Status = InDoubtStatus | OutboxStatus
 class StatusPublisher:
     """Writes records to the store when they change. Use it on the store's event loop."""
 
-    def __init__(self, store: ClientCore) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
         self._stored: dict[bytes, tuple[Status, float]] = {}  # with the time of the comparison
 
     async def publish(self, status: Status) -> None:
@@ -85,9 +85,9 @@ class StatusPublisher:
         self._stored[key] = status, now
         value = msgspec.json.encode(status)
         try:
-            item = await self._store.get(key)
+            item = await self._core.get(key)
             if item is None or item.value != value:
-                await self._store.commit({}, {key: value}, self._store.store_id)
+                await self._core.commit({}, {key: value}, self._core.store_id)
         except ServiceError as error:
             log.warning("could not publish the status of %r: %s", status.name, error)
 
@@ -109,7 +109,7 @@ def decode_statuses(items: Iterable[tuple[bytes, bytes]]) -> list[Status]:
     return statuses
 
 
-async def read_statuses(store: ClientCore, timeout: float | None = None) -> list[Status]:
+async def read_statuses(core: ClientCore, timeout: float | None = None) -> list[Status]:
     """Return all records that the client's user has permission to read, ordered by name."""
-    snapshot = await visible_snapshot(store, STATUS_PREFIX, timeout)
+    snapshot = await visible_snapshot(core, STATUS_PREFIX, timeout)
     return decode_statuses((key, item.value) for key, item, _ in snapshot.events if item)

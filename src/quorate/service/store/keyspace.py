@@ -169,7 +169,10 @@ class Keyspace:
             "the memory of each user's keys equals a recount",
         )
         require(
-            all(0 < it[CREATE_REVISION] <= it[MOD_REVISION] <= self.revision for _, it in items),
+            all(
+                0 < item[CREATE_REVISION] <= item[MOD_REVISION] <= self.revision
+                for _, item in items
+            ),
             "no item is modified before its creation, or after the store's revision",
         )
 

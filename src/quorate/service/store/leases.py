@@ -96,7 +96,9 @@ class Leases:
     ) -> None:
         self._leases = {lease.id: lease for lease in leases}
         self._keys = dict(keys or {})
-        self._by_expiry: Any = SortedList((it.expires_ms, it.id) for it in self._leases.values())
+        self._by_expiry: Any = SortedList(
+            (lease.expires_ms, lease.id) for lease in self._leases.values()
+        )
         self._emptied: list[int] = []
         self._reserved_keys = self._count_reserved_keys()
         self.last_id = last_id
@@ -201,7 +203,9 @@ class Leases:
             self._leases[lease.id] = msgspec.structs.replace(
                 lease, expires_ms=lease.expires_ms + by_ms
             )
-        self._by_expiry = SortedList((it.expires_ms, it.id) for it in self._leases.values())
+        self._by_expiry = SortedList(
+            (lease.expires_ms, lease.id) for lease in self._leases.values()
+        )
 
     def attach(self, key: bytes, id: int) -> None:
         """Attach a key that has no lease to a live lease."""
@@ -253,7 +257,7 @@ class Leases:
         for lease in self.snapshot():
             if lease.owner == owner and lease.id not in self._keys:
                 self._leases.pop(lease.id)
-        self._by_expiry = SortedList(it for it in self._by_expiry if it[1] in self._leases)
+        self._by_expiry = SortedList(entry for entry in self._by_expiry if entry[1] in self._leases)
         self.memory_bytes = self._count_memory()
         self.counts = self._count_by_owner()
 

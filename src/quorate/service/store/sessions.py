@@ -280,7 +280,7 @@ class Sessions:
 
     def evict_idle(self, now_ms: int) -> None:
         """Evict the sessions that have been unused for IDLE_MS, which no client uses any more."""
-        idle = takewhile(lambda it: it[1].used_ms + IDLE_MS <= now_ms, self._sessions.items())
+        idle = takewhile(lambda item: item[1].used_ms + IDLE_MS <= now_ms, self._sessions.items())
         for id, _ in list(islice(idle, EVICTIONS_MAX)):
             self._remove(id)
             self.has_evicted = True

@@ -666,7 +666,7 @@ class StateMachine:
         owner = self.leases[command.lease].owner
         if type(command) is messages.ForceRevoke or owner != self.user:
             lock_keys = [
-                it for it in self.leases.keys(command.lease) if it.startswith(LOCKS_PREFIX)
+                key for key in self.leases.keys(command.lease) if key.startswith(LOCKS_PREFIX)
             ]
             self._report(LeaseRevoked(command.lease, owner, lock_keys))
         self._end_lease(command.lease, self._budget)

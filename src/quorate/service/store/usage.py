@@ -52,11 +52,11 @@ def all_usage(machine: MeteredStore) -> list[Usage]:
     ]
     rest = Usage(
         "",
-        machine.used_bytes - sum(it.used_bytes for it in named),
+        machine.used_bytes - sum(usage.used_bytes for usage in named),
         None,
         machine.keyspace.memory_bytes - key_bytes.total(),
         LEASE_BYTES * machine.leases.counts[""],
-        machine.sessions.memory_bytes - sum(it.session_bytes for it in named),
+        machine.sessions.memory_bytes - sum(usage.session_bytes for usage in named),
     )
     return [rest, *named]
 
@@ -72,7 +72,9 @@ def users_at_quota(machine: MeteredStore) -> list[str]:
 
 def usage_page(machine: MeteredStore, query: messages.ListUsage) -> list[Usage]:
     """The result of ListUsage."""
-    later = [it for it in all_usage(machine) if query.after is None or it.user > query.after]
+    later = [
+        usage for usage in all_usage(machine) if query.after is None or usage.user > query.after
+    ]
     return later[: messages.LISTED_PAGE_MAX]
 
 

@@ -128,9 +128,9 @@ class KeyMapping:
             case messages.Txn():
                 translated = replace(
                     request,
-                    compares=[self.request_to_store(each) for each in request.compares],
-                    success=[self.request_to_store(each) for each in request.success],
-                    failure=[self.request_to_store(each) for each in request.failure],
+                    compares=[self.request_to_store(compare) for compare in request.compares],
+                    success=[self.request_to_store(operation) for operation in request.success],
+                    failure=[self.request_to_store(operation) for operation in request.failure],
                 )
         return translated  # type: ignore[no-any-return]
 
@@ -141,10 +141,10 @@ class KeyMapping:
     def result_from_store(self, result: WriteResult) -> WriteResult:
         """Translate the result of a command."""
         results = tuple(
-            self.page_from_store(each)
-            if isinstance(each, RangeResult)
-            else self.result_from_store(each)
-            for each in result.results
+            self.page_from_store(outcome)
+            if isinstance(outcome, RangeResult)
+            else self.result_from_store(outcome)
+            for outcome in result.results
         )
         return replace(result, previous=tuple(map(self._item, result.previous)), results=results)
 
@@ -225,7 +225,7 @@ class NamespacedTransport(ClientTransport):
 
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         prefixes = await self._transport.readable_below(self._keys.to_store(prefix), timeout_s)
-        return [self._keys.from_store(each) for each in prefixes]
+        return [self._keys.from_store(stored) for stored in prefixes]
 
     def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
         spec = self._keys.request_to_store(spec)

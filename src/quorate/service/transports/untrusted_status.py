@@ -72,9 +72,9 @@ def sanitized(report: Report, members: Members) -> Report:
         ],
         catching_up=transfer,
         max_skew=members.clocks.max_skew,
-        sent={printable(kind): it for kind, it in islice(report.sent.items(), ENTRIES_MAX)},
+        sent={printable(kind): count for kind, count in islice(report.sent.items(), ENTRIES_MAX)},
         checkpoints={
-            node: {seq: printable(it) for seq, it in islice(digests.items(), ENTRIES_MAX)}
+            node: {seq: printable(digest) for seq, digest in islice(digests.items(), ENTRIES_MAX)}
             for node, digests in report.checkpoints.items()
             if node in members.replicas
         },

@@ -25,7 +25,7 @@ def future_patches(simulation: Simulation) -> Iterator[Patch]:
     def as_completed(_: Process, fs: Any, **options: Any) -> Any:
         if not (asyncio.isfuture(fs) or asyncio.iscoroutine(fs)):  # asyncio refuses those
             # Otherwise asyncio starts the coroutines in the order of a set.
-            fs = [asyncio.ensure_future(each) for each in dict.fromkeys(fs)]
+            fs = [asyncio.ensure_future(awaitable) for awaitable in dict.fromkeys(fs)]
         return real(fs, **options)
 
     def ordered(plain: type, kind: type) -> Any:

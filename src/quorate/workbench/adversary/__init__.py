@@ -103,8 +103,10 @@ def with_adversaries(world: World, strategies: Iterable[tuple[NodeId, str]]) -> 
             raise UsageError(
                 f"unknown node {node!r} for the adversary {name}. Choose from: {known}"
             )
-        alike = [each for each in world.processes if _parts(each) == _parts(processes[node])]
-        same = tuple(sorted(role.me for each in alike for role in roles_of(each)))
+        alike = [
+            process for process in world.processes if _parts(process) == _parts(processes[node])
+        ]
+        same = tuple(sorted(role.me for process in alike for role in roles_of(process)))
         processes[node] = with_strategy(processes[node], strategy_of(name), names, alike=same)
     return msgspec.structs.replace(world, processes=tuple(processes.values()))
 

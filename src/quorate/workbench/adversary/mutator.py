@@ -33,8 +33,10 @@ class Corruptor(Strategy, gc=False):
 
         envelopes = ((effect, envelope_of(self.me, effect)) for effect in effects)
         return tuple(
-            e if it is None else self.send_effect((it[0], it[1], corrupted(it[2])))
-            for e, it in envelopes
+            e
+            if envelope is None
+            else self.send_effect((envelope[0], envelope[1], corrupted(envelope[2])))
+            for e, envelope in envelopes
         )
 
 

@@ -21,6 +21,10 @@ class Replayer(Strategy, gc=False):
                 again += [self.send_effect((role, to, msg)), self.send_effect((role, other, msg))]
             self.mail = self.mail[REPEATED:] + self.mail[:REPEATED]
         envelopes = [envelope_of(self.me, effect) for effect in effects]
-        said = tuple(each for each in envelopes if each is not None and each[1] in self.outsiders)
+        said = tuple(
+            envelope
+            for envelope in envelopes
+            if envelope is not None and envelope[1] in self.outsiders
+        )
         self.mail = (self.mail + said)[-MAIL_MAX:]
         return (*effects, *again)

@@ -28,7 +28,7 @@ class Selfish(Strategy, gc=False):
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         outputs = {
-            type(e.output).__name__ for each in effects if type(e := unwrapped(each)) is Emit
+            type(e.output).__name__ for effect in effects if type(e := unwrapped(effect)) is Emit
         }
         if outputs & OUTCOMES and not self.omits:
             self.notes |= {"has its outcome"}
@@ -47,4 +47,6 @@ OUTCOMES = frozenset({"Decided", "Committed", "Aborted", "Chosen", "Delivered"})
 
 def omitting(kinds: frozenset[str]) -> type[Selfish]:
     """A selfish node that never sends these types of message."""
-    return types.new_class("Selfish", (Selfish,), {"gc": False}, lambda it: it.update(omits=kinds))
+    return types.new_class(
+        "Selfish", (Selfish,), {"gc": False}, lambda body: body.update(omits=kinds)
+    )

@@ -179,7 +179,7 @@ def with_strategy(
         UsageError: If the node has a field with the name of one that strategies use.
     """
     mine = {role.me for role in roles_of(process)}
-    others, same = (tuple(n for n in each if n not in mine) for each in (names, alike))
+    others, same = (tuple(n for n in group if n not in mine) for group in (names, alike))
     cls = _mixed(strategy, type(process), others, hosted, same)
     fields = {name: getattr(process, name) for name in process.__struct_fields__}
     return cls(**fields | {"twin": process if strategy.doubled else None})
@@ -211,7 +211,7 @@ def _mixed(
         namespace |= {"__annotations__": MEMORY, **START}
     name = strategy.__name__ + base.__name__
     mixed: type[Actor] = types.new_class(
-        name, (strategy, base), {}, lambda it: it.update(namespace)
+        name, (strategy, base), {}, lambda body: body.update(namespace)
     )
     return mixed
 

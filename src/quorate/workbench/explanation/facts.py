@@ -18,7 +18,7 @@ from typing import NamedTuple, TypeVar
 
 import msgspec
 
-from quorate.kernel import Actor, Kind, NodeId, Output, Property, View, World, roles_of
+from quorate.kernel import Actor, GlobalState, Kind, NodeId, Output, Property, World, roles_of
 from quorate.workbench.lint.predicate_dependencies import LiveActors
 from quorate.workbench.traces.diagram_model import Step
 from quorate.workbench.traces.explanation import Fact
@@ -60,14 +60,14 @@ class Findings(NamedTuple):
     roles: frozenset[NodeId] = frozenset()
 
 
-class _RecordingView(View, frozen=True):
-    """A view that records which types of outputs a predicate asks for."""
+class _RecordingState(GlobalState, frozen=True):
+    """A state that records which types of outputs a predicate asks for."""
 
     asked: dict[type, None]
 
     def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
         self.asked[kind] = None
-        return View.outputs(self, kind)
+        return GlobalState.outputs(self, kind)
 
 
 def find_facts(
@@ -83,19 +83,21 @@ def find_facts(
         return Findings()
     asked = tuple(experiment.asked)
     needed = experiment.minimize()
-    outputs = sorted((each for each in needed if isinstance(each, _Emitted)), key=lambda e: e.step)
-    facts = [(each.role, _output_fact(each, notation)) for each in outputs]
-    for each in needed:
-        if isinstance(each, _Field):
-            value = getattr(actors[each.role], each.name)
-            text = f"{each.role} has {each.name} = {notation(value)}"
-            facts.append((each.role, Fact(text, _last_change(steps, each))))
+    outputs = sorted(
+        (emission for emission in needed if isinstance(emission, _Emitted)), key=lambda e: e.step
+    )
+    facts = [(emission.role, _output_fact(emission, notation)) for emission in outputs]
+    for emission in needed:
+        if isinstance(emission, _Field):
+            value = getattr(actors[emission.role], emission.name)
+            text = f"{emission.role} has {emission.name} = {notation(value)}"
+            facts.append((emission.role, Fact(text, _last_change(steps, emission))))
     mentioned = {role for role, _ in facts}
     with_few_roles = {c for c in experiment.candidates() if c in needed or type(c) is not _Presence}
-    for each in needed:
-        is_new = isinstance(each, _Presence) and each.role not in mentioned
-        if is_new and experiment.is_violated(with_few_roles - {each}) is False:
-            facts.append((each.role, _role_fact(each.role, experiment.emitted, notation)))
+    for emission in needed:
+        is_new = isinstance(emission, _Presence) and emission.role not in mentioned
+        if is_new and experiment.is_violated(with_few_roles - {emission}) is False:
+            facts.append((emission.role, _role_fact(emission.role, experiment.emitted, notation)))
     facts.sort(key=lambda pair: (pair[1].step is None, pair[1].step))
     shown = [fact for _, fact in facts[-FACTS_MAX:]]
     if len(facts) > FACTS_MAX:
@@ -153,9 +155,9 @@ class _Experiment:
         """Choose the group of outputs that violates the property. Returns False if none does."""
         per = self.prop.per
         groups: dict[object, list[_Emitted]] = {} if per else {None: self.emitted}
-        for each in self.emitted if per else ():
-            if per and (key := per(each.output)) is not None:
-                groups.setdefault(key, []).append(each)
+        for emission in self.emitted if per else ():
+            if per and (key := per(emission.output)) is not None:
+                groups.setdefault(key, []).append(emission)
         for group in reversed(groups.values()):
             self.group = group
             self.asked.clear()
@@ -189,7 +191,7 @@ class _Experiment:
                 ):
                     kept -= block
             has_shrunk = len(kept) < len(needed)
-            needed = [each for each in needed if each in kept]
+            needed = [emission for emission in needed if emission in kept]
             if size == 1 or not has_shrunk:
                 return needed
 
@@ -200,18 +202,20 @@ class _Experiment:
         cannot happen, such as one with a response but no request.
         """
         actors = LiveActors({me: one for me, one in self._actors.items() if _Presence(me) in kept})
-        outputs = dict.fromkeys((each.role, each.output) for each in self.group if each in kept)
+        outputs = dict.fromkeys(
+            (emission.role, emission.output) for emission in self.group if emission in kept
+        )
         try:
             for field in self._fields:
                 if field not in kept and field.role in actors:
                     initial = {field.name: getattr(self._initial[field.role], field.name)}
                     actors[field.role] = msgspec.structs.replace(actors[field.role], **initial)
             for observer in self._observers:
-                for each in self.emitted:
-                    if each in kept:
-                        observer = observer.see(each.role, each.output)
+                for emission in self.emitted:
+                    if emission in kept:
+                        observer = observer.see(emission.role, emission.output)
                 actors[observer.me] = observer
-            return not self.prop.holds(_RecordingView(actors, tuple(outputs), self.asked))
+            return not self.prop.holds(_RecordingState(actors, tuple(outputs), self.asked))
         except Exception:
             return None
 
@@ -228,7 +232,7 @@ def _output_fact(emitted: _Emitted, notation: Notation) -> Fact:
 
 def _role_fact(role: NodeId, emitted: list[_Emitted], notation: Notation) -> Fact:
     """Describe a role that violates a property by being there, such as one that never decides."""
-    own = [each for each in emitted if each.role == role]
+    own = [emission for emission in emitted if emission.role == role]
     if not own:
         return Fact(f"{role} has not stopped for good, and has output nothing")
     return Fact(f"{role} has not stopped for good; its last output is {notation(own[-1].output)}")
@@ -251,20 +255,22 @@ def _context(
     sees an absence only next to what is there.
     """
     is_grouped = experiment.prop.per is not None
-    seen = {(each.role, each.output) for each in shown}
+    seen = {(emission.role, emission.output) for emission in shown}
     others: dict[tuple[NodeId, Output], _Emitted] = {}
     # A property that reads an observer asks for no types. A lone fact then gets its own kind.
-    kinds = asked or tuple(type(each.output) for each in shown if len(shown) == 1)
-    for each in experiment.group:
-        is_read = isinstance(each.output, kinds) or (is_grouped and not asked)
-        if is_read and (each.role, each.output) not in seen:
-            others.setdefault((each.role, each.output), each)
+    kinds = asked or tuple(type(emission.output) for emission in shown if len(shown) == 1)
+    for emission in experiment.group:
+        is_read = isinstance(emission.output, kinds) or (is_grouped and not asked)
+        if is_read and (emission.role, emission.output) not in seen:
+            others.setdefault((emission.role, emission.output), emission)
     if len(others) > CONTEXT_MAX:
         yield None, Fact(f"… {len(others) - CONTEXT_MAX:,} earlier outputs")
-    for each in list(others.values())[-CONTEXT_MAX:]:
-        yield each.role, _output_fact(each, notation)
+    for emission in list(others.values())[-CONTEXT_MAX:]:
+        yield emission.role, _output_fact(emission, notation)
     if len(shown) < 2:  # otherwise the outputs contradict each other, and nothing is missing
-        outputs = [each.output for each in experiment.emitted]
-        absent = [kind for kind in asked if not any(isinstance(each, kind) for each in outputs)]
+        outputs = [emission.output for emission in experiment.emitted]
+        absent = [
+            kind for kind in asked if not any(isinstance(emission, kind) for emission in outputs)
+        ]
         if names := [kind.__name__ for kind in absent if experiment.protocol_knows(kind)]:
             yield None, Fact(f"no node has output {' or '.join(names)}")

@@ -45,7 +45,7 @@ def describe_mutation(
 ) -> Mutation | None:
     """Describe the mutant that `header` names, if any."""
     mutants = find_mutants(header.protocol) if header.mutant else ()
-    mutant = next((each for each in mutants if each.name == header.mutant), None)
+    mutant = next((mutant for mutant in mutants if mutant.name == header.mutant), None)
     if mutant is None:
         return None
     broken = mutant.replacement
@@ -104,7 +104,10 @@ def _replaced_lines(broken: type, name: str, inherited: list[str], new: list[str
     if call is None or not inherited:
         return inherited
     parameters = [*inspect.signature(getattr(broken, name)).parameters.values()]
-    bare = (each.replace(annotation=each.empty, default=each.empty) for each in parameters)
+    bare = (
+        parameter.replace(annotation=parameter.empty, default=parameter.empty)
+        for parameter in parameters
+    )
     arguments = [*map(str, bare)][call[1].startswith("super") :]
     passed_on = f"{call[0]}{', '.join(arguments)})"
     signature = new[: next(at for at, line in enumerate(new) if line.endswith(":")) + 1]
@@ -160,8 +163,8 @@ def _departure(broken: type, initial: Actor, step: Step, notation: Notation) -> 
         return None
     original = _visible(effects)
     mutated = _visible(mutant_effects)
-    extra = _actions([each for each in mutated if each not in original], notation)
-    missing = _actions([each for each in original if each not in mutated], notation)
+    extra = _actions([effect for effect in mutated if effect not in original], notation)
+    missing = _actions([effect for effect in original if effect not in mutated], notation)
     if extra and missing:
         return f"{step.role} {extra}, where the original {missing}"
     if extra:

@@ -136,7 +136,7 @@ class Chatter(Actor):
 
 _someone_is_reached = sometimes(
     "n3 delivers a text",
-    lambda view: any(node == "n3" for node, _ in view.outputs(delivery.Delivered)),
+    lambda state: any(node == "n3" for node, _ in state.outputs(delivery.Delivered)),
 )
 
 

@@ -8,11 +8,11 @@ import msgspec
 
 from quorate.kernel import (
     Context,
+    GlobalState,
     NodeId,
     Output,
     Process,
     Threshold,
-    View,
     World,
     always,
     instance,
@@ -20,7 +20,7 @@ from quorate.kernel import (
 )
 from quorate.properties import detection
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
-from quorate.workbench.labs.harness import Stopped, with_view
+from quorate.workbench.labs.harness import Stopped, with_state
 from quorate.workbench.labs.lab import Lab, Roles
 from quorate.workbench.labs.sockets import OnSockets
 from quorate.workbench.labs.stages import Case, MessageCost, Simulated, Walks
@@ -145,9 +145,11 @@ class Application(detection.Detector):
         return self.quiet_ticks
 
 
-def _as_reported(view: View) -> View:
+def _as_reported(state: GlobalState) -> GlobalState:
     """Keep only the applications, and so only what the detectors have reported."""
-    return View({each.me: each for each in view.roles(Application)}, view.emitted)
+    return GlobalState(
+        {application.me: application for application in state.roles(Application)}, state.emitted
+    )
 
 
 def world(roles: Roles, down: str = "") -> World:
@@ -162,8 +164,8 @@ def world(roles: Roles, down: str = "") -> World:
     return World(
         processes=tuple(nodes),
         properties=(
-            with_view(detection.completeness, _as_reported),
-            with_view(detection.eventual_accuracy, _as_reported),
+            with_state(detection.completeness, _as_reported),
+            with_state(detection.eventual_accuracy, _as_reported),
         ),
         crashes=1,
     )
@@ -172,11 +174,11 @@ def world(roles: Roles, down: str = "") -> World:
 def prompt(roles: Roles) -> World:
     """n3 is down, and has to be suspected soon. The simulator must inject no faults."""
 
-    def is_prompt(view: View) -> bool:
+    def is_prompt(state: GlobalState) -> bool:
         """A node that is down from the start is suspected within one second."""
         return all(
-            each.suspects("n3") or each.quiet_ticks < PROMPT_TICKS
-            for each in view.roles(Application)
+            application.suspects("n3") or application.quiet_ticks < PROMPT_TICKS
+            for application in state.roles(Application)
         )
 
     base = world(roles, down="n3")

@@ -6,7 +6,7 @@ import random
 
 import msgspec
 
-from quorate.kernel import Message, Network, NodeId, View, World
+from quorate.kernel import GlobalState, Message, Network, NodeId, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import no_faults
 from quorate.workbench.labs.harness import observed_messages, with_inputs, with_stopped
@@ -108,9 +108,9 @@ OBSERVED_STEPS_MAX = 200
 def _world(roles: Roles, order: str, faulty: str, round_ms: int = ROUND_MS) -> World:
     """All generals run the student's code, but nothing is required of `faulty`."""
 
-    def all_decided(view: View) -> bool:
+    def all_decided(state: GlobalState) -> bool:
         """Every loyal lieutenant decides."""
-        return set(LIEUTENANTS) - {faulty} <= {node for node, _ in view.outputs(consensus.Decided)}
+        return set(LIEUTENANTS) - {faulty} <= {node for node, _ in state.outputs(consensus.Decided)}
 
     obedience = with_inputs(consensus.obedience, [(COMMANDER, consensus.Commanded(order))])
     lieutenants = (
@@ -139,8 +139,8 @@ def _vocabulary(roles: Roles) -> tuple[Message, ...]:
     """Return the messages that the student's generals send without a traitor, for either order."""
     worlds = (_world(roles, order, "") for order in ORDERS)
     runs = (
-        observed_messages(each, seed=0, unsafe_ms=0, steps_max=OBSERVED_STEPS_MAX)
-        for each in worlds
+        observed_messages(variant, seed=0, unsafe_ms=0, steps_max=OBSERVED_STEPS_MAX)
+        for variant in worlds
     )
     return tuple(dict.fromkeys(message for run in runs for _, _, message in run))
 

@@ -14,6 +14,7 @@ from quorate.kernel import (
     CancelTimer,
     Effect,
     Event,
+    GlobalState,
     Header,
     Ignore,
     Map,
@@ -25,7 +26,6 @@ from quorate.kernel import (
     Stable,
     Timeout,
     Timer,
-    View,
     World,
     core,
     plan_of,
@@ -65,7 +65,9 @@ def stopping(actor: Actor, steps: int) -> Actor:
 
 def with_stopped(world: World, *nodes: NodeId, after: int = 0) -> World:
     """Return a world in which some nodes crash for good `after` some steps; see `stopping`."""
-    actors = (stopping(each, after) if each.me in nodes else each for each in world.processes)
+    actors = (
+        stopping(process, after) if process.me in nodes else process for process in world.processes
+    )
     return msgspec.structs.replace(world, processes=tuple(actors))
 
 
@@ -99,18 +101,18 @@ def with_inputs(prop: Property, inputs: Iterable[tuple[NodeId, Output]]) -> Prop
     given = tuple(inputs)
     kinds = tuple({type(output) for _, output in given})
 
-    def replace_inputs(view: View) -> View:
-        others = (each for each in view.emitted if not isinstance(each[1], kinds))
-        return View(view.actors, (*given, *others))
+    def replace_inputs(state: GlobalState) -> GlobalState:
+        others = (emission for emission in state.emitted if not isinstance(emission[1], kinds))
+        return GlobalState(state.actors, (*given, *others))
 
-    return with_view(prop, replace_inputs)
+    return with_state(prop, replace_inputs)
 
 
-def with_view(prop: Property, change: Callable[[View], View]) -> Property:
-    """Return a property that judges `change(view)` in place of each view."""
+def with_state(prop: Property, change: Callable[[GlobalState], GlobalState]) -> Property:
+    """Return a property that judges `change(state)` in place of each state."""
 
-    def holds(view: View) -> bool:
-        return prop.holds(change(view))
+    def holds(state: GlobalState) -> bool:
+        return prop.holds(change(state))
 
     holds.__doc__ = documentation_of(prop)  # the sentence that explains a violation
     return msgspec.structs.replace(prop, holds=holds)

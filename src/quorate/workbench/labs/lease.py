@@ -6,7 +6,7 @@ import random
 
 import msgspec
 
-from quorate.kernel import Clocks, NodeId, View, World, always, eventually
+from quorate.kernel import Clocks, GlobalState, NodeId, World, always, eventually
 from quorate.properties import lease
 from quorate.workbench.labs.fault_models import FaultModel, crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, never_early, with_stopped
@@ -134,11 +134,11 @@ CLOCKS = Clocks(tick_ms=TERM_MS, ticks=1, drift_ppm=0)
 WALK_CLOCKS = Clocks(tick_ms=TERM_MS // 4, ticks=10_000, drift_ppm=DRIFT_PPM)
 
 
-def _are_genuine(view: View) -> bool:
+def _are_genuine(state: GlobalState) -> bool:
     """A client uses only tokens with its own name, and only used tokens are written."""
     # The other invariants compare tokens, and would hold if all clients used the same one.
-    used = view.outputs(lease.Used)
-    written = {output.token for _, output in view.outputs(lease.Written)}
+    used = state.outputs(lease.Used)
+    written = {output.token for _, output in state.outputs(lease.Written)}
     are_own = all(output.token.proposer == node for node, output in used)
     return are_own and written <= {output.token for _, output in used}
 
@@ -149,9 +149,9 @@ def _world(
     names = [f"c{number}" for number in range(1, clients + 1)]
     lease_ms = lease.lease_ms(term_ms, DRIFT_PPM)
 
-    def all_wrote(view: View) -> bool:
+    def all_wrote(state: GlobalState) -> bool:
         """Once faults have ceased, the resource has performed a write of every running client."""
-        writers = {output.token.proposer for _, output in view.outputs(lease.Written)}
+        writers = {output.token.proposer for _, output in state.outputs(lease.Written)}
         return writers >= set(names) - {down}
 
     return World(
@@ -206,9 +206,9 @@ def rivals(roles: Roles) -> World:
 def minority(roles: Roles, up: str = "a1") -> World:
     """Only the acceptor `up` runs, so nobody may get the lease."""
 
-    def is_unused(view: View) -> bool:
+    def is_unused(state: GlobalState) -> bool:
         """No client acts as the holder without the grants of a majority of the acceptors."""
-        return not view.outputs(lease.Used)
+        return not state.outputs(lease.Used)
 
     base = with_stopped(world(roles), *(set(ACCEPTORS) - {up}))
     return msgspec.structs.replace(base, properties=(always("a majority grants", is_unused),))
@@ -217,9 +217,9 @@ def minority(roles: Roles, up: str = "a1") -> World:
 def without_resource(roles: Roles) -> World:
     """The resource is down, which must not keep the acceptors from granting the lease."""
 
-    def is_used(view: View) -> bool:
+    def is_used(state: GlobalState) -> bool:
         """Some client gets the lease from the acceptors, without the help of the resource."""
-        return bool(view.outputs(lease.Used))
+        return bool(state.outputs(lease.Used))
 
     base = world(roles, down="r")
     granted = eventually("the acceptors suffice", is_used)
@@ -232,7 +232,7 @@ def small(roles: Roles, crashes: str = "a1") -> World:
     actors = (limited(actor, timeouts=3) for actor in base.processes)
     return msgspec.structs.replace(
         base,
-        processes=tuple(never_early(each) if each.me in ACCEPTORS else each for each in actors),
+        processes=tuple(never_early(actor) if actor.me in ACCEPTORS else actor for actor in actors),
         properties=(*base.properties[:-1], lease.held),
         crashable=frozenset({crashes}),
         clocks=CLOCKS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Actor, NodeId, Send, Start, View, World
+from quorate.kernel import Actor, GlobalState, NodeId, Send, Start, World
 from quorate.properties import consensus
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs, with_stopped
@@ -97,9 +97,9 @@ def world(roles: Roles, proposers: int = 3, down: str = "", after: int = 0) -> W
     values = dict(list(VALUES.items())[:proposers])
     running = {name: value for name, value in values.items() if name != down}
 
-    def all_decided(view: View) -> bool:
+    def all_decided(state: GlobalState) -> bool:
         """Once faults have ceased, every running proposer decides."""
-        return running.keys() <= {node for node, _ in view.outputs(consensus.Decided)}
+        return running.keys() <= {node for node, _ in state.outputs(consensus.Decided)}
 
     heard = values if after else running
     proposals = [(name, consensus.Proposed(value)) for name, value in heard.items()]

@@ -197,7 +197,9 @@ def _attacked(base: World, observed: Iterable[Envelope], traitor: NodeId, collud
 def world(roles: Roles, traitor: str = "", colluding: bool = False, absent: str = "") -> World:
     """Four replicas and two clients. `traitor`: a replica, or "" for none; `colluding`: the clients
     are in league with it; `absent`: a client that never starts."""
-    base = _world(roles, {name: each for name, each in OPERATIONS.items() if name != absent})
+    base = _world(
+        roles, {name: operation for name, operation in OPERATIONS.items() if name != absent}
+    )
     if not traitor:
         return base
     forged = () if colluding else _observed(roles, FORGED)
@@ -211,7 +213,7 @@ def silent(roles: Roles, traitor: str = "r3") -> World:
 
 def small(roles: Roles) -> World:
     """A lying primary in league with both clients, and one sequence number, for the checker."""
-    alone = (each for request in OPERATIONS.items() for each in _observed(roles, request))
+    alone = (envelope for request in OPERATIONS.items() for envelope in _observed(roles, request))
     attacked = _attacked(_world(roles, OPERATIONS), alone, PRIMARY, colluding=True)
     return replace(
         attacked,

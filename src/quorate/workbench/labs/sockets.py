@@ -58,7 +58,9 @@ class _LiveRun:
     """The nodes of one world, and the simulator's monitor, which judges their outputs."""
 
     def __init__(self, world: World, directory: Path) -> None:
-        self._initial = {each.me: each for each in world.processes if type(each) is not Stopped}
+        self._initial = {
+            process.me: process for process in world.processes if type(process) is not Stopped
+        }
         self._hosts = {role: world.processes[index].me for role, index in world.hosts().items()}
         self._directory = directory
         self._cluster = Cluster("lab", secret=secrets.token_bytes(16))

@@ -16,7 +16,7 @@ from quorate.kernel import Clocks, Header, Kind, NodeId, Output, Trace, World
 from quorate.protocols import build_world
 from quorate.workbench.labs.fault_models import FaultModel, no_faults
 from quorate.workbench.lint.shared_state import shared_state_warnings, watch_shared_state
-from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
 from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.walk import Allowance, Walk, is_walkable
 from quorate.workbench.sim.walk_schedulers import SCHEDULERS, Schedulers, take_walk
@@ -124,7 +124,7 @@ class Simulated(Stage, frozen=True, kw_only=True):
 
     def grade(self, file: str) -> Grade:
         worlds = [world_for(file, case) for case in self.cases]
-        failures: list[Run] = []
+        failures: list[SimulationResult] = []
         for seed in range(self.runs):
             if failures and seed > failures[0].seed + FURTHER_SEEDS:
                 break
@@ -359,7 +359,9 @@ def _without_faults(file: str) -> Grade:
     return Simulated(name="", summary="", faults=no_faults, runs=1).grade(file)
 
 
-def _simulate(world: World, seed: int, faults: Faults, header: Header | None = None) -> Run:
+def _simulate(
+    world: World, seed: int, faults: Faults, header: Header | None = None
+) -> SimulationResult:
     with _rejecting_shared_state(world):
         return simulate(world, seed=seed, faults=faults, header=header, steps_max=STEPS_MAX)
 
@@ -374,7 +376,7 @@ def _rejecting_shared_state(world: World) -> Iterator[None]:
         raise ProtocolBug(warning)
 
 
-def _too_long(run: Run) -> Grade:
+def _too_long(run: SimulationResult) -> Grade:
     return Grade(
         Mark.FAILED,
         f"a run was stopped without a verdict after {run.steps:,} steps in {run.virtual_ms:,} ms "

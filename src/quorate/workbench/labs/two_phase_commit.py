@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Kind, NodeId, View, World
+from quorate.kernel import GlobalState, Kind, NodeId, World
 from quorate.properties import commit
 from quorate.workbench.labs.fault_models import crashing, lossy, no_faults
 from quorate.workbench.labs.harness import limited, with_inputs
@@ -95,11 +95,13 @@ PARTICIPANTS = ("rm1", "rm2", "rm3")
 
 
 def _world(roles: Roles, names: tuple[NodeId, ...], votes_no: str) -> World:
-    def is_unanimous(view: View) -> bool:
+    def is_unanimous(state: GlobalState) -> bool:
         """A transaction commits only if every participant could commit and was prepared."""
         # A participant that cannot commit is not prepared, whatever it emits.
-        emitted = tuple(each for each in view.emitted if each != (votes_no, commit.Prepared()))
-        return commit.unanimity.holds(View(view.actors, emitted))
+        emitted = tuple(
+            emission for emission in state.emitted if emission != (votes_no, commit.Prepared())
+        )
+        return commit.unanimity.holds(GlobalState(state.actors, emitted))
 
     unanimity = msgspec.structs.replace(commit.unanimity, holds=is_unanimous)
     began = [("tm", commit.Began(frozenset(names)))]

@@ -18,10 +18,10 @@ LOOKUPS = ("LOAD_ATTR", "LOAD_METHOD")
 @functools.cache
 def operations(code: CodeType) -> tuple[tuple[str, object], ...]:
     """The operations of a function and of the functions defined within it, with their arguments."""
-    found = [(each.opname, each.argval) for each in dis.get_instructions(code)]
-    for each in code.co_consts:
-        found += operations(each) if isinstance(each, CodeType) else ()
-    return tuple(each for each in found if each[0] != "EXTENDED_ARG")
+    found = [(instruction.opname, instruction.argval) for instruction in dis.get_instructions(code)]
+    for constant in code.co_consts:
+        found += operations(constant) if isinstance(constant, CodeType) else ()
+    return tuple(candidate for candidate in found if candidate[0] != "EXTENDED_ARG")
 
 
 def looked_up(code: CodeType, *kinds: str) -> dict[str, None]:

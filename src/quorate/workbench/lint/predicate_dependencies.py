@@ -13,7 +13,7 @@ from typing import Any, NoReturn, TypeVar, cast
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, NodeId, Observer, Property, View, World
+from quorate.kernel import Actor, GlobalState, NodeId, Observer, Property, World
 from quorate.workbench.lint.introspection import returns_nothing
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -27,7 +27,7 @@ class ActorsRead(BaseException):
 
 
 class HiddenActors(Mapping[NodeId, Actor | Observer]):
-    """Replaces the actors of a View: any access is counted and raises ActorsRead."""
+    """Replaces the actors of a GlobalState: any access is counted and raises ActorsRead."""
 
     accesses = 0
 
@@ -72,9 +72,9 @@ def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
 
 def _guarded(prop: Property) -> Property:
     @functools.wraps(prop.holds)
-    def holds(view: View) -> bool:
+    def holds(state: GlobalState) -> bool:
         accesses = HiddenActors.accesses
-        result = prop.holds(view)
+        result = prop.holds(state)
         if HiddenActors.accesses != accesses:
             raise ActorsRead(prop.name)
         return result

@@ -90,36 +90,44 @@ def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
             if name == "__annotate_func__":  # since Python 3.14; it refers to the class's namespace
                 continue
             if isinstance(value, FunctionType):
-                for place, each in _variables(value):
-                    yield place, each, _SHARED_BY_ROLES.format(member, place[1])
+                for place, variable in _variables(value):
+                    yield place, variable, _SHARED_BY_ROLES.format(member, place[1])
             elif not name.startswith("__"):
                 warning = _NO_FIELD.format(member, name)
                 if _is_typed(kind, name):
                     warning = _SHARED_BY_ROLES.format(kind.__name__, name)
                 yield (kind, name), value, warning
     for prop in world.properties:
-        for place, each in _variables(prop.holds):
-            yield place, each, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
+        for place, variable in _variables(prop.holds):
+            yield place, variable, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
 
 
 def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
     """The outside variables of a user's function, and of the functions that it calls by name."""
     pending = [inspect.unwrap(function)]
     seen = set()
-    for each in pending:
-        if not isinstance(each, FunctionType) or each in seen or _is_of_library(each):
+    for candidate in pending:
+        if (
+            not isinstance(candidate, FunctionType)
+            or candidate in seen
+            or _is_of_library(candidate)
+        ):
             continue
-        seen.add(each)
-        names = looked_up(each.__code__, "LOAD_GLOBAL")
-        variables = {name: each.__globals__[name] for name in names if name in each.__globals__}
-        for name, cell in zip(each.__code__.co_freevars, each.__closure__ or (), strict=True):
+        seen.add(candidate)
+        names = looked_up(candidate.__code__, "LOAD_GLOBAL")
+        variables = {
+            name: candidate.__globals__[name] for name in names if name in candidate.__globals__
+        }
+        for name, cell in zip(
+            candidate.__code__.co_freevars, candidate.__closure__ or (), strict=True
+        ):
             with suppress(ValueError):  # it has no value yet
                 variables[name] = cell.cell_contents
         for name, value in variables.items():
             if callable(value):
                 pending.append(value)
             elif not isinstance(value, ModuleType):
-                yield (each.__code__, name), value
+                yield (candidate.__code__, name), value
 
 
 def _is_of_library(function: FunctionType) -> bool:

@@ -18,13 +18,13 @@ from typing import Any, cast
 
 from quorate.kernel import (
     Actor,
+    GlobalState,
     Kind,
     NodeId,
     Noted,
     Observer,
     Output,
     Property,
-    View,
     World,
     noted,
     plan_of,
@@ -88,7 +88,7 @@ def note_repeated_output(world: World, output: tuple[NodeId, Output]) -> None:
     noted.add(("again", kind))
     actors = {role.me: role for process in world.processes for role in roles_of(process)}
     for prop in (prop for prop in world.properties if prop.kind is Kind.ALWAYS):
-        once, twice = (_result(prop, View(actors, (output,) * times)) for times in (1, 2))
+        once, twice = (_result(prop, GlobalState(actors, (output,) * times)) for times in (1, 2))
         if once and twice is False:
             noted.add(("counts", prop.name, kind))
 
@@ -99,7 +99,7 @@ def _counted_outputs(world: World, noted: Collection[Noted]) -> Iterator[str]:
         for prop in world.properties
         if is_user_module(getattr(prop.holds, "__module__", ""))
     }
-    for _, name, kind in sorted(each for each in noted if each[0] == "counts"):
+    for _, name, kind in sorted(note for note in noted if note[0] == "counts"):
         if name in own:
             yield (
                 f"{name!r} counts {kind}, but an output that a node repeats is seen only once: "
@@ -113,7 +113,9 @@ def _clock_reads(roles: Iterable[type[Actor]]) -> Iterator[str]:
         called = [name for name in methods if name.startswith("on_")]
         for name in called:  # others may be for the program that runs the actor
             names = looked_up(methods[name].__code__, *LOOKUPS)
-            called += [each for each in names if each in methods and each not in called]
+            called += [
+                candidate for candidate in names if candidate in methods and candidate not in called
+            ]
             if _reads_clock(methods[name]):
                 yield (
                     f"{role.__name__}.{name} reads the clock of this machine, which does not show "
@@ -145,7 +147,7 @@ def _duplicate_predicates(world: World) -> Iterator[str]:
             yield (
                 f"{one.name!r} and {other.name!r} have the same predicate: a function defined in a "
                 "loop sees the last value of the loop variable; bind it, as in "
-                "lambda view, node=node: …"
+                "lambda state, node=node: …"
             )
             return  # one warning is enough
 
@@ -154,7 +156,7 @@ def _fingerprint(prop: Property) -> tuple[object, ...] | None:
     """The code and variables of a predicate; None if unknown, or if it is not the user's own."""
     holds: Any = inspect.unwrap(
         prop.holds,
-        stop=lambda each: is_user_module(getattr(each, "__globals__", {}).get("__name__")),
+        stop=lambda wrapper: is_user_module(getattr(wrapper, "__globals__", {}).get("__name__")),
     )
     if not (is_user_module(getattr(holds, "__module__", "")) and hasattr(holds, "__code__")):
         return None
@@ -164,7 +166,7 @@ def _fingerprint(prop: Property) -> tuple[object, ...] | None:
 
 
 def _did_you_mean(name: str | None, known: Iterable[str]) -> str:
-    others = [each for each in known if each != name]
+    others = [candidate for candidate in known if candidate != name]
     near = difflib.get_close_matches(name, others, 1, 0.5) if isinstance(name, str) else ()
     return f"; did you mean {near[0]}?" if near else ""
 
@@ -182,7 +184,7 @@ def _unknown_receivers(world: World, noted: Collection[Noted]) -> Iterator[str]:
 def _missing_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     for role in roles:
         handled = {kind.__name__ for kind in plan_of(role).handlers}
-        for kind, owner, message in sorted(each for each in noted if len(each) == 3):
+        for kind, owner, message in sorted(note for note in noted if len(note) == 3):
             if kind == "refused" and owner == role.__name__:
                 unused = {name for name in handled if ("took", owner, name) not in noted}
                 meant = _did_you_mean(message, unused)
@@ -190,7 +192,7 @@ def _missing_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) ->
 
 
 def _unused_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
-    misaddressed = {each[-1] for each in noted if each[0] == "lost"}
+    misaddressed = {note[-1] for note in noted if note[0] == "lost"}
     for role in roles:
         for kind, function in plan_of(role).handlers.items():
             name = kind.__name__
@@ -201,7 +203,7 @@ def _unused_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> 
 def _timer_mistakes(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     for role in roles:
         yield from _misspelled_cancels(role)
-        fired = {each[2] for each in noted if each[:2] == ("rang", role.__name__)}
+        fired = {note[2] for note in noted if note[:2] == ("rang", role.__name__)}
         if role.on_timer is Actor.on_timer:
             yield from (
                 f"{role.__name__} has no on_timer for its timer {n!r}" for n in sorted(fired)
@@ -221,7 +223,7 @@ def _timer_mistakes(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> I
 
 def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
     """Find timers that are cancelled by a name that no timer has, if all names are known."""
-    codes = [each.__code__ for _, each in inspect.getmembers(role, inspect.isfunction)]
+    codes = [method.__code__ for _, method in inspect.getmembers(role, inspect.isfunction)]
     armed, cancelled = (
         {name for code in codes for name in first_arguments(code, method)}
         for method in ("set_timer", "cancel_timer")
@@ -235,32 +237,36 @@ def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
 def _string_constants(code: CodeType) -> set[str]:
     """The texts that a function mentions."""
     found: set[str] = set()
-    for each in code.co_consts:
-        found |= {each} if isinstance(each, str) else set()
-        found |= {word for word in each if isinstance(word, str)} if type(each) is tuple else set()
+    for constant in code.co_consts:
+        found |= {constant} if isinstance(constant, str) else set()
+        found |= (
+            {word for word in constant if isinstance(word, str)}
+            if type(constant) is tuple
+            else set()
+        )
     return found
 
 
 class _Probe:
-    """A View without outputs, or with only those in `there`; it notes what is read."""
+    """A GlobalState without outputs, or with only those in `there`; it notes what is read."""
 
     def __init__(self, world: World, *there: tuple[NodeId, Any]) -> None:
         live = {role.me: role for process in world.processes for role in roles_of(process)}
-        self.view = View({**live, **{one.me: one for one in world.observers}}, there)
+        self.state = GlobalState({**live, **{one.me: one for one in world.observers}}, there)
         self.asked: list[type] = []
         self.reads_state = False
         self._there = there
 
     def __getattr__(self, name: str) -> Any:
         self.reads_state = True
-        return getattr(self.view, name)
+        return getattr(self.state, name)
 
     def outputs(self, kind: type) -> list[tuple[NodeId, Any]]:
         self.asked.append(kind)
         return [*self._there]
 
     def roles(self, kind: type) -> list[Any]:
-        found: list[Any] = [*self.view.roles(kind)]
+        found: list[Any] = [*self.state.roles(kind)]
         self.asked.append(kind)
         self.reads_state |= bool(found)
         return found
@@ -272,7 +278,7 @@ def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]
     Properties that require just that are left out.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
-    there = {(each[1], each[2]) for each in noted if each[0] == "output"} | {
+    there = {(note[1], note[2]) for note in noted if note[0] == "output"} | {
         *map(_class_name, roles)
     }
     of_user = any(is_user_module(role.__module__) for role in roles)
@@ -310,10 +316,10 @@ def _forbids(prop: Property, world: World) -> bool:
     return all(_result(prop, _Probe(world, (me, None))) is False for me in world.hosts())
 
 
-def _result(prop: Property, probe: _Probe | View) -> bool | None:
+def _result(prop: Property, probe: _Probe | GlobalState) -> bool | None:
     """The result of a property for a probe; None if it raises an error. Raises UsageError."""
     try:
-        result: object = prop.holds(cast("View", probe))
+        result: object = prop.holds(cast("GlobalState", probe))
     except Exception:
         return None
     return truth(prop.name, result)

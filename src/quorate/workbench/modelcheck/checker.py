@@ -17,7 +17,7 @@ from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch
-from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
+from quorate.workbench.modelcheck.reduction import ReducedProcessStates, Reduction
 from quorate.workbench.modelcheck.result import Result, Status, Verdict
 from quorate.workbench.modelcheck.search import (
     GRAPH_MAX,
@@ -28,7 +28,7 @@ from quorate.workbench.modelcheck.search import (
     SearchStats,
 )
 from quorate.workbench.modelcheck.state_bound import StateBound
-from quorate.workbench.modelcheck.state_vector import Views
+from quorate.workbench.modelcheck.state_vector import ProcessStates
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.symmetry.soundness import OrbitEvaluator, SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model
@@ -102,7 +102,7 @@ def check(
         ...
         ...     def on_timer(self, ctx, timer):
         ...         self.on = True
-        >>> dark = always("dark", lambda view: not view.actors["light"].on)
+        >>> dark = always("dark", lambda state: not state.actors["light"].on)
         >>> result = check(World(processes=(Light("light"),), properties=(dark,)))
         >>> result.violation.name
         'dark'
@@ -162,7 +162,7 @@ def _run(search: Search, limits: Limits, progress: Progress | None) -> SearchSta
     except Exception as error:
         state = search.evaluator.raised_in
         if state is not None:
-            records = records_of_path(search.views.model, search.path(state))
+            records = records_of_path(search.process_states.model, search.path(state))
             error.add_note("after these steps: " + "; ".join(record.line for record in records))
         raise
 
@@ -178,14 +178,14 @@ def _engine(name: str) -> type[Search]:
 
 def _full_search(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search:
     """A search of all states, or of one state for each orbit."""
-    views = Views(model, by_event=keep_max > 0)
+    process_states = ProcessStates(model, by_event=keep_max > 0)
     if isinstance(model, SymmetricModel):
-        orbits = Orbits(views, model.symmetry)
+        orbits = Orbits(process_states, model.symmetry)
         return _engine(engine)(
-            views, OrbitEvaluator(model), keep_going, orbits, bound=_bound(model)
+            process_states, OrbitEvaluator(model), keep_going, orbits, bound=_bound(model)
         )
     return _engine(engine)(
-        views, Evaluator(model), keep_going, keep_max=keep_max, bound=_bound(model)
+        process_states, Evaluator(model), keep_going, keep_max=keep_max, bound=_bound(model)
     )
 
 
@@ -213,8 +213,8 @@ def _reduced_search(
     states_max = FIRST_REDUCED_STATES
     while True:
         short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
-        views = ReducedViews(model, reduction)
-        search = _engine(engine)(views, Evaluator(model), keep_going, bound=_bound(model))
+        process_states = ReducedProcessStates(model, reduction)
+        search = _engine(engine)(process_states, Evaluator(model), keep_going, bound=_bound(model))
         stats = _run(search, short, progress)
         is_final = (
             stats.stop_reason in (limits.states_reason, limits.memory_reason) or stats.growing
@@ -222,7 +222,7 @@ def _reduced_search(
         if is_final or (reduction.is_settled() and stats.stop_reason != short.states_reason):
             return search, stats
         states_max *= 4
-        del search, views
+        del search, process_states
         if stats.distinct > FIRST_REDUCED_STATES:  # the next search needs the memory
             gc.collect()
 
@@ -255,7 +255,7 @@ def _liveness_verdicts(
     progress: Progress | None,
 ) -> list[Verdict]:
     """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
-    model = search.views.model
+    model = search.process_states.model
     eventual = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
     if eventual and not obstacle:
         # Imported here, because scipy takes a while to load and no other property needs it.
@@ -295,7 +295,10 @@ def _verdicts(
     progress: Progress | None,
 ) -> tuple[Verdict, ...]:
     """All verdicts, in the order of their properties; handlers that raised come first."""
-    order = {prop.name: number for number, prop in enumerate(search.views.model.world.properties)}
+    order = {
+        prop.name: number
+        for number, prop in enumerate(search.process_states.model.world.properties)
+    }
     found = _state_verdicts(search, stop_reason, header)
     found += _liveness_verdicts(search, stop_reason, obstacle, header, progress)
     return tuple(sorted(found, key=lambda verdict: order.get(verdict.name, -1)))
@@ -304,7 +307,7 @@ def _verdicts(
 def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
     """Verdicts on properties of single states, and on handlers that raised errors."""
     evaluator = search.evaluator
-    model = search.views.model
+    model = search.process_states.model
     traces: dict[str, Trace] = {}
     for name, state in evaluator.violations.items():
         records = records_of_path(model, search.path(state))

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any, TypeVar, cast
 
-from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
+from quorate.kernel import GlobalState, Kind, NodeId, Property, grouped, noted, roles_of
 from quorate.workbench.lint.predicate_dependencies import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
 from quorate.workbench.modelcheck.result import BOUNDED, Status
@@ -42,8 +42,8 @@ def state_verdict(
     return Status.HOLDS, " ".join(filter(None, remarks))
 
 
-class _TrackingView:
-    """A View for a predicate on outputs, which notes the kinds of output that it asks for.
+class _TrackingState:
+    """A GlobalState for a predicate on outputs, which notes the kinds of output that it asks for.
 
     Other kinds do not matter to that predicate. There are no actors, because its results are
     remembered by outputs alone.
@@ -94,23 +94,25 @@ class _Predicate:
 
     def _key(self, outputs: Locals, locals: Locals) -> tuple[int, ...]:
         try:
-            return tuple([seen[each] for seen, each in zip(self._relevant, outputs, strict=True)])
+            return tuple(
+                [seen[output] for seen, output in zip(self._relevant, outputs, strict=True)]
+            )
         except KeyError:
             kinds = tuple(self._kinds)
             for process, (number, local) in enumerate(zip(outputs, locals, strict=True)):
                 emitted = self._model.locals[process][local].outputs
-                some = tuple(each for each in emitted if isinstance(each[1], kinds))
+                some = tuple(emission for emission in emitted if isinstance(emission[1], kinds))
                 relevant = self._numbers.setdefault(some, len(self._numbers))
                 self._relevant[process][number] = relevant
             return self._key(outputs, locals)
 
     def _ask(self, emitted: Emitted) -> bool:
         if self.prop.per is not None:
-            view = View(HiddenActors(self.prop.name), emitted)
-            return all(map(self._holds_in_group, grouped(self.prop.per, view)))
-        asked = _TrackingView(emitted, self.prop.name)
-        holds = self.prop.holds_in(cast("View", asked))
-        _require_any_order(self._model, self.prop, View(asked.actors, emitted), holds)
+            state = GlobalState(HiddenActors(self.prop.name), emitted)
+            return all(map(self._holds_in_group, grouped(self.prop.per, state)))
+        asked = _TrackingState(emitted, self.prop.name)
+        holds = self.prop.holds_in(cast("GlobalState", asked))
+        _require_any_order(self._model, self.prop, GlobalState(asked.actors, emitted), holds)
         # Results are reused for all states with the same outputs of the kinds that the predicate
         # has asked for so far. A predicate may ask for another kind only in some states, such as
         # for `Prepared` once there is a `Decided`. The old keys would then merge states that the
@@ -120,7 +122,7 @@ class _Predicate:
             self._forget()
         return holds
 
-    def _holds_in_group(self, group: View) -> bool:
+    def _holds_in_group(self, group: GlobalState) -> bool:
         known = self._groups.get(group.emitted)
         if known is None:
             noted.add(("judged", self.prop.name))
@@ -197,10 +199,10 @@ class Evaluator:
                     group.on_outputs.remove(predicate)
         if group.on_states and (observers, locals) not in group.states:
             group.states.add((observers, locals))
-            view = view_of(self._model, locals, observers)
+            global_state = global_state_of(self._model, locals, observers)
             for prop in tuple(group.on_states):
-                holds = prop.holds_in(view)
-                _require_any_order(self._model, prop, view, holds)
+                holds = prop.holds_in(global_state)
+                _require_any_order(self._model, prop, global_state, holds)
                 if self._decides(prop, holds, state):
                     group.on_states.remove(prop)
 
@@ -219,23 +221,23 @@ class Evaluator:
                 self.violations.setdefault(f"no step fails ({me}: {failure})", state)
 
 
-def _require_any_order(model: Model, prop: Property, view: View, holds: bool) -> None:
+def _require_any_order(model: Model, prop: Property, state: GlobalState, holds: bool) -> None:
     """Raise UsageError if a property gives another result with the sets in another order."""
     if model.guard is None:
         return
-    actors = view.actors if prop.reads_actors else {}
+    actors = state.actors if prop.reads_actors else {}
 
     def ask(emitted: Emitted, *states: Any) -> bool:
-        return prop.holds_in(View(LiveActors(zip(actors, states, strict=True)), emitted))
+        return prop.holds_in(GlobalState(LiveActors(zip(actors, states, strict=True)), emitted))
 
-    model.guard.check_result(prop.name, holds, ask, view.emitted, *actors.values())
+    model.guard.check_result(prop.name, holds, ask, state.emitted, *actors.values())
 
 
-def view_of(model: Model, locals: Locals, observers: int) -> View:
-    """The view of a state for a property that reads actors."""
+def global_state_of(model: Model, locals: Locals, observers: int) -> GlobalState:
+    """The global state for a property that reads actors."""
     here = [model.locals[process][local] for process, local in enumerate(locals)]
     actors = LiveActors(
         (role.me, role) for local in here if local.up for role in roles_of(local.actor)
     )
     actors.update((observer.me, observer) for observer in model.observers.states[observers])
-    return View(actors, tuple(output for local in here for output in local.outputs))
+    return GlobalState(actors, tuple(output for local in here for output in local.outputs))

@@ -12,7 +12,7 @@ from quorate.workbench.modelcheck.evaluator import Locals
 from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow, Successors
 from quorate.workbench.modelcheck.search import Search, StateRef
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet, Words
-from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.state_vector import ProcessStates, Row
 from quorate.workbench.modelcheck.symmetry.canonical import Canonicalizer
 
 Evaluate = Callable[[StateRef, Locals, int], None]
@@ -33,13 +33,13 @@ class NumpySearch(Search):
     def columns(self, numbers: Numbers) -> list[Numbers]:
         words = self._states.words.take(numbers, axis=1)
         fields = self._successors.fields
-        return [fields.get(words, column) for column in range(len(self.views.columns))]
+        return [fields.get(words, column) for column in range(len(self.process_states.columns))]
 
     def _prepare(self) -> None:
-        """Set up the transitions, and the views of new states and of states at rest."""
-        self._successors: Any = Successors(self.views, self.evaluator.checks_rest)
+        """Set up the transitions, and the evaluators of new states and of states at rest."""
+        self._successors: Any = Successors(self.process_states, self.evaluator.checks_rest)
         self._canonicalizer = None if self._orbits is None else Canonicalizer(self._orbits)
-        shown = partial(_DistinctStates, self.views, self._successors)
+        shown = partial(_DistinctStates, self.process_states, self._successors)
         self._everywhere: Any = shown(self.evaluator.check_state, self.evaluator.reads_actors)
         self._resting: Any = shown(self.evaluator.check_at_rest, self.evaluator.rest_reads_states)
 
@@ -67,7 +67,7 @@ class NumpySearch(Search):
         columns = self._successors.kinds(rows, True)
         kinds, firsts = RowSet(RowLayout([1] * len(columns))).add_columns(columns)
         results = [
-            self.bound.contains(self.views.locals(row), self.views.observers(row))
+            self.bound.contains(self.process_states.locals(row), self.process_states.observers(row))
             for row in self._successors.fields.rows(rows.take(firsts, axis=1))
         ]
         inside = np.array(results, bool).take(kinds)
@@ -121,14 +121,14 @@ class NumpySearch(Search):
         # Most successors are reached by several steps, and finding those costs less than permuting.
         numbers, distinct = RowSet(fields).add(rows)
         rows = rows.take(distinct, axis=1)
-        columns = [fields.get(rows, column) for column in range(len(self.views.columns))]
+        columns = [fields.get(rows, column) for column in range(len(self.process_states.columns))]
         columns = self._canonicalizer.canonical(columns)
         self._check_overflow()
         packed: Words = fields.pack(columns).take(numbers, axis=1)
         return packed
 
     def _check_overflow(self) -> None:
-        if not self._successors.fields.fits(self.views.sizes()):
+        if not self._successors.fields.fits(self.process_states.sizes()):
             raise ColumnOverflow
 
     def parent(self, number: int) -> int:
@@ -152,14 +152,18 @@ class _DistinctStates:
     """Shows states to the evaluator, but only one of each set that it cannot distinguish."""
 
     def __init__(
-        self, views: Views, successors: Successors, evaluate: Evaluate, reads_actors: bool
+        self,
+        process_states: ProcessStates,
+        successors: Successors,
+        evaluate: Evaluate,
+        reads_actors: bool,
     ) -> None:
-        self._views = views
+        self._process_states = process_states
         self._successors = successors
         self._evaluate = evaluate
         self._reads_actors = reads_actors
-        observed = reads_actors and views.observers_at is not None
-        self._kinds = RowSet(RowLayout([1] * (views.processes + observed)))
+        observed = reads_actors and process_states.observers_at is not None
+        self._kinds = RowSet(RowLayout([1] * (process_states.processes + observed)))
 
     def check(self, rows: Words, numbers: Numbers) -> None:
         """Show some states to the evaluator, each named by a number and its row."""
@@ -169,5 +173,7 @@ class _DistinctStates:
         new = self._successors.fields.rows(rows.take(places, axis=1))
         for number, row in zip(numbers.take(places).tolist(), new, strict=True):
             self._evaluate(
-                StateRef(number, row), self._views.locals(row), self._views.observers(row)
+                StateRef(number, row),
+                self._process_states.locals(row),
+                self._process_states.observers(row),
             )

@@ -1,8 +1,8 @@
-"""The transitions of `Views` as arrays, to find the successors of many rows at once.
+"""The transitions of `ProcessStates` as arrays, to find the successors of many rows at once.
 
-What a process can do depends on its view alone. Tables hold the transitions of each view; they are
-filled when the view is first seen. A transition adds a constant to its row. Each of its actions
-adds another one, which is looked up by action and view.
+What a process can do depends on its process state alone. Tables hold the transitions of each
+process state; they are filled when the process state is first seen. A transition adds a constant to
+its row. Each of its actions adds another one, which is looked up by action and process state.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import numpy as np
 import numpy.typing as npt
 
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, Words
-from quorate.workbench.modelcheck.state_vector import Actions, Views
+from quorate.workbench.modelcheck.state_vector import Actions, ProcessStates
 
 _UNKNOWN = -2
 _NEVER = -1
@@ -27,19 +27,19 @@ class ColumnOverflow(Exception):
 
 
 class _Process:
-    """The transitions of one process, by view."""
+    """The transitions of one process, by process state."""
 
     def __init__(self) -> None:
-        self.known = 0  # how many views have a place in the arrays
+        self.known = 0  # how many process states have a place in the arrays
         self.local = np.zeros(1, np.int64)
         self.outputs = np.zeros(1, np.int64)
         self.count = np.full(1, _UNKNOWN, np.int64)
         self.first = np.zeros(1, np.int64)
-        self.end = np.zeros(1, np.int64)  # the view at rest, _NONE or _SEVERAL
+        self.end = np.zeros(1, np.int64)  # the process state at rest, _NONE or _SEVERAL
         self.ends: dict[int, list[int]] = {}  # where there are several
         self.asks: dict[
             int, list[Actions]
-        ] = {}  # by view at rest: the actions of regular transitions
+        ] = {}  # by process state at rest: the actions of regular transitions
 
 
 class Successors:
@@ -48,11 +48,11 @@ class Successors:
     `checks_rest`: whether `resting` will be called.
     """
 
-    def __init__(self, views: Views, checks_rest: bool) -> None:
-        self.views = views
-        self.fields = RowLayout(views.sizes())
+    def __init__(self, process_states: ProcessStates, checks_rest: bool) -> None:
+        self.process_states = process_states
+        self.fields = RowLayout(process_states.sizes())
         self._checks_rest = checks_rest
-        self._by_process = [_Process() for _ in range(views.processes)]
+        self._by_process = [_Process() for _ in range(process_states.processes)]
         # By number of a transition:
         self._process = np.zeros(1, np.int64)
         self._change = np.zeros(1, np.int64)
@@ -60,13 +60,13 @@ class Successors:
         self._acts = np.zeros(1, np.int64)
         self._duplicates: list[int] = []
         # By number of the actions of a transition, for each column:
-        self._action = [np.full(1, _NEVER, np.int64) for _ in views.columns]
+        self._action = [np.full(1, _NEVER, np.int64) for _ in process_states.columns]
         self._acts_ids: dict[Actions, int] = {(): 0}
-        self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in views.columns]
+        self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in process_states.columns]
 
     def lay_out(self) -> RowLayout:
         """Lay out the columns again for their current number of values."""
-        self.fields = RowLayout(self.views.sizes())
+        self.fields = RowLayout(self.process_states.sizes())
         shifts = np.array(self.fields.shift, np.uint64)
         self._step = self._change.view(np.uint64) << shifts.take(self._process)
         return self.fields
@@ -82,12 +82,12 @@ class Successors:
         With `by_state`: everything that a property can see, that is, local states and observers.
         """
         kinds = []
-        for process in range(self.views.processes):
+        for process in range(self.process_states.processes):
             mine = self._met(process)
             shown = mine.local if by_state else mine.outputs
             kinds.append(shown.take(self.fields.get(rows, process)))
-        if by_state and self.views.observers_at is not None:
-            kinds.append(self.fields.get(rows, self.views.observers_at))
+        if by_state and self.process_states.observers_at is not None:
+            kinds.append(self.fields.get(rows, self.process_states.observers_at))
         return kinds
 
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
@@ -95,18 +95,24 @@ class Successors:
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
-        views = [self._filled(rows, process) for process in range(self.views.processes)]
-        counts = [each.count.take(v) for each, v in zip(self._by_process, views, strict=True)]
+        process_states = [
+            self._filled(rows, process) for process in range(self.process_states.processes)
+        ]
+        counts = [
+            table.count.take(v) for table, v in zip(self._by_process, process_states, strict=True)
+        ]
         ends = np.cumsum([0, *(count.sum() for count in counts)])
         new = np.empty((self.fields.width, ends[-1]), np.uint64)
         source = np.empty(ends[-1], np.int64)
         taken = np.empty(ends[-1], np.int64)
         everyone = np.arange(rows.shape[1])
-        for process, each in enumerate(self._by_process):
+        for process, table in enumerate(self._by_process):
             count = counts[process]
             part = slice(ends[process], ends[process + 1])
             mine = source[part] = np.repeat(everyone, count)
-            first = np.repeat(each.first.take(views[process]) - np.cumsum(count) + count, count)
+            first = np.repeat(
+                table.first.take(process_states[process]) - np.cumsum(count) + count, count
+            )
             which = np.add(first, np.arange(first.size), out=taken[part])
             for word, old in zip(new, rows, strict=True):
                 word[part] = old.take(mine)
@@ -123,18 +129,20 @@ class Successors:
 
         Each comes with the place of its source row. Call `of` first.
         """
-        columns = [self.fields.get(rows, column) for column in range(len(self.views.columns))]
+        columns = [
+            self.fields.get(rows, column) for column in range(len(self.process_states.columns))
+        ]
         for process, known in enumerate(self._by_process):
             columns[process] = known.end.take(columns[process])
         places = np.flatnonzero(np.all([column != _NONE for column in columns], axis=0))
         columns = [column.take(places) for column in columns]
-        for process in range(self.views.processes):
+        for process in range(self.process_states.processes):
             columns, places = self._spread(process, rows, columns, places)
         rest = np.ones(places.size, bool)
         for process, known in enumerate(self._by_process):
-            for view in np.unique(columns[process]).tolist():
-                for acts in known.asks.get(view, ()):
-                    mine = np.flatnonzero(columns[process] == view)
+            for process_state in np.unique(columns[process]).tolist():
+                for acts in known.asks.get(process_state, ()):
+                    mine = np.flatnonzero(columns[process] == process_state)
                     rest[mine] &= ~self._changes(acts, [column.take(mine) for column in columns])
         columns = [column.compress(rest) for column in columns]
         return self.fields.pack(columns), places.compress(rest)
@@ -142,20 +150,20 @@ class Successors:
     def _spread(
         self, process: int, rows: Words, columns: list[Numbers], places: Numbers
     ) -> tuple[list[Numbers], Numbers]:
-        """Give each view at rest its own row, if a process has several."""
+        """Give each process state at rest its own row, if a process has several."""
         several = columns[process] == _SEVERAL
         if not several.any():
             return columns, places
         mine = self.fields.get(rows, process).take(places)
         ends = [
-            self._by_process[process].ends[view] if many else [end]
-            for view, end, many in zip(
+            self._by_process[process].ends[process_state] if many else [end]
+            for process_state, end, many in zip(
                 mine.tolist(), columns[process].tolist(), several.tolist(), strict=True
             )
         ]
-        repeats = [len(each) for each in ends]
+        repeats = [len(end) for end in ends]
         columns = [np.repeat(column, repeats) for column in columns]
-        columns[process] = np.array([end for each in ends for end in each], np.int64)
+        columns[process] = np.array([end for options in ends for end in options], np.int64)
         return columns, np.repeat(places, repeats)
 
     def _changes(self, acts: Actions, columns: list[Numbers]) -> npt.NDArray[np.bool_]:
@@ -194,33 +202,35 @@ class Successors:
     # Filling the tables.
 
     def _met(self, process: int) -> _Process:
-        """The transitions of a process, with a place for every view."""
+        """The transitions of a process, with a place for every process state."""
         mine = self._by_process[process]
-        values = self.views.columns[process].values
-        for view in range(mine.known, len(values)):
-            local = self.views.local(process, view)
-            mine.local = _put(mine.local, view, local)
-            mine.outputs = _put(mine.outputs, view, self.views.model.outputs[process][local])
-            mine.count = _put(mine.count, view, _UNKNOWN)
+        values = self.process_states.columns[process].values
+        for process_state in range(mine.known, len(values)):
+            local = self.process_states.local(process, process_state)
+            mine.local = _put(mine.local, process_state, local)
+            mine.outputs = _put(
+                mine.outputs, process_state, self.process_states.model.outputs[process][local]
+            )
+            mine.count = _put(mine.count, process_state, _UNKNOWN)
         mine.known = len(values)
         return mine
 
     def _filled(self, rows: Words, process: int) -> Numbers:
-        """The views of a process in some rows, with all of their transitions in the tables."""
+        """The states of a process in some rows, with all of their transitions in the tables."""
         mine = self._met(process)
-        views = self.fields.get(rows, process)
-        unknown = mine.count.take(views) == _UNKNOWN
+        process_states = self.fields.get(rows, process)
+        unknown = mine.count.take(process_states) == _UNKNOWN
         if unknown.any():
-            for view in np.unique(views[unknown]).tolist():
-                self._fill(process, mine, view)
+            for process_state in np.unique(process_states[unknown]).tolist():
+                self._fill(process, mine, process_state)
             self._check_overflow()
-        return views
+        return process_states
 
-    def _fill(self, process: int, mine: _Process, view: int) -> None:
-        numbers = self.views.transitions(process, view)
+    def _fill(self, process: int, mine: _Process, process_state: int) -> None:
+        numbers = self.process_states.transitions(process, process_state)
         for number in numbers:
-            transition = self.views.taken[number][1]
-            change = transition.to - view
+            transition = self.process_states.taken[number][1]
+            change = transition.to - process_state
             step = (change << self.fields.shift[process]) & _WORD
             self._process = _put(self._process, number, process)
             self._change = _put(self._change, number, change)
@@ -228,14 +238,14 @@ class Successors:
             self._acts = _put(self._acts, number, self._acts_number(transition.actions))
             if transition.is_duplicate:
                 self._duplicates.append(number)
-        mine.first = _put(mine.first, view, numbers.start)
-        mine.count = _put(mine.count, view, len(numbers))
+        mine.first = _put(mine.first, process_state, numbers.start)
+        mine.count = _put(mine.count, process_state, len(numbers))
         if self._checks_rest:
-            ends = mine.ends[view] = self.views.ends(process, view)
+            ends = mine.ends[process_state] = self.process_states.ends(process, process_state)
             end = _NONE if not ends else _SEVERAL if ends[1:] else ends[0]
-            mine.end = _put(mine.end, view, end)
+            mine.end = _put(mine.end, process_state, end)
             for end in ends:
-                transitions = self.views.local_transitions(process, end)
+                transitions = self.process_states.local_transitions(process, end)
                 mine.asks[end] = [t.actions for t in transitions if t.is_regular and t.actions]
 
     def _acts_number(self, actions: Actions) -> int:
@@ -250,7 +260,7 @@ class Successors:
     def _after(self, column: int, action: Numbers, before: Numbers) -> Numbers:
         """The values of a column after actions."""
         known = self._after_by[column]
-        holder = self.views.columns[column]
+        holder = self.process_states.columns[column]
         sizes = len(holder.actions), len(holder.values)
         if any(size > room for size, room in zip(sizes, known.shape, strict=True)):
             rooms = zip(sizes, known.shape, strict=True)
@@ -270,7 +280,7 @@ class Successors:
         return after.astype(np.int64)
 
     def _check_overflow(self) -> None:
-        if not self.fields.fits(self.views.sizes()):
+        if not self.fields.fits(self.process_states.sizes()):
             raise ColumnOverflow
 
 

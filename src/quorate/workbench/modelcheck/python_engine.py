@@ -29,7 +29,7 @@ class PythonSearch(Search):
         import numpy as np  # which this engine can do without
 
         rows = np.array(self.rows(numbers.tolist()), np.int64)
-        return list(rows.reshape(-1, len(self.views.columns)).T)
+        return list(rows.reshape(-1, len(self.process_states.columns)).T)
 
     def _start(self) -> None:
         self._states: list[Row] = []
@@ -50,10 +50,10 @@ class PythonSearch(Search):
                 counts.append(0)
                 continue
             before = len(targets)
-            for each, after in self.views.successors(row):
+            for label, after in self.process_states.successors(row):
                 targets.append(self._add(after, number))
-                taken.append(each)
-                self._transitions += not self.views.taken[each][1].is_duplicate
+                taken.append(label)
+                self._transitions += not self.process_states.taken[label][1].is_duplicate
             counts.append(len(targets) - before)
             if self.evaluator.checks_rest:
                 self._check_rest(number, row)
@@ -62,7 +62,9 @@ class PythonSearch(Search):
 
     def _explores(self, number: int, row: Row) -> bool:
         bound = self.bound
-        if bound is None or bound.contains(self.views.locals(row), self.views.observers(row)):
+        if bound is None or bound.contains(
+            self.process_states.locals(row), self.process_states.observers(row)
+        ):
             return True
         bound.cut.append(number)
         return False
@@ -79,15 +81,22 @@ class PythonSearch(Search):
             self._states.append(row)
             self._parents.append(parent)
             name = StateRef(number, row)
-            self.evaluator.check_state(name, self.views.locals(row), self.views.observers(row))
+            self.evaluator.check_state(
+                name, self.process_states.locals(row), self.process_states.observers(row)
+            )
         return number
 
     def _check_rest(self, number: int, row: Row) -> None:
-        count = self.views.processes
-        for views in product(*(self.views.ends(p, view) for p, view in enumerate(row[:count]))):
-            rest = (*views, *row[count:])
-            if self.views.rests(rest):
+        count = self.process_states.processes
+        for process_states in product(
+            *(
+                self.process_states.ends(p, process_state)
+                for p, process_state in enumerate(row[:count])
+            )
+        ):
+            rest = (*process_states, *row[count:])
+            if self.process_states.rests(rest):
                 name = StateRef(number, rest)
                 self.evaluator.check_at_rest(
-                    name, self.views.locals(rest), self.views.observers(rest)
+                    name, self.process_states.locals(rest), self.process_states.observers(rest)
                 )

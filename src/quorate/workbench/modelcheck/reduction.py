@@ -25,11 +25,17 @@ from typing import Any
 from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.inbox import bits_of
 from quorate.workbench.modelcheck.local_state import Move
-from quorate.workbench.modelcheck.state_vector import Arrival, Transition, View, Views
+from quorate.workbench.modelcheck.state_vector import (
+    Arrival,
+    ProcessState,
+    ProcessStates,
+    Transition,
+)
 from quorate.workbench.modelcheck.world_model import Model
 
 INVISIBLE_MAX = 1_000
-"""The most views that a search follows through invisible transitions, which may be endless."""
+"""The most process states that a search follows through invisible transitions, which may be
+endless."""
 
 
 class Reduction:
@@ -123,8 +129,9 @@ class Reduction:
         return all(move[:4] in crashes for move in model.delivery_crash_moves(envelope, local))
 
 
-class ReducedViews(Views):
-    """Views without dead messages; transitions include the invisible ones that they need."""
+class ReducedProcessStates(ProcessStates):
+    """Process states without dead messages; transitions include the invisible ones that they
+    need."""
 
     def __init__(self, model: Model, reduction: Reduction) -> None:
         super().__init__(model)
@@ -134,29 +141,33 @@ class ReducedViews(Views):
     def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
         return Invisible(self, process, before).path(after)
 
-    def ends(self, process: int, view: int) -> list[int]:
-        """The views at rest that invisible transitions lead to."""
-        views = Invisible(self, process, view).views
-        return [end for each in views for end in super(ReducedViews, self).ends(process, each)]
+    def ends(self, process: int, process_state: int) -> list[int]:
+        """The process states at rest that invisible transitions lead to."""
+        process_states = Invisible(self, process, process_state).process_states
+        return [
+            end
+            for local in process_states
+            for end in super(ReducedProcessStates, self).ends(process, local)
+        ]
 
-    def alike(self, process: int, view: int, transition: Transition) -> list[Transition]:
-        """The transitions from a view that have the same events."""
-        known = self._alike.get((process, view))
+    def alike(self, process: int, process_state: int, transition: Transition) -> list[Transition]:
+        """The transitions from a process state that have the same events."""
+        known = self._alike.get((process, process_state))
         if known is None:
-            known = self._alike[process, view] = {}
-            for each in self.local_transitions(process, view):
-                known.setdefault(each.trace_events, []).append(each)
+            known = self._alike[process, process_state] = {}
+            for candidate in self.local_transitions(process, process_state):
+                known.setdefault(candidate.trace_events, []).append(candidate)
         return known.get(transition.trace_events, [])
 
-    def _to_take(self, process: int, view: int) -> Iterable[Transition]:
+    def _to_take(self, process: int, process_state: int) -> Iterable[Transition]:
         found: dict[tuple[Any, ...], Transition] = {}
-        for transition in Invisible(self, process, view).followed():
+        for transition in Invisible(self, process, process_state).followed():
             found.setdefault(transition[:3], transition)
         return found.values()
 
-    def _transition(self, process: int, view: int, inbox: Any, move: Move) -> Transition:
-        transition = super()._transition(process, view, inbox, move)
-        local = self.local(process, view)
+    def _transition(self, process: int, process_state: int, inbox: Any, move: Move) -> Transition:
+        transition = super()._transition(process, process_state, inbox, move)
+        local = self.local(process, process_state)
         self._reduction.saw(process, local, move.local)
         # Only a transition that commutes with those of all other processes may be postponed. One
         # that sends, crashes or informs an observer changes another column of the state. In
@@ -167,72 +178,78 @@ class ReducedViews(Views):
         invisible = self._reduction.is_invisible(process, local, move.local)
         return transition._replace(invisible=invisible)
 
-    def _view(self, process: int, local: int, inbox: Any) -> View:
+    def _process_state(self, process: int, local: int, inbox: Any) -> ProcessState:
         dead = self._reduction.dead(process, local, self.inbox.bits(inbox))
         return local, self.inbox.drop(inbox, dead) if dead else inbox
 
-    def _arrive(self, process: int, view: View, arrival: Arrival) -> View | None:
-        after = super()._arrive(process, view, arrival)
-        if after is not None and after[0] != view[0]:  # time has passed
-            self._reduction.saw(process, view[0], after[0])
+    def _arrive(
+        self, process: int, process_state: ProcessState, arrival: Arrival
+    ) -> ProcessState | None:
+        after = super()._arrive(process, process_state, arrival)
+        if after is not None and after[0] != process_state[0]:  # time has passed
+            self._reduction.saw(process, process_state[0], after[0])
         return after
 
 
 class Invisible:
-    """The `views` that a process reaches by invisible transitions from `start`, nearest first."""
+    """The `process_states` that a process reaches by invisible transitions from `start`, nearest
+    first."""
 
-    def __init__(self, all_views: ReducedViews, process: int, start: int) -> None:
-        self._all = all_views
+    def __init__(self, all_process_states: ReducedProcessStates, process: int, start: int) -> None:
+        self._all = all_process_states
         self._process = process
-        # By view, the last transition of each shortest path to it, with the view before that.
+        # By process state, the last transition of each shortest path to it, with the process state
+        # before that.
         self._last: dict[int, list[tuple[int, Transition]]] = {start: []}
         levels = {start: 0}
-        self.views = [start]
+        self.process_states = [start]
         self._expanded = 0
-        for here in self.views:
-            if len(self.views) > INVISIBLE_MAX:
+        for here in self.process_states:
+            if len(self.process_states) > INVISIBLE_MAX:
                 break
             self._expanded += 1
-            for transition in all_views.local_transitions(process, here):
+            for transition in all_process_states.local_transitions(process, here):
                 to = transition.to
                 if not transition.invisible:
                     continue
                 if to not in levels:
                     levels[to] = levels[here] + 1
                     self._last[to] = []
-                    self.views.append(to)
+                    self.process_states.append(to)
                 if levels[to] == levels[here] + 1:
                     self._last[to].append((here, transition))
 
-    def path(self, view: int) -> tuple[TraceEvent, ...]:
-        """The events on a shortest path to a view."""
+    def path(self, process_state: int) -> tuple[TraceEvent, ...]:
+        """The events on a shortest path to a process state."""
         path: list[tuple[TraceEvent, ...]] = []
-        while self._last[view]:
-            view, transition = self._last[view][0]
+        while self._last[process_state]:
+            process_state, transition = self._last[process_state][0]
             path.append(transition.trace_events)
         return tuple(chain.from_iterable(reversed(path)))
 
     def followed(self) -> Iterator[Transition]:
         """Each visible transition, with the invisible ones that it needs before it."""
-        for here in self.views[: self._expanded]:
+        for here in self.process_states[: self._expanded]:
             path = self.path(here)
             last = self._last[here]
             for transition in self._all.local_transitions(self._process, here):
-                if transition.invisible or any(self._can_wait(*each, transition) for each in last):
+                if transition.invisible or any(
+                    self._can_wait(*previous, transition) for previous in last
+                ):
                     continue
                 yield transition._replace(trace_events=path + transition.trace_events)
-        # Beyond INVISIBLE_MAX, the views that were not expanded become ordinary states. Leaving
-        # them out would hide what a node does after a long series of invisible steps, such as
-        # counting to a limit.
-        for here in self.views[self._expanded :]:
+        # Beyond INVISIBLE_MAX, the process states that were not expanded become ordinary states.
+        # Leaving them out would hide what a node does after a long series of invisible steps, such
+        # as counting to a limit.
+        for here in self.process_states[self._expanded :]:
             yield Transition(here, (), True, False, False, self.path(here))
 
     def _can_wait(self, before: int, invisible: Transition, then: Transition) -> bool:
         """Whether an invisible transition could also be taken after the one that follows it."""
         # Leaving out the order "invisible, then visible" loses nothing if the opposite order has
-        # the same effects on others and ends in the same view. The search takes the visible
-        # transition alone, and can still take the invisible one before a later transition that
-        # needs it.
+        # the same effects on others and ends in the same process state. The search takes the
+        # visible transition alone, and can still take the invisible one before a later transition
+        # that needs it.
         return any(
             first[1:] == then[1:]
             and any(

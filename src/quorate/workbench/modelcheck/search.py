@@ -1,4 +1,5 @@
-"""Breadth-first search over rows of views, level by level: the part that both engines share.
+"""Breadth-first search over rows of process states, level by level: the part that both engines
+share.
 
 python_engine.py expands rows one by one, numpy_engine.py many at a time.
 
@@ -21,7 +22,7 @@ from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded
 from quorate.workbench.modelcheck.state_bound import StateBound
-from quorate.workbench.modelcheck.state_vector import Path, Row, Views
+from quorate.workbench.modelcheck.state_vector import Path, ProcessStates, Row
 from quorate.workbench.modelcheck.symmetry.group import Element
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.unbounded_growth import (
@@ -45,7 +46,7 @@ Progress = Callable[[int, int, int, int], None]
 
 KeptTransitions = tuple[Any, Any, Any]
 """The transitions from some states, as three arrays or lists: how many each state has; the states
-that they lead to, or UNEXPLORED; and their numbers in `Views.taken`."""
+that they lead to, or UNEXPLORED; and their numbers in `ProcessStates.taken`."""
 UNEXPLORED = -1
 
 
@@ -115,7 +116,7 @@ class Search(ABC):
 
     def __init__(
         self,
-        views: Views,
+        process_states: ProcessStates,
         evaluator: Evaluator,
         keep_going: bool = False,
         orbits: Orbits | None = None,
@@ -123,7 +124,7 @@ class Search(ABC):
         bound: StateBound | None = None,
     ) -> None:
         self.bound = bound
-        self.views = views
+        self.process_states = process_states
         self.kept: list[KeptTransitions] | None = [] if keep_max else None
         self.evaluator = evaluator
         self.keep_max = keep_max
@@ -164,7 +165,7 @@ class Search(ABC):
         stop_reason = None
         first = 0
         try:
-            for row, path in self.views.initial_states():
+            for row, path in self.process_states.initial_states():
                 self._transitions += 1
                 self.initials.setdefault(row, path)
             if self._orbits is not None:
@@ -210,9 +211,12 @@ class Search(ABC):
         return numbers[::-1]
 
     def _invisible(self, before: Row, after: Row) -> Iterator[tuple[int, tuple[TraceEvent, ...]]]:
-        for process in range(self.views.processes):
+        for process in range(self.process_states.processes):
             if before[process] != after[process]:
-                yield process, self.views.invisible_path(process, before[process], after[process])
+                yield (
+                    process,
+                    self.process_states.invisible_path(process, before[process], after[process]),
+                )
 
     def _level(
         self, first: int, end: int, depth: int, limits: Limits, progress: Progress | None
@@ -250,12 +254,12 @@ class Search(ABC):
         return bool(self.growing_fields())
 
     def effort(self) -> int:
-        """The work done so far: handler runs plus views."""
-        return self.views.model.steps + sum(self.views.sizes())
+        """The work done so far: handler runs plus process states."""
+        return self.process_states.model.steps + sum(self.process_states.sizes())
 
     def growing_fields(self) -> tuple[str, ...]:
         """The names of what keeps growing, if anything does."""
-        return growing_fields(self.views)
+        return growing_fields(self.process_states)
 
     def growing_by_level(self) -> tuple[str, ...]:
         """The names of what is greater on each level than on the one before.
@@ -265,7 +269,7 @@ class Search(ABC):
         """
         rising = rising_across(map(self._locals, self.latest()), sizes_of_locals)
         try:
-            return tuple(dict.fromkeys(rising)) or growing_by_timers(self.views.model)
+            return tuple(dict.fromkeys(rising)) or growing_by_timers(self.process_states.model)
         except CapacityExceeded:  # the limit that ended the search also forbids further steps
             return ()
 
@@ -278,9 +282,9 @@ class Search(ABC):
     def _locals(self, numbers: list[int]) -> list[Any]:
         """The local states in some states."""
         rows = self.rows(numbers)
-        locals = self.views.model.locals
+        locals = self.process_states.model.locals
         return [
-            [of[each] for of, each in zip(locals, self.views.locals(row), strict=True)]
+            [of[local] for of, local in zip(locals, self.process_states.locals(row), strict=True)]
             for row in rows
         ]
 
@@ -288,9 +292,9 @@ class Search(ABC):
         return bool(self.evaluator.violations) and not self._keep_going
 
     def _between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
-        for number, successor in self.views.successors(before):
+        for number, successor in self.process_states.successors(before):
             if successor == after:
-                process, transition = self.views.taken[number]
+                process, transition = self.process_states.taken[number]
                 return process, transition.trace_events
         raise AssertionError("no transition leads from a state's parent to the state")
 

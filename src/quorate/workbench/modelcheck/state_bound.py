@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate.kernel import truth
-from quorate.workbench.modelcheck.evaluator import Locals, view_of
+from quorate.workbench.modelcheck.evaluator import Locals, global_state_of
 from quorate.workbench.modelcheck.symmetry.soundness import SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model
 
@@ -24,13 +24,13 @@ class StateBound:
         """
         if (locals, observers) not in self._results:
             orbit = self._orbit(locals, observers)
-            self._results |= dict.fromkeys(orbit, any(self._asked(*each) for each in orbit))
+            self._results |= dict.fromkeys(orbit, any(self._asked(*member) for member in orbit))
         return self._results[locals, observers]
 
     def _asked(self, locals: Locals, observers: int) -> bool:
         within = self._model.world.within
         assert within is not None
-        return truth("within", within(view_of(self._model, locals, observers)))
+        return truth("within", within(global_state_of(self._model, locals, observers)))
 
     def _orbit(self, locals: Locals, observers: int) -> list[tuple[Locals, int]]:
         orbit = [(locals, observers)]
@@ -38,7 +38,9 @@ class StateBound:
             symmetry = self._model.symmetry
             seen = set(orbit)
             for member in orbit:
-                images = {symmetry.at(each).states(*member) for each in symmetry.generators}
+                images = {
+                    symmetry.at(generator).states(*member) for generator in symmetry.generators
+                }
                 orbit += images - seen
                 seen |= images
         return orbit

@@ -1,9 +1,9 @@
-"""Global states as rows of small numbers: one for the view of each process.
+"""Global states as rows of small numbers: one for the state of each process.
 
-A process's view determines what it can do next: its local state, and the messages on their way to
-it. Every message has one receiver. So a transition changes the view of its own process, and has an
-action on the view of each receiver. The number of crashes and the state of the observers have their
-own columns. Views and actions are numbered in the order in which they are found.
+A process state determines what it can do next: its local state, and the messages on their way to
+it. Every message has one receiver. So a transition changes the state of its own process, and has an
+action on the state of each receiver. The number of crashes and the state of the observers have
+their own columns. Process states and actions are numbered in the order in which they are found.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from quorate.workbench.modelcheck.world_model import Model
 Row = tuple[int, ...]
 Path = list[tuple[int, tuple[TraceEvent, ...]]]
 """Events in order, each with the index of its process."""
-View = tuple[int, Any]
+ProcessState = tuple[int, Any]
 """A local state, by the model's number, and an inbox."""
 Actions = tuple[tuple[int, int], ...]
 """Columns, each with an action on it."""
@@ -39,10 +39,10 @@ class Transition(NamedTuple):
     A state is at rest if all its regular transitions stutter and have no actions.
 
     Attributes:
-        to: The view of the process afterwards.
+        to: The state of the process afterwards.
         actions: Its actions on other columns.
         is_regular: Whether it is neither a crash nor the arrival of a Byzantine message.
-        stutters: Whether it leaves the view unchanged.
+        stutters: Whether it leaves the process state unchanged.
         invisible: Whether a reduced search may postpone it; see reduction.py.
         trace_events: Its events, for a counterexample.
         is_duplicate: Whether another event has the same result, and is counted in its place.
@@ -99,8 +99,9 @@ class Column:
         return known
 
 
-class Views:
-    """The columns of a world, and the transitions from each view. Independent of any search.
+class ProcessStates:
+    """The columns of a world, and the transitions from each process state. Independent of any
+    search.
 
     `taken`: the transitions that searches have used, by number, each with its process. `by_event`:
     keep one transition for each event, even if another event has the same result.
@@ -139,7 +140,9 @@ class Views:
                 target = self.model.target[envelope]
                 inboxes[target] = self.inbox.put(inboxes[target], (envelope,))
             begun = enumerate(zip(moves, inboxes, strict=True))
-            values: list[Any] = [self._view(p, move.local, inbox) for p, (move, inbox) in begun]
+            values: list[Any] = [
+                self._process_state(p, move.local, inbox) for p, (move, inbox) in begun
+            ]
             if self.model.crashes:
                 values.append(crashes)
             if self.model.world.observers:
@@ -147,24 +150,28 @@ class Views:
             row = tuple(c.number(v) for c, v in zip(self.columns, values, strict=True))
             yield row, [(process, move.trace_events) for process, move in enumerate(moves)]
 
-    def local_transitions(self, process: int, view: int) -> tuple[Transition, ...]:
+    def local_transitions(self, process: int, process_state: int) -> tuple[Transition, ...]:
         """Every transition of a process, always in the same order."""
-        # What a process can do depends only on its view, which is its local state and its inbox, so
-        # one list serves all global states with that view. Whatever depends on other columns, such
-        # as the crashes that are left or the end of a round, is an action that `after` tests in
-        # each state.
-        known = self._local.get((process, view))
+        # What a process can do depends only on its process state, which is its local state and its
+        # inbox, so one list serves all global states with that process state. Whatever depends on
+        # other columns, such as the crashes that are left or the end of a round, is an action that
+        # `after` tests in each state.
+        known = self._local.get((process, process_state))
         if known is None:
-            known = self._local[process, view] = tuple(self._transitions(process, view))
+            known = self._local[process, process_state] = tuple(
+                self._transitions(process, process_state)
+            )
         return known
 
-    def transitions(self, process: int, view: int) -> range:
+    def transitions(self, process: int, process_state: int) -> range:
         """The transitions of a process that a search takes, by number."""
-        numbers = self._numbers.get((process, view))
+        numbers = self._numbers.get((process, process_state))
         if numbers is None:
             first = len(self.taken)
-            self.taken += ((process, each) for each in self._to_take(process, view))
-            numbers = self._numbers[process, view] = range(first, len(self.taken))
+            self.taken += (
+                (process, transition) for transition in self._to_take(process, process_state)
+            )
+            numbers = self._numbers[process, process_state] = range(first, len(self.taken))
         return numbers
 
     def successors(self, row: Row) -> Iterator[tuple[int, Row]]:
@@ -176,11 +183,12 @@ class Views:
                     yield number, after
 
     def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
-        """The events on a shortest path of invisible transitions between two views of a process."""
+        """The events on a shortest path of invisible transitions between two states of a
+        process."""
         raise AssertionError("an unreduced search has no invisible transitions")
 
-    def _to_take(self, process: int, view: int) -> Iterable[Transition]:
-        return self.local_transitions(process, view)
+    def _to_take(self, process: int, process_state: int) -> Iterable[Transition]:
+        return self.local_transitions(process, process_state)
 
     def after(self, row: Row, process: int, transition: Transition) -> Row | None:
         """The state after a transition; None where it is impossible."""
@@ -195,10 +203,10 @@ class Views:
                 return None
         return tuple(new)
 
-    def ends(self, process: int, view: int) -> list[int]:
-        """The views in which a process may be at rest: this one, or none."""
-        regular = (t for t in self.local_transitions(process, view) if t.is_regular)
-        return [view] if all(transition.stutters for transition in regular) else []
+    def ends(self, process: int, process_state: int) -> list[int]:
+        """The process states in which a process may be at rest: this one, or none."""
+        regular = (t for t in self.local_transitions(process, process_state) if t.is_regular)
+        return [process_state] if all(transition.stutters for transition in regular) else []
 
     def rests(self, row: Row) -> bool:
         """Whether no regular transition changes anything."""
@@ -209,9 +217,9 @@ class Views:
             if transition.is_regular
         )
 
-    def local(self, process: int, view: int) -> int:
-        """The local state in a view, by the model's number."""
-        local: int = self.columns[process].values[view][0]
+    def local(self, process: int, process_state: int) -> int:
+        """The local state in a process state, by the model's number."""
+        local: int = self.columns[process].values[process_state][0]
         return local
 
     def locals(self, row: Row) -> Locals:
@@ -223,13 +231,13 @@ class Views:
         at = self.observers_at
         return 0 if at is None else int(self.columns[at].values[row[at]])
 
-    def _transitions(self, process: int, view: int) -> Iterator[Transition]:
+    def _transitions(self, process: int, process_state: int) -> Iterator[Transition]:
         """Deliveries, timers, choices, lies and crashes, always in this order."""
         model = self.model
         if process in model.timed[:1]:  # one transition for all
-            yield from self._later(process, view)
-        local, inbox = self.columns[process].values[view]
-        transition = partial(self._transition, process, view)
+            yield from self._later(process, process_state)
+        local, inbox = self.columns[process].values[process_state]
+        transition = partial(self._transition, process, process_state)
         for envelope in self.inbox.deliverable(inbox):
             move = model.delivery_move(envelope, local)
             if move is not None:
@@ -250,8 +258,8 @@ class Views:
             for move in model.delivery_crash_moves(envelope, local):
                 yield transition(self.inbox.take(inbox, envelope), move)
 
-    def _transition(self, process: int, view: int, inbox: Any, move: Move) -> Transition:
-        local = self.local(process, view)
+    def _transition(self, process: int, process_state: int, inbox: Any, move: Move) -> Transition:
+        local = self.local(process, process_state)
         sent: dict[int, tuple[int, ...]] = {}
         for envelope in move.sent:
             target = self.model.target[envelope]
@@ -269,35 +277,37 @@ class Views:
         if move.emitted and self.observers_at is not None:
             shown = self.columns[self.observers_at].action((move.emitted, move.idle))
             actions.append((self.observers_at, shown))
-        to = self.columns[process].number(self._view(process, move.local, own))
+        to = self.columns[process].number(self._process_state(process, move.local, own))
         # On a reliable link, every send adds a copy, even of a message that is never handled.
-        stutters = to == view and not (self.model.reliable and move.sent)
+        stutters = to == process_state and not (self.model.reliable and move.sent)
         return Transition(
             to, tuple(actions), not move.crashes, stutters, False, move.trace_events, sent=move.sent
         )
 
-    def _later(self, process: int, view: int) -> Iterator[Transition]:
+    def _later(self, process: int, process_state: int) -> Iterator[Transition]:
         """Time passes for all nodes with clocks."""
-        to = self._arrive(process, self.columns[process].values[view], TIME_PASSES)
+        to = self._arrive(process, self.columns[process].values[process_state], TIME_PASSES)
         if to is not None:
             others = (other for other in self.model.timed if other != process)
             actions = tuple((other, self.columns[other].action(TIME_PASSES)) for other in others)
             yield Transition(self.columns[process].number(to), actions, True, False, False, ())
 
-    def _view(self, process: int, local: int, inbox: Any) -> View:
+    def _process_state(self, process: int, local: int, inbox: Any) -> ProcessState:
         return local, inbox
 
-    def _arrive(self, process: int, view: View, arrival: Arrival) -> View | None:
-        (local, inbox) = view
+    def _arrive(
+        self, process: int, process_state: ProcessState, arrival: Arrival
+    ) -> ProcessState | None:
+        (local, inbox) = process_state
         (sent, rounds) = arrival
         if arrival == TIME_PASSES:
             later = self.model.after_tick(process, local)
-            return None if later is None else self._view(process, later, inbox)
+            return None if later is None else self._process_state(process, later, inbox)
         if rounds >= 0:  # has the round ended here?
             waiting = inbox and self.model.locals[process][local].up
             if waiting or self.model.is_behind(process, local, rounds):
                 return None
-        return self._view(process, local, self.inbox.put(inbox, sent))
+        return self._process_state(process, local, self.inbox.put(inbox, sent))
 
     def _spend(self, used: int, crashes: int) -> int | None:
         return used + crashes if used + crashes <= self.model.crashes else None

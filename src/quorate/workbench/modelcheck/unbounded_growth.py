@@ -17,7 +17,7 @@ import msgspec
 
 from quorate.kernel import Map, roles_of
 from quorate.workbench.modelcheck.local_state import LocalState
-from quorate.workbench.modelcheck.state_vector import View, Views
+from quorate.workbench.modelcheck.state_vector import ProcessState, ProcessStates
 from quorate.workbench.modelcheck.world_model import Model
 
 PARTS = 16
@@ -30,14 +30,16 @@ TIMEOUTS_FOLLOWED = 4 * PARTS
 _NUMBER = re.compile(r"[0-9]{1,18}")
 
 
-def growing_fields(views: Views) -> tuple[str, ...]:
+def growing_fields(process_states: ProcessStates) -> tuple[str, ...]:
     """What keeps growing: fields of roles or messages, or the messages on their way to a node."""
-    model = views.model
+    model = process_states.model
     found = [*chain(*(rising_along(local, _sizes_of_local) for local in model.locals))]
     found += rising_along([message for _, _, message in model.envelopes], sizes_of_fields)
-    for process, column in enumerate(views.columns[: views.processes]):
+    for process, column in enumerate(process_states.columns[: process_states.processes]):
         name = f"the messages on their way to {model.initials[process].me}"
-        if model.reliable and any(rising_along(column.values, partial(_flight, views, name))):
+        if model.reliable and any(
+            rising_along(column.values, partial(_flight, process_states, name))
+        ):
             found.append(name)
     return tuple(dict.fromkeys(found))
 
@@ -53,7 +55,7 @@ def growing_by_timers(model: Model) -> tuple[str, ...]:
         path = [model.initial_moves(process)[0].local]
         while len(path) < TIMEOUTS_FOLLOWED:
             onward = (move.local for move in model.internal_moves(process, path[-1]))
-            local = next((each for each in onward if each not in path), None)
+            local = next((successor for successor in onward if successor not in path), None)
             if local is None:
                 break
             path.append(local)
@@ -62,8 +64,10 @@ def growing_by_timers(model: Model) -> tuple[str, ...]:
     return tuple(found)
 
 
-def _flight(views: Views, name: str, view: View) -> Iterator[Measure]:
-    yield (name, 0), sum(1 for _ in views.inbox.in_flight(view[1]))
+def _flight(
+    process_states: ProcessStates, name: str, process_state: ProcessState
+) -> Iterator[Measure]:
+    yield (name, 0), sum(1 for _ in process_states.inbox.in_flight(process_state[1]))
 
 
 def rising_along(
@@ -134,20 +138,20 @@ def _sizes(value: Any) -> tuple[int, ...]:
     level: list[Any] = [value]
     while level:
         inner: list[Any] = []
-        for each in level:
-            if isinstance(each, int):
-                number = max(number, abs(each))
-            elif isinstance(each, float):
-                number = max(number, int(min(sys.maxsize, abs(each))))
-            elif isinstance(each, str | bytes):
-                longest = max(longest, len(each))
-                if isinstance(each, str) and not each.isalpha():
-                    named = max(named, *map(int, _NUMBER.findall(each)), 0)
-            elif isinstance(each, msgspec.Struct):
-                inner += (getattr(each, field) for field in each.__struct_fields__)
-            elif isinstance(each, tuple | frozenset | Map):
-                longest = max(longest, len(each))
-                inner += each.items() if isinstance(each, Map) else each
+        for item in level:
+            if isinstance(item, int):
+                number = max(number, abs(item))
+            elif isinstance(item, float):
+                number = max(number, int(min(sys.maxsize, abs(item))))
+            elif isinstance(item, str | bytes):
+                longest = max(longest, len(item))
+                if isinstance(item, str) and not item.isalpha():
+                    named = max(named, *map(int, _NUMBER.findall(item)), 0)
+            elif isinstance(item, msgspec.Struct):
+                inner += (getattr(item, field) for field in item.__struct_fields__)
+            elif isinstance(item, tuple | frozenset | Map):
+                longest = max(longest, len(item))
+                inner += item.items() if isinstance(item, Map) else item
         level = inner
         deepest = deepest + 1
     return length, deepest, longest, number, named

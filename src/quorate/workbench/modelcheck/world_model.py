@@ -144,8 +144,8 @@ class Model:
             ]
         raw_moves = (
             raw
-            for each in initials
-            for raw in self._start_moves(process, each, Start(), self.crashes)
+            for initial in initials
+            for raw in self._start_moves(process, initial, Start(), self.crashes)
         )
         return self._numbered(process, None, raw_moves)
 
@@ -341,8 +341,8 @@ class Model:
 
     def outputs_of(self, process: int, effects: tuple[Effect, ...]) -> Emitted:
         """The outputs among effects, each with the role that emitted it."""
-        each = by_role(self.initials[process].me, effects)
-        return tuple((role, effect.output) for role, effect in each if type(effect) is Emit)
+        attributed = by_role(self.initials[process].me, effects)
+        return tuple((role, effect.output) for role, effect in attributed if type(effect) is Emit)
 
     def _start_moves(
         self, process: int, before: LocalState, start: Start, budget: int

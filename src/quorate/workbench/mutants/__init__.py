@@ -176,8 +176,8 @@ def find_mutants(protocol: str) -> tuple[Mutant, ...]:
         and (protocol.endswith(".py") or broken.__module__ == name)
     )
     if protocol.endswith(".py"):
-        for each in found:
-            _validate(each)
+        for mutant in found:
+            _validate(mutant)
     return found
 
 
@@ -209,7 +209,7 @@ def with_mutants(protocol: str) -> str:
 
 def find_mutant(protocol: str, name: str) -> Mutant:
     """One mutant of a protocol. Raises UsageError, with the known names, for any other name."""
-    mutants = {each.name: each for each in find_mutants(with_mutants(protocol))}
+    mutants = {mutant.name: mutant for mutant in find_mutants(with_mutants(protocol))}
     if name not in mutants:
         raise protocols.unknown("mutant", name, mutants)
     return mutants[name]

@@ -15,14 +15,14 @@ from quorate.kernel.parameters import typed
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.mutants import find_mutants, world_maker
 from quorate.workbench.playground.autoplay import next_move
-from quorate.workbench.playground.links import EXECUTOR, Run, fragment_of, run_in
+from quorate.workbench.playground.links import EXECUTOR, Playthrough, fragment_of, run_in
 from quorate.workbench.playground.moves import Lie, Move, StartNode
 from quorate.workbench.playground.page_state import Data, page_state
 from quorate.workbench.playground.session import Session
 from quorate.workbench.playground.violation_search import find_violation
 from quorate.workbench.trace_world import world_of
 
-FIRST_RUN = Run(Header(protocol="paxos", executor=EXECUTOR))
+FIRST_RUN = Playthrough(Header(protocol="paxos", executor=EXECUTOR))
 NODES_MAX = 24
 COUNT_MAX = 100
 """The most nodes, requests or the like that a setting of the catalogue may ask for."""
@@ -41,7 +41,7 @@ class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """An action on `run`, or on the run in the `fragment` of a link, or on the first run."""
 
     action: Action = Action.SHOW
-    run: Run | None = None
+    run: Playthrough | None = None
     fragment: str = ""
 
 
@@ -53,7 +53,7 @@ class Playground:
             file that requests may name: they come from links, which anybody can write.
     """
 
-    def __init__(self, first: Run = FIRST_RUN) -> None:
+    def __init__(self, first: Playthrough = FIRST_RUN) -> None:
         self._first = first
         self._protocols = tuple(dict.fromkeys((*protocols.names(), first.header.protocol)))
         self._latest: tuple[object, Session] | None = None
@@ -94,9 +94,9 @@ class Playground:
                 latest = self._latest
         self._latest = latest
         if len(session.moves) > at:
-            run = Run(run.header, tuple(session.moves), len(session.moves))
+            run = Playthrough(run.header, tuple(session.moves), len(session.moves))
         else:
-            run = Run(run.header, moves, at, run.title)
+            run = Playthrough(run.header, moves, at, run.title)
         return {
             "run": run,
             "fragment": fragment_of(run),

@@ -27,4 +27,4 @@ def next_move(session: Session) -> Move | None:
         for (role, timer), pending in session.timers(node).items():
             if role not in session.world.byzantine:
                 due.append((pending.due_ms, Fire(role, timer)))
-    return min(due, key=lambda each: each[0])[1] if due else None
+    return min(due, key=lambda entry: entry[0])[1] if due else None

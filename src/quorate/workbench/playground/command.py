@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header
 from quorate.workbench import display
 from quorate.workbench.playground.api import Playground, Request
-from quorate.workbench.playground.links import EXECUTOR, Run
+from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.server import PlaygroundServer
 from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.trace_world import open_trace
@@ -83,7 +83,7 @@ def play_command(
             settings=display.parse_settings(settings),
             executor=EXECUTOR,
         )
-        run = Run(header)
+        run = Playthrough(header)
     playground = Playground(run)
     playground.respond(Request())  # report a mistake here, not in the browser
     with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):
@@ -99,12 +99,14 @@ def play_command(
     return 0
 
 
-def _run_of_claim(claim: str) -> Run:
+def _run_of_claim(claim: str) -> Playthrough:
     # Imported late: the lecture needs numpy and scipy, which the playground can do without.
     from quorate.workbench.studies.lecture import find_claim
 
     name, _, number = claim.partition(":")
-    traced = [(each.trace, each.title) for each in find_claim(name).findings() if each.trace]
+    traced = [
+        (finding.trace, finding.title) for finding in find_claim(name).findings() if finding.trace
+    ]
     runs = {str(index): run for index, run in enumerate(traced, start=1)}
     if not runs:
         raise UsageError(f"claim {name} has no run to play; see `quorate lecture {name}`")

@@ -16,7 +16,7 @@ EXECUTOR = "play"
 RUN_MAX_BYTES = 2_000_000
 
 
-class Run(msgspec.Struct, frozen=True, omit_defaults=True):
+class Playthrough(msgspec.Struct, frozen=True, omit_defaults=True):
     """Everything that determines what the page shows.
 
     Attributes:
@@ -32,13 +32,13 @@ class Run(msgspec.Struct, frozen=True, omit_defaults=True):
     title: str = ""
 
 
-def fragment_of(run: Run) -> str:
+def fragment_of(run: Playthrough) -> str:
     """The run as the fragment of a link."""
     packed = zlib.compress(msgspec.json.encode(run, enc_hook=encode_hook), 9)
     return "run=" + base64.urlsafe_b64encode(packed).decode().rstrip("=")
 
 
-def run_in(fragment: str) -> Run:
+def run_in(fragment: str) -> Playthrough:
     """The run in a fragment: one from `fragment_of`, or "protocol=NAME&world=NAME&mutant=NAME".
 
     Raises UsageError if it is neither.
@@ -46,9 +46,9 @@ def run_in(fragment: str) -> Run:
     fields = dict(parse_qsl(fragment))
     try:
         if "run" not in fields:
-            return Run(msgspec.convert({**fields, "executor": EXECUTOR}, Header))
+            return Playthrough(msgspec.convert({**fields, "executor": EXECUTOR}, Header))
         packed = base64.urlsafe_b64decode(fields["run"] + "==")
         text = zlib.decompressobj().decompress(packed, RUN_MAX_BYTES)
-        return msgspec.json.decode(text, type=Run)
+        return msgspec.json.decode(text, type=Playthrough)
     except (ValueError, zlib.error, msgspec.DecodeError) as error:
         raise UsageError(f"invalid link ({error}); check that it was copied completely") from error

@@ -146,7 +146,7 @@ def _event_buttons(session: Session, node: ExecutedNode, show: Notation) -> Iter
 
 
 def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
-    first = next(each for each in roles_of(node.initial) if each.me == role.me)
+    first = next(initial for initial in roles_of(node.initial) if initial.me == role.me)
     plan = plan_of(type(role))
     hidden = {"me", *(MEMORY if isinstance(role, Strategy) else ())}
     names = () if isinstance(role, Traitor) else role.__struct_fields__
@@ -168,7 +168,7 @@ def _role(node: ExecutedNode, role: Actor, show: Notation) -> Data:
         for name in names
         if name not in hidden
     ]
-    kind = next(each for each in type(role).__mro__ if not issubclass(each, Strategy))
+    kind = next(base for base in type(role).__mro__ if not issubclass(base, Strategy))
     return {"name": role.me, "kind": kind.__name__, "fields": fields}
 
 

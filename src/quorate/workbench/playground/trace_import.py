@@ -20,7 +20,7 @@ from quorate.kernel import (
     brief,
     core,
 )
-from quorate.workbench.playground.links import EXECUTOR, Run
+from quorate.workbench.playground.links import EXECUTOR, Playthrough
 from quorate.workbench.playground.moves import (
     CrashNode,
     Deliver,
@@ -36,14 +36,14 @@ from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.step_descriptions import Link, handled, role_of
 
 
-def run_of(trace: Trace, title: str = "") -> Run:
+def run_of(trace: Trace, title: str = "") -> Playthrough:
     """The run of a trace. It opens at the end, where the trace shows what it was recorded for."""
     session = Session(world_of(trace.header))
     follow(session, trace.records)
     header = msgspec.structs.replace(
         trace.header, executor=EXECUTOR, seed=None, violated=None, loop=None
     )
-    return Run(header, tuple(session.moves), title=title)
+    return Playthrough(header, tuple(session.moves), title=title)
 
 
 def follow(session: Session, records: Iterable[Record]) -> None:
@@ -88,7 +88,7 @@ def _put_in_flight(session: Session, envelope: Link) -> int:
             return number
     src, to, msg = envelope
     lies = session.world.byzantine.get(src, ())
-    sent = [each for each in range(len(session.messages)) if session.envelope(each) == envelope]
+    sent = [index for index in range(len(session.messages)) if session.envelope(index) == envelope]
     if (to, msg) in lies:
         session.make(Fire(src, str(lies.index((to, msg)))))
     elif sent:

@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Kind, Property, View, reads_clock
+from quorate.kernel import GlobalState, Kind, Property, reads_clock
 from quorate.kernel.ballot_cycles import repeats
 from quorate.workbench.playground.moves import Deliver, Fire, Pick
 from quorate.workbench.playground.session import Session
@@ -66,11 +66,11 @@ def _judge(session: Session, prop: Property) -> tuple[Status, str]:
 
 def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
     """Judge a property of how runs end, supposing that nodes which are down stay down."""
-    view = session.execution.monitor.view()
+    state = session.execution.monitor.global_state()
     down = {name for name, node in session.execution.hosts.items() if not node.up}
-    running = {name: actor for name, actor in view.actors.items() if name not in down}
+    running = {name: actor for name, actor in state.actors.items() if name not in down}
     try:
-        holds = prop.holds_in(View(running, view.emitted))
+        holds = prop.holds_in(GlobalState(running, state.emitted))
     except KeyError as error:
         if down.isdisjoint(error.args):
             raise

@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck.inbox import CapacityExceeded
 from quorate.workbench.modelcheck.local_state import Clock, Envelope, LocalState, Move
 from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.search import Limits, Search, SearchStats
-from quorate.workbench.modelcheck.state_vector import Views
+from quorate.workbench.modelcheck.state_vector import ProcessStates
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.playground.moves import Heal, StartNode
 from quorate.workbench.playground.session import Session
@@ -60,8 +60,8 @@ def find_violation(session: Session) -> SearchOutcome:
             "cannot search for a violation: no safety property holds in this state; go back to an "
             "earlier move"
         )
-    actors = monitor.view().actors.values()
-    observers = tuple(each for each in actors if isinstance(each, Observer))
+    actors = monitor.global_state().actors.values()
+    observers = tuple(actor for actor in actors if isinstance(actor, Observer))
     world = msgspec.structs.replace(session.world, properties=open_properties, observers=observers)
     search, stats = _search(world, session)
     for name, state in search.evaluator.violations.items():
@@ -69,7 +69,7 @@ def find_violation(session: Session) -> SearchOutcome:
         nodes = [process.me for process in world.processes]
         follow(session, (Record(0, nodes[p], event, "") for p, events in path for event in events))
         return SearchOutcome(True, f"{len(session.moves) - before} more moves violate “{name}”.")
-    return SearchOutcome(False, _coverage(search.views.model, stats))
+    return SearchOutcome(False, _coverage(search.process_states.model, stats))
 
 
 @restart_on_actor_access
@@ -80,7 +80,7 @@ def _search(world: World, session: Session) -> tuple[Search, SearchStats]:
 
         engine = NumpySearch
     model = _SessionModel(world, session)
-    search = engine(Views(model), Evaluator(model))
+    search = engine(ProcessStates(model), Evaluator(model))
     with gc_disabled():
         stats = search.run(Limits(STATES_MAX))
     model.is_limited = False  # finding the path may take a few more calls
@@ -142,7 +142,11 @@ class _SessionModel(Model):
         node = session.nodes[process]
         if process in self.traitors:
             return LocalState(node.initial, up=False)
-        outputs = (each for each in session.execution.emitted if session.lanes[each[0]] == process)
+        outputs = (
+            emission
+            for emission in session.execution.emitted
+            if session.lanes[emission[0]] == process
+        )
         events = (core(handled(step.event)) for step in self._past if step.node == process)
         return LocalState(
             node.actor,

@@ -9,16 +9,16 @@ from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.replayer import Replay, replay
 from quorate.workbench.sim.shrinker import Shrunk, shrink
-from quorate.workbench.sim.single_run import Run, simulate
+from quorate.workbench.sim.single_run import SimulationResult, simulate
 
 __all__ = [
     "Campaign",
     "Faults",
     "Replay",
-    "Run",
     "Sandbox",
     "Shape",
     "Shrunk",
+    "SimulationResult",
     "Task",
     "Timing",
     "WhenFull",

@@ -20,7 +20,7 @@ from quorate.workbench.mutants import build_world
 from quorate.workbench.sim.fault_options import compatible_with, format_setting
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.parallel import spread
-from quorate.workbench.sim.single_run import STEPS_MAX, Run, simulate
+from quorate.workbench.sim.single_run import STEPS_MAX, SimulationResult, simulate
 from quorate.workbench.sim.walk import Allowance, is_walkable
 from quorate.workbench.sim.walk_schedulers import take_walk
 
@@ -173,7 +173,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         """
         return self.protocol.endswith(".py")
 
-    def run(self, seed: int, world: World, header: Header | None = None) -> Run:
+    def run(self, seed: int, world: World, header: Header | None = None) -> SimulationResult:
         """Run one seed: in virtual time, and then, if all properties hold, its walks.
 
         Args:
@@ -188,7 +188,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         timed = simulate(world, seed=seed, faults=faults, header=header, steps_max=self.steps_max)
         return followed_by_walks(self, world, timed, header)
 
-    def traced(self, seed: int) -> tuple[Run, Trace]:
+    def traced(self, seed: int) -> tuple[SimulationResult, Trace]:
         """Run one seed, and record it.
 
         Args:
@@ -204,7 +204,9 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         return run, run.trace
 
 
-def followed_by_walks(task: Task, world: World, timed: Run, header: Header | None = None) -> Run:
+def followed_by_walks(
+    task: Task, world: World, timed: SimulationResult, header: Header | None = None
+) -> SimulationResult:
     """Take the walks of a timed run's seed. Returns the first that fails, or else the timed run."""
     has_walks = task.walks and task.swarm and not task.fault_settings and is_walkable(world)
     if timed.verdict != "holds" or not has_walks:
@@ -248,7 +250,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
 
     asked: int
     seeds: int
-    failures: tuple[Run, ...]
+    failures: tuple[SimulationResult, ...]
     bounded: int
     reached: tuple[str, ...]
     steps: int
@@ -268,7 +270,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
 class Batch(msgspec.Struct, frozen=True):
     """The runs of some seeds, their processor time, and what was noted."""
 
-    runs: tuple[Run, ...]
+    runs: tuple[SimulationResult, ...]
     cpu_seconds: float
     noted: frozenset[Noted]
 
@@ -339,7 +341,7 @@ def campaign(
         (5, ())
     """
     began = time.perf_counter()
-    runs: list[Run] = []
+    runs: list[SimulationResult] = []
     cpu_seconds = 0.0
     noted: set[Noted] = set()
     killed = False

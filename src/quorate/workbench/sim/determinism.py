@@ -54,7 +54,9 @@ def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Dive
     lists.
     """
     with ExitStack() as others:
-        started = [others.enter_context(_started(task, seed, each)) for each in HASH_SEEDS]
+        started = [
+            others.enter_context(_started(task, seed, hash_seed)) for hash_seed in HASH_SEEDS
+        ]
         for other in started:
             others.callback(other.kill)  # nobody may ask for its result
         try:
@@ -88,7 +90,12 @@ def _divergence(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Div
 
 def _sets(task: Task, node: str) -> tuple[str, ...]:
     """The fields of a node's roles that may hold sets."""
-    roles = [role for each in task.build().processes if each.me == node for role in roles_of(each)]
+    roles = [
+        role
+        for process in task.build().processes
+        if process.me == node
+        for role in roles_of(process)
+    ]
     kinds = sorted({type(role) for role in roles}, key=lambda kind: kind.__name__)
     return tuple(
         f"{kind.__name__}.{name}"
@@ -126,20 +133,20 @@ def _steps(task: Task, seed: int) -> Steps:
 
 def _records(task: Task, seed: int) -> list[Record]:
     short = msgspec.structs.replace(task, steps_max=STEPS_MAX, walks=False)
-    traces = [short.traced(each)[1] for each in range(seed, seed + SEEDS)]
-    return [each for trace in traces for each in trace.records]
+    traces = [short.traced(run_seed)[1] for run_seed in range(seed, seed + SEEDS)]
+    return [record for trace in traces for record in trace.records]
 
 
 def _summaries(records: list[Record]) -> Steps:
-    for each in records:
+    for record in records:
         try:
-            hash(each.event)
+            hash(record.event)
         except TypeError as error:
             raise UsageError(
-                f"messages must be immutable, got {each.line} ({error}): use tuple, frozenset or "
+                f"messages must be immutable, got {record.line} ({error}): use tuple, frozenset or "
                 "Map"
             ) from error
-    return [(each.node, each.digest, each.line) for each in records]
+    return [(record.node, record.digest, record.line) for record in records]
 
 
 def _first_difference(

@@ -140,7 +140,7 @@ class Simulation:
             return False
         ahead = [(node, event) for _, _, kind, node, event in self.queue.heap if kind == DELIVER]
         faithful = [node for node in self.nodes if is_faithful(node.actor)]
-        return changes_nothing(ahead, faithful, self.hosts, self.monitor.view().emitted)
+        return changes_nothing(ahead, faithful, self.hosts, self.monitor.global_state().emitted)
 
     # Running.
 

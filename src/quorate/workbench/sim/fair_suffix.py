@@ -50,7 +50,7 @@ def comes_to_hold(
     simulation = _continue(world, performed, lost, tracing=False)
 
     def unmet() -> str | None:
-        return None if prop.holds_in(simulation.monitor.view()) else prop.name
+        return None if prop.holds_in(simulation.monitor.global_state()) else prop.name
 
     waiting = settle(simulation, unmet, 0, FAULTS.heal_ms * 1000, STEPS_MAX)
     return waiting is None and simulation.steps < STEPS_MAX, simulation.steps
@@ -73,14 +73,14 @@ def fair_suffix(
     ):
         if simulation.now_us >= end_us and simulation.steps >= STEPS_MIN:
             break
-        failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
+        failing = failing if prop.holds_in(simulation.monitor.global_state()) else len(records)
         if not any(entry[2] == DELIVER for entry in simulation.queue.heap):
             since = seen.setdefault(_untimed_state(simulation), len(records))
             if _is_fair(simulation, records[since:]):
                 break
         simulation.run(max(end_us, simulation.queue.heap[0][0]), simulation.steps + 1)
     # Their causes are numbered from here, not from the beginning of the trace.
-    failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
+    failing = failing if prop.holds_in(simulation.monitor.global_state()) else len(records)
     return tuple(msgspec.structs.replace(record, cause=None) for record in records[:failing])
 
 

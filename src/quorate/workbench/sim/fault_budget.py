@@ -25,7 +25,7 @@ class FaultBudget:
 
     def __init__(self, world: World, faults: Faults) -> None:
         self._roles = {process.me: roles_of(process) for process in world.processes}
-        roles = [role for each in self._roles.values() for role in each]
+        roles = [role for roles in self._roles.values() for role in roles]
         self._quorums = {system for role in roles for system in _systems(role)}
         self._traitors = {role.me for role in roles if isinstance(role, Traitor)}
         # Adversaries count as lost when deciding on another loss, but not when a run is judged.

@@ -223,7 +223,7 @@ class _Run:
         moment = msgspec.structs.replace(same, nth=self._taken[same])
         struck = [f for f in self.faults if isinstance(f, Crash | Pause) and f.at == moment]
         self.struck.update(struck)
-        fault = next((each for each in struck if isinstance(each, Crash)), None)
+        fault = next((fault for fault in struck if isinstance(fault, Crash)), None)
         if fault is None or (fault.sent is None and not fault.before):
             step = self._happen(node, event, cause)
             sends = sum(isinstance(unwrapped(effect), Send) for effect in step.effects)
@@ -233,9 +233,9 @@ class _Run:
             self._crash(
                 node, fault, events.Crash(during, fault.sent or 0), cause if during else None
             )
-        for each in struck:
-            if isinstance(each, Pause):
-                self._paused_until_ms[node] = self._now_ms + each.pause_ms
+        for triggered in struck:
+            if isinstance(triggered, Pause):
+                self._paused_until_ms[node] = self._now_ms + triggered.pause_ms
 
     def _crash(self, node: NodeId, fault: Crash, crash: events.Crash, cause: int | None) -> None:
         if fault.restart_ms is None:

@@ -42,7 +42,11 @@ def faults_in(world: World, trace: Trace) -> tuple[str, ...]:
     """
     entries = causal_trace_of(world, trace)
     sent = _sent(world, entries)
-    missed = [each for each in _undelivered(entries, sent) if _matters(world, trace, entries, each)]
+    missed = [
+        message
+        for message in _undelivered(entries, sent)
+        if _matters(world, trace, entries, message)
+    ]
     return (*_crashes(entries), *_dropped(missed, sent), *_delayed(sent), *_duplicated(sent))
 
 
@@ -81,7 +85,11 @@ def _crashes(entries: CausalTrace) -> Iterable[str]:
 
 def _undelivered(entries: CausalTrace, sent: list[Sent]) -> list[Sent]:
     last = {entry.node: step for step, entry in enumerate(entries, start=1)}
-    return [each for each in sent if not each.arrivals and last.get(each.target, 0) > each.step]
+    return [
+        message
+        for message in sent
+        if not message.arrivals and last.get(message.target, 0) > message.step
+    ]
 
 
 def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
@@ -108,42 +116,45 @@ def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bo
 def _on_its_clock(event: Event, node: NodeId, near: CausalTrace) -> Event:
     """`event` with the approximate time on the node's clock, if it has one."""
     events = (entry.event for entry in near if entry.node == node)
-    known = next((each.at_ms for each in events if isinstance(each, At)), None)
+    known = next((moment.at_ms for moment in events if isinstance(moment, At)), None)
     return event if known is None else At(known, event)
 
 
 def _dropped(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
     """Links that delivered nothing, and single messages that were lost."""
-    links = {(each.source, each.target) for each in sent if each.arrivals}
+    links = {(message.source, message.target) for message in sent if message.arrivals}
     cut: dict[NodeId, set[NodeId]] = {}
-    for each in missed:
-        if (each.source, each.target) not in links:
-            cut.setdefault(each.source, set()).add(each.target)
+    for message in missed:
+        if (message.source, message.target) not in links:
+            cut.setdefault(message.source, set()).add(message.target)
     for source, targets in sorted(cut.items()):
         yield f"no message gets from {source} to {' or '.join(sorted(targets))}"
-    for each in missed:
-        if (each.source, each.target) in links:
-            yield f"step {each.step}: {each.kind} from {each.source} to {each.target} is lost"
+    for message in missed:
+        if (message.source, message.target) in links:
+            yield (
+                f"step {message.step}: {message.kind} "
+                f"from {message.source} to {message.target} is lost"
+            )
 
 
 def _delayed(sent: list[Sent]) -> Iterable[str]:
     """Messages that were overtaken by one that a later step sent on the same link."""
     newest: dict[tuple[NodeId, NodeId], int] = {}  # for each link, the latest step heard of so far
     late: set[Ref] = set()
-    arrived = [each for each in sent if each.arrivals]
-    for each in sorted(arrived, key=lambda each: (each.arrivals[0], each.step)):
-        link = each.source, each.target
-        newest[link] = max(newest.get(link, 0), each.step)
-        if newest[link] > each.step:
-            late.add(each.ref)
-    for each in arrived:
-        if each.ref in late:
-            what = f"{each.kind} from {each.source} to {each.target}"
-            yield f"step {each.step}: {what} is late: it arrives at step {each.arrivals[0]}"
+    arrived = [message for message in sent if message.arrivals]
+    for message in sorted(arrived, key=lambda copy: (copy.arrivals[0], copy.step)):
+        link = message.source, message.target
+        newest[link] = max(newest.get(link, 0), message.step)
+        if newest[link] > message.step:
+            late.add(message.ref)
+    for message in arrived:
+        if message.ref in late:
+            what = f"{message.kind} from {message.source} to {message.target}"
+            yield f"step {message.step}: {what} is late: it arrives at step {message.arrivals[0]}"
 
 
 def _duplicated(sent: list[Sent]) -> Iterable[str]:
-    for each in sent:
-        for again in each.arrivals[1:]:
-            what = f"{each.kind} from {each.source} to {each.target}"
-            yield f"step {each.step}: {what} arrives again at step {again}"
+    for message in sent:
+        for again in message.arrivals[1:]:
+            what = f"{message.kind} from {message.source} to {message.target}"
+            yield f"step {message.step}: {what} arrives again at step {again}"

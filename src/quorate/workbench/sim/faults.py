@@ -255,7 +255,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def _reject_unknown(name: str, value: object) -> None:
-    known = [each.value for each in ENUMS[name]]
+    known = [member.value for member in ENUMS[name]]
     for word in map(str.strip, format_setting(value).split(",")):
         if word not in known:
             raise UsageError(f"{name} must be one of {', '.join(known)}; got {word}")

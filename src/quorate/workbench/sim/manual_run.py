@@ -178,7 +178,7 @@ class Sandbox:
         Returns:
             Pairs of a role and its output, in order.
         """
-        return self._simulation.monitor.view().outputs(kind)
+        return self._simulation.monitor.global_state().outputs(kind)
 
     @property
     def steps(self) -> tuple[str, ...]:

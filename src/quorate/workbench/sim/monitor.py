@@ -9,12 +9,12 @@ from quorate.kernel import (
     Actor,
     Effect,
     Emit,
+    GlobalState,
     Kind,
     NodeId,
     Observer,
     Output,
     Property,
-    View,
     World,
     noted,
     truth,
@@ -37,7 +37,7 @@ CHECK_EACH_UP_TO = 64
 _Grouped = tuple[
     Property,
     Callable[[Output], Hashable],
-    Callable[[View], bool],
+    Callable[[GlobalState], bool],
     dict[Hashable, tuple[Emitted, ...]],
 ]
 
@@ -77,7 +77,7 @@ class Monitor:
         self.reads_states = bool(self._always or self._readers)
         self._at_rest = of[Kind.AT_REST]
         self._eventually = of[Kind.EVENTUALLY]
-        self._settled: View | None = None  # the last view in which all of these held
+        self._settled: GlobalState | None = None  # the last state in which all of these held
         self._check_sometimes_at = 0
         self.reached: set[str] = set()
         self.violated: str | None = None  # the first to break
@@ -127,7 +127,7 @@ class Monitor:
                 group = (emitted,) if group is None else (*group, emitted)
                 groups[about] = group
                 try:
-                    said = holds(View(NO_ACTORS, group))
+                    said = holds(GlobalState(NO_ACTORS, group))
                 except ActorsRead:
                     self._reads(prop)
                     continue
@@ -137,8 +137,8 @@ class Monitor:
 
     def _reads(self, prop: Property) -> None:
         """Note that an Always property reads actors; so far it was judged on outputs alone."""
-        self._by_node = [each for each in self._by_node if each[0] is not prop]
-        self._by_output = [each for each in self._by_output if each[0] is not prop]
+        self._by_node = [watched for watched in self._by_node if watched[0] is not prop]
+        self._by_output = [watched for watched in self._by_output if watched[0] is not prop]
         self._always.append(prop)
         self.reads_states = True
         self.due = True
@@ -148,7 +148,7 @@ class Monitor:
         if not self._outputs:
             for prop, _, _, _ in (*self._by_node, *self._by_output):
                 try:
-                    if not prop.holds_in(View(NO_ACTORS, ())):
+                    if not prop.holds_in(GlobalState(NO_ACTORS, ())):
                         self._suspects.append(prop)
                 except ActorsRead:
                     self._reads(prop)
@@ -176,9 +176,9 @@ class Monitor:
         self.due = False
         self._suspects = []
         if judged:
-            view = self.view()
+            state = self.global_state()
             for prop in judged:
-                if not prop.holds_in(view):
+                if not prop.holds_in(state):
                     self._violate(prop.name)
         if not self.unsettled and (
             self._readers or (self._unreached and len(self._outputs) >= self._check_sometimes_at)
@@ -190,51 +190,51 @@ class Monitor:
         # Outputs are never removed. Testing again only after a few more keeps a long run linear.
         count = len(self._outputs)
         self._check_sometimes_at = count + 1 + (count // 8 if count > CHECK_EACH_UP_TO else 0)
-        view = self.view()
-        self.reached.update(prop.name for prop in self._unreached if self._is_reached(prop, view))
+        state = self.global_state()
+        self.reached.update(prop.name for prop in self._unreached if self._is_reached(prop, state))
         self._unreached = [prop for prop in self._unreached if prop.name not in self.reached]
         self._readers -= self.reached
         self.reads_states = bool(self._always or self._readers)
 
-    def _is_reached(self, prop: Property, view: View) -> bool:
+    def _is_reached(self, prop: Property, state: GlobalState) -> bool:
         """Whether a Sometimes property holds. Also notes whether it reads actors."""
         if prop.name not in self._readers:
             try:
-                return prop.holds_in(View(NO_ACTORS, view.emitted))
+                return prop.holds_in(GlobalState(NO_ACTORS, state.emitted))
             except ActorsRead:
                 self._readers.add(prop.name)
-        return not self.unsettled and prop.holds_in(view)
+        return not self.unsettled and prop.holds_in(state)
 
     def unmet_eventually(self) -> str | None:
         """The first Eventually property that does not hold now, if any."""
-        view = self.view()
-        if view == self._settled:
+        state = self.global_state()
+        if state == self._settled:
             return None
         unmet = next(
-            (p.name for p in self._eventually if self.unsettled or not p.holds_in(view)), None
+            (p.name for p in self._eventually if self.unsettled or not p.holds_in(state)), None
         )
-        self._settled = view if unmet is None else None
+        self._settled = state if unmet is None else None
         return unmet
 
     def check_at_rest(self) -> None:
         """Judge the AtRest properties: nothing more can happen."""
-        view = self.view()
+        state = self.global_state()
         for prop in self._at_rest:
-            if not prop.holds_in(view):
+            if not prop.holds_in(state):
                 self._violate(prop.name)
 
     def check_at_end(self, name: str | None) -> None:
         """Judge the property of that name, which did not hold at the end of the recorded run."""
-        view = self.view()
+        state = self.global_state()
         for prop in (*self._at_rest, *self._eventually):
-            if prop.name == name and not prop.holds_in(view):
+            if prop.name == name and not prop.holds_in(state):
                 self._violate(prop.name)
 
-    def view(self) -> View:
+    def global_state(self) -> GlobalState:
         """What properties see of the run so far."""
         if len(self._outputs_tuple) < len(self._outputs):
             self._outputs_tuple = tuple(self._outputs)
-        return View(LiveActors({**self._actors(), **self._observers}), self._outputs_tuple)
+        return GlobalState(LiveActors({**self._actors(), **self._observers}), self._outputs_tuple)
 
     def _violate(self, name: str) -> None:
         self.violated = self.violated or name

@@ -179,7 +179,9 @@ class _Search:
         processes = whole.execution.processes.values()
         self._lost = Lost(
             frozenset(ref for ref in whole.refs if ref not in arrived),
-            frozenset(each.initial.me for each in processes if each.started and not each.up),
+            frozenset(
+                process.initial.me for process in processes if process.started and not process.up
+            ),
         )
         if not self._try_whole_trace(entries):
             raise UsageError(f"cannot reproduce the violation of {self._name} from the trace")
@@ -260,7 +262,9 @@ class _Search:
         return. Of the two readings, the one that fails later is kept.
         """
         returning = tuple(entry._replace(final=False) for entry in entries)
-        found = [self._best for each in dict.fromkeys((entries, returning)) if self._try(each)]
+        found = [
+            self._best for candidate in dict.fromkeys((entries, returning)) if self._try(candidate)
+        ]
         if found:
             self._best = max(found, key=lambda performed: len(performed.entries))
         return bool(found)

@@ -16,7 +16,7 @@ from quorate.workbench.sim.liveness import settle
 STEPS_MAX = 1_000_000
 
 
-class Run(msgspec.Struct, frozen=True, kw_only=True):
+class SimulationResult(msgspec.Struct, frozen=True, kw_only=True):
     """The result of one seed.
 
     Attributes:
@@ -58,7 +58,7 @@ def simulate(
     header: Header | None = None,
     steps_max: int = STEPS_MAX,
     acts: tuple[Act, ...] = (),
-) -> Run:
+) -> SimulationResult:
     """Run a world for one seed: first with faults, then healed until its properties hold.
 
     Args:
@@ -99,7 +99,7 @@ def simulate(
                 )
             monitor = simulation.monitor
             unknown = simulation.steps >= steps_max and monitor.violated is None
-            return Run(
+            return SimulationResult(
                 seed=seed,
                 violated=None if unknown else broken,
                 bounded=unknown,

@@ -145,7 +145,7 @@ class ForwardingLinks(Links):
 
     def _freed(self, what: Hop | int) -> None:
         """Let everything that waited for this link or node retry, one after the other."""
-        for waiter in [each for each, on in self._waits.items() if on == what]:
+        for waiter in [blocked for blocked, on in self._waits.items() if on == what]:
             self._queue.after(0, partial(self._retry, waiter))
 
     def _retry(self, waiter: Hop | int) -> None:

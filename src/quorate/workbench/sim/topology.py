@@ -40,7 +40,7 @@ def _hypercube(count: int) -> Iterable[Edge]:
 
 
 def _torus(count: int) -> Iterable[Edge]:
-    rows = next(each for each in range(math.isqrt(count), 0, -1) if count % each == 0)
+    rows = next(divisor for divisor in range(math.isqrt(count), 0, -1) if count % divisor == 0)
     if rows == 1 and count > 3:
         raise UsageError(
             f"topology=torus requires a number of nodes that is not prime, got {count}: use "
@@ -81,7 +81,7 @@ def neighbours(topology: str, names: Sequence[NodeId]) -> tuple[tuple[int, ...],
         if a != b:
             linked[a].add(b)
             linked[b].add(a)
-    graph = tuple(tuple(sorted(each)) for each in linked)
+    graph = tuple(tuple(sorted(neighbours)) for neighbours in linked)
     away = [names[node] for node, hop in enumerate(_ways(graph, 0)) if hop is None]
     if away:
         raise UsageError(

@@ -149,7 +149,7 @@ class Execution:
             return ExecutedStep(node, event, before, before, (), (), error)
         left = effects
         if not heard:
-            left = tuple(each for each in effects if type(unwrapped(each)) not in LEAVING)
+            left = tuple(effect for effect in effects if type(unwrapped(effect)) not in LEAVING)
         else:
             process.visible = process.actor
             self.monitor.unsettled.discard(node)

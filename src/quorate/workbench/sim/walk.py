@@ -142,9 +142,9 @@ class Walk:
         traitors = {self.node_of[name] for name in world.byzantine}
         self.nodes = [node for node in self._processes if node not in traitors]
         self._crashable = [
-            each.me
-            for each in world.processes
-            if world.may_crash(each) and is_faithful(self._processes[each.me].initial)
+            process.me
+            for process in world.processes
+            if world.may_crash(process) and is_faithful(self._processes[process.me].initial)
         ]
         exempt = [node for node in self.nodes if node not in self._crashable]
         self.clients = exempt if self._crashable else []
@@ -192,7 +192,7 @@ class Walk:
     def timers(self, node: NodeId) -> list[Armed]:
         """The timers of a node that can expire before time ends."""
         armed = [Armed(node, *key) for key in self._processes[node].timers]
-        return [each for each in armed if self._clocks.due_tick(each) <= self._clocks.ticks_max]
+        return [timer for timer in armed if self._clocks.due_tick(timer) <= self._clocks.ticks_max]
 
     def is_immediate(self, armed: Armed) -> bool:
         """Whether a timer may have a length of 0, as those that submit requests often do."""
@@ -311,14 +311,14 @@ class _Clocks:
         self.ticks = 0
         self.ticks_max = clocks.ticks if clocks else 0
         self._paces_ms = {
-            each.me: draw.choice(clocks.paces_ms) for each in world.processes if clocks
+            process.me: draw.choice(clocks.paces_ms) for process in world.processes if clocks
         }
         self._due_ticks: dict[Armed, int] = {}
         self._readers = {
-            each.me
-            for each in world.processes
-            if reads_clock(each)
-            and world.byzantine.keys().isdisjoint(role.me for role in roles_of(each))
+            process.me
+            for process in world.processes
+            if reads_clock(process)
+            and world.byzantine.keys().isdisjoint(role.me for role in roles_of(process))
         }
 
     def arm(self, armed: Armed, least_ms: int) -> None:

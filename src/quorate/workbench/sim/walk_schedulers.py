@@ -130,7 +130,7 @@ def duel(walk: Walk) -> None:
     absent, requests = pick((0.0, 0.0, 0.3)), pick((0.2, 0.4))
     cascades = _Cascades(walk)
     while walk.is_running:
-        present = {each for each in walk.nodes if each == node or chance() >= absent} - {rival}
+        present = {other for other in walk.nodes if other == node or chance() >= absent} - {rival}
         while walk.is_running:
             walk.sent.clear()
             timers = walk.timers(node)
@@ -153,7 +153,7 @@ def duel(walk: Walk) -> None:
 
 def _request_for(walk: Walk, node: NodeId) -> Link | None:
     """A link with a message of a client for `node`. Clients retry until there is one, if any."""
-    clients = [each for each in walk.clients if each != node]
+    clients = [client for client in walk.clients if client != node]
     for _ in walk.nodes:
         links = [
             link
@@ -211,7 +211,7 @@ def partial_order(walk: Walk) -> None:
         move(what)
         if isinstance(what, Link) and what.message is not None:
             link_rarity[what] = SLOW_RARITY  # it remains only as a duplicate
-        offers = {key: each for key, each in offers.items() if each.node != node}
+        offers = {key: offer for key, offer in offers.items() if offer.node != node}
         moved = [node]
 
 
@@ -229,7 +229,7 @@ def lockstep(walk: Walk) -> None:
                 walk.lie(pick(walk.lies[node]))
         elif walk.links:
             walk.deliver(pick(list(walk.links)))
-        elif timers := [armed for each in walk.nodes for armed in walk.timers(each)]:
+        elif timers := [armed for node in walk.nodes for armed in walk.timers(node)]:
             # The round ends for every role. If it ended for only one role of each node, the others
             # would take messages of the next round for timely, and correct generals would disagree.
             for role in dict.fromkeys(armed.role for armed in timers):

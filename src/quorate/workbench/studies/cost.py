@@ -151,15 +151,15 @@ def cost_command(
     chosen = all_protocols() if protocol is None else (find(protocol),)
     rows = [
         row
-        for each in terminal.progress(chosen, lambda protocol: protocol.name)
-        for row in cost_rows(each)
+        for entry in terminal.progress(chosen, lambda protocol: protocol.name)
+        for row in cost_rows(entry)
     ]
     if json:
         lines = ",\n".join(msgspec.json.encode(row).decode() for row in rows)
         print(f'{{"rows": [\n{lines}\n]}}')
     elif every or protocol is not None:
-        for each in chosen:
-            _table(each.name, [row for row in rows if row.protocol == each.name], _size)
+        for entry in chosen:
+            _table(entry.name, [row for row in rows if row.protocol == entry.name], _size)
             print()
         _verdict(rows)
     else:
@@ -173,9 +173,9 @@ def _summary(chosen: Sequence[Protocol], participants: int, faults: int) -> list
     asked = {"participants": participants, "faults": faults}
     commit: list[CostFigure] = []
     others: list[CostFigure] = []
-    for each in chosen:
-        for settings in _shapes(each, asked):
-            (commit if "participants" in settings else others).extend(size_rows(each, settings))
+    for protocol in chosen:
+        for settings in _shapes(protocol, asked):
+            (commit if "participants" in settings else others).extend(size_rows(protocol, settings))
     people = f"{participants} participants"
     if commit:
         _table(f"{people}, {faults} {'fault' if faults == 1 else 'faults'}", commit, _shape)

@@ -21,6 +21,7 @@ from quorate.kernel import (
     CancelTimer,
     Effect,
     Event,
+    GlobalState,
     Header,
     Kind,
     Message,
@@ -32,7 +33,6 @@ from quorate.kernel import (
     Timeout,
     Timer,
     Trace,
-    View,
     World,
     address,
     by_role,
@@ -188,7 +188,7 @@ def staged(
         if arrival is not None and arrival[0] in traitors:
             src, role, msg = arrival
             lies[src][role, msg] = None
-    said = {name: tuple(each) for name, each in lies.items()}
+    said = {name: tuple(envelopes) for name, envelopes in lies.items()}
     promised = tuple(prop for prop in world.properties if prop.kind is not Kind.SOMETIMES)
     world = msgspec.structs.replace(world, byzantine=said, properties=promised, symmetry=())
     model = Model(world, Network.FIFO, 0)
@@ -196,8 +196,8 @@ def staged(
     full: Path = [*((hosts[name], (Start(),)) for name in said), *way]
     violated = _judged(model, way, run.over)
     plain = {
-        name: tuple((to, msgspec.to_builtins(msg, enc_hook=encode_hook)) for to, msg in each)
-        for name, each in said.items()
+        name: tuple((to, msgspec.to_builtins(msg, enc_hook=encode_hook)) for to, msg in messages)
+        for name, messages in said.items()
     }
     header = msgspec.structs.replace(header, violated=next(iter(violated), None), lies=plain)
     return Staged(said, Trace(header, records_of_path(model, full)), violated)
@@ -216,6 +216,6 @@ def _judged(model: Model, way: Path, over: bool) -> tuple[str, ...]:
         return tuple(evaluator.violations)
     evaluator.check_at_rest(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
     actors = {role.me: role for local in here if local.up for role in roles_of(local.actor)}
-    view = View(actors, tuple(output for local in here for output in local.outputs))
+    state = GlobalState(actors, tuple(output for local in here for output in local.outputs))
     awaited = [p for p in model.world.properties if p.kind is Kind.EVENTUALLY]
-    return (*evaluator.violations, *(prop.name for prop in awaited if not prop.holds_in(view)))
+    return (*evaluator.violations, *(prop.name for prop in awaited if not prop.holds_in(state)))

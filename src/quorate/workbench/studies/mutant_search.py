@@ -116,28 +116,30 @@ def find_all(work: Sequence[Search], executor: Executor | None, json: bool) -> i
     found: list[SearchResult] = []
     with closing(spread(search, work, executor)) as results:
         try:
-            found.extend(terminal.progress(results, lambda each: f"{each.protocol} {each.mutant}"))
+            found.extend(
+                terminal.progress(results, lambda result: f"{result.protocol} {result.mutant}")
+            )
         except KeyboardInterrupt:
             terminal.warn(f"interrupted after {len(found)} of {len(work)} searches")
     if json:
         terminal.print_json(found)
     else:
         show(found)
-    return 2 if len(found) < len(work) or any(each.seed is None for each in found) else 0
+    return 2 if len(found) < len(work) or any(result.seed is None for result in found) else 0
 
 
 def show(found: Sequence[SearchResult]) -> None:
     """Print the number of seeds that each mutant took."""
     rows = [
         (
-            f"{each.protocol} {each.mutant}",
-            f"> {each.seeds:,}" if each.seed is None else f"{each.seed + 1:,}",
-            "–" if each.shrunk is None else f"{each.steps:,} → {each.shrunk}",
+            f"{result.protocol} {result.mutant}",
+            f"> {result.seeds:,}" if result.seed is None else f"{result.seed + 1:,}",
+            "–" if result.shrunk is None else f"{result.steps:,} → {result.shrunk}",
         )
-        for each in found
+        for result in found
     ]
     terminal.table(("mutant", "seeds", "steps"), rows)
-    missed = [f"{each.protocol} {each.mutant}" for each in found if each.seed is None]
+    missed = [f"{result.protocol} {result.mutant}" for result in found if result.seed is None]
     print(f"{len(found) - len(missed)} of {len(found)} found by seeds.")
     if missed:
         names = ", ".join(missed)

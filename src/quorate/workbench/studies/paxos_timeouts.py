@@ -19,12 +19,12 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.parameters import Option
-from quorate.kernel import Header, Trace, View, World, always
+from quorate.kernel import GlobalState, Header, Trace, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim.fault_schedule import Act, Action
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.single_run import Run, simulate
+from quorate.workbench.sim.single_run import SimulationResult, simulate
 from quorate.workbench.studies.plots import check_can_plot, log_log
 
 TIMEOUTS_MS = (20, 40, 60, 80, 120, 160, 240, 320, 640, 1_280, 2_560, 5_120)
@@ -62,11 +62,11 @@ class TimeoutFigures(msgspec.Struct, frozen=True):
     rows: list[DecisionTimes]
 
 
-def _decided(view: View) -> bool:
-    return any(view.outputs(Decided))
+def _decided(state: GlobalState) -> bool:
+    return any(state.outputs(Decided))
 
 
-UNDECIDED = always("undecided", lambda view: not _decided(view))
+UNDECIDED = always("undecided", lambda state: not _decided(state))
 """The first decision violates it, which ends the run."""
 
 
@@ -105,7 +105,7 @@ def _settings(timeout_ms: int) -> dict[str, int]:
     return {"proposers": 3, "acceptors": 5, "retry_ms": timeout_ms}
 
 
-def _run(world: World, seed: int) -> Run:
+def _run(world: World, seed: int) -> SimulationResult:
     faults = Faults(drop=LOSS, delay_us=DELAY_US, unsafe_ms=LIMIT_MS, heal_ms=0)
     header = Header(protocol="paxos", executor="sim")
     return simulate(world, seed=seed, faults=faults, header=header, acts=(STOP,))

@@ -1,9 +1,10 @@
 """Can two generals agree on an attack if letters may be lost?
 
 No. In each round both write all that they know to the other, and each letter arrives or is lost. A
-general decides by its final view, so a deterministic protocol is a rule on views. If one general
-has the same view in two runs, it does the same in both, and so must the other. All patterns of loss
-turn out to be connected in this way: generals that always agree do the same whatever happens.
+general decides by its final history, so a deterministic protocol is a rule on histories. If one
+general has the same history in two runs, it does the same in both, and so must the other. All
+patterns of loss turn out to be connected in this way: generals that always agree do the same
+whatever happens.
 
 Sources: Akkoyunlu, Ekanadham and Huber, Some Constraints and Tradeoffs in the Design of Network
 Communications, SOSP 1975; Lynch, Distributed Algorithms, 1996, section 5.1.
@@ -25,15 +26,16 @@ CHAIN_ROUNDS = 3
 
 
 class Indistinguishable(msgspec.Struct, frozen=True):
-    """Two runs in which one general, `by`, has the same view: `less` lacks a letter of `more`."""
+    """Two runs in which one general, `by`, has the same history: `less` lacks a letter of
+    `more`."""
 
     more: Pattern
     less: Pattern
     by: str
 
 
-def views(pattern: Pattern) -> tuple[int, int]:
-    """The final view of each general, as a number that is equal for equal views."""
+def histories(pattern: Pattern) -> tuple[int, int]:
+    """The final history of each general, as a number that is equal for equal histories."""
     known: list[object] = ["ordered to attack", "not ordered"]
     for to_b, to_a in pattern:
         a, b = known
@@ -44,8 +46,8 @@ def views(pattern: Pattern) -> tuple[int, int]:
 _NUMBERS: dict[object, int] = {}
 
 
-def _number(view: object) -> int:
-    return _NUMBERS.setdefault(view, len(_NUMBERS))
+def _number(history: object) -> int:
+    return _NUMBERS.setdefault(history, len(_NUMBERS))
 
 
 def patterns(rounds: int) -> Iterator[Pattern]:
@@ -64,7 +66,7 @@ def chain(rounds: int) -> tuple[Indistinguishable, ...]:
     steps = []
     while (less := without_last(pattern)) is not None:
         shorter, writer = less
-        assert views(pattern)[writer] == views(shorter)[writer]
+        assert histories(pattern)[writer] == histories(shorter)[writer]
         steps.append(Indistinguishable(pattern, shorter, GENERALS[writer]))
         pattern = shorter
     return tuple(steps)
@@ -97,7 +99,7 @@ def groups(runs: Iterable[Pattern]) -> int:
         return node
 
     for pattern in runs:
-        a, b = views(pattern)
+        a, b = histories(pattern)
         parent[find((0, a))] = find((1, b))
     return len({find(node) for node in list(parent)})
 
@@ -121,4 +123,6 @@ def report() -> Iterator[str]:
 
 def _drawn(pattern: Pattern) -> str:
     """A pair of dots for each round, filled if a's or b's letter arrives."""
-    return " ".join("".join("●" if arrives else "○" for arrives in each) for each in pattern)
+    return " ".join(
+        "".join("●" if arrives else "○" for arrives in arrivals) for arrivals in pattern
+    )

@@ -79,7 +79,7 @@ class Step(msgspec.Struct, frozen=True, gc=False):
     def outputs(self) -> tuple[tuple[NodeId, Output], ...]:
         """The outputs of this step, each with its role."""
         emitted = by_role(self.role, self.effects)
-        return tuple((role, each.output) for role, each in emitted if isinstance(each, Emit))
+        return tuple((role, effect.output) for role, effect in emitted if isinstance(effect, Emit))
 
     @property
     def done(self) -> tuple[str, ...]:
@@ -98,7 +98,9 @@ class Step(msgspec.Struct, frozen=True, gc=False):
         Such a role has a timer for each message that it may send. The timers exist only so that
         executors can schedule those messages, and would mean nothing to a reader.
         """
-        effects = tuple(each for each in self.effects if type(unwrapped(each)) is not SetTimer)
+        effects = tuple(
+            effect for effect in self.effects if type(unwrapped(effect)) is not SetTimer
+        )
         what = "sends" if isinstance(core(self.event), Timeout) else self.title.partition(" ")[2]
         title = f"{self.role} (Byzantine) {what}"
         return msgspec.structs.replace(self, title=title, effects=effects, is_byzantine=True)

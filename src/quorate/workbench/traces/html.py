@@ -98,8 +98,14 @@ def _details(diagram: SpaceTime, texts: _Texts) -> dict[int, Any]:
     for index in sorted(indices):
         step = diagram.steps[index]
         source = [
-            [each.name, each.file, each.first_line, texts["\n".join(each.lines)], each.ran]
-            for each in handler_source(step.before, step.event)
+            [
+                source.name,
+                source.file,
+                source.first_line,
+                texts["\n".join(source.lines)],
+                source.ran,
+            ]
+            for source in handler_source(step.before, step.event)
         ]
         details[index] = {"source": source, "logs": diagram.logs_after(step)}
     return details

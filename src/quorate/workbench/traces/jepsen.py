@@ -39,7 +39,9 @@ def edn(diagram: SpaceTime) -> str:
 
 def json_lines(diagram: SpaceTime) -> str:
     """The history as JSON, one object per line, as `quorate check-history` reads it."""
-    return "".join(f"{json.dumps(each, ensure_ascii=False)}\n" for each in history(diagram))
+    return "".join(
+        f"{json.dumps(operation, ensure_ascii=False)}\n" for operation in history(diagram)
+    )
 
 
 class _History:

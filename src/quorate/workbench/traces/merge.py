@@ -148,7 +148,7 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         hosts |= {role.me: part for part in waiting for role in roles_of(part.node.initial)}
         ready = [part for part in waiting if _is_enabled(part, hosts, sent)]
         ready = ready or [part for part in waiting if _may_be_unrecorded(part, hosts, sent)]
-        part = min(ready or waiting, key=lambda each: each.at_us)
+        part = min(ready or waiting, key=lambda candidate: candidate.at_us)
         link = part.awaits()
         at_us = part.at_us
         record = part.records[part.next]
@@ -163,8 +163,8 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
             break
         if link is not None and sent.get(link):
             sent[link] -= 1
-        for each in messages:
-            sent[each] += 1
+        for message in messages:
+            sent[message] += 1
         at_us = max(at_us, merged[-1].at_us if merged else 0)
         if part.previous is not None and part.next == 1:
             actor = part.previous.node.actor
@@ -196,8 +196,12 @@ def starts_of(recordings: Sequence[tuple[Actor, Trace]]) -> list[Actor]:
     """The nodes of a merged trace, for `build_diagram`: each start of each node, in order."""
     names = [initial.me for initial, _ in recordings]
     recorded = {initial.me for initial, trace in recordings if trace.records}
-    kept = [each for each in recordings if each[1].records or each[0].me not in recorded]
-    kept.sort(key=lambda each: (names.index(each[0].me), _began_us(each[1])))
+    kept = [
+        recording
+        for recording in recordings
+        if recording[1].records or recording[0].me not in recorded
+    ]
+    kept.sort(key=lambda candidate: (names.index(candidate[0].me), _began_us(candidate[1])))
     return [initial for initial, _ in kept]
 
 

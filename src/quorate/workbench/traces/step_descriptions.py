@@ -62,7 +62,9 @@ def describe_effects(effects: Iterable[Effect], show: Show = brief) -> Iterator[
         some = list(alike)
         line = describe_effect(some[0], show)
         if len(some) > 1 and isinstance(unwrapped(some[0]), Send):
-            nodes = [effect.to for each in some if isinstance(effect := unwrapped(each), Send)]
+            nodes = [
+                effect.to for wrapped in some if isinstance(effect := unwrapped(wrapped), Send)
+            ]
             line = line.replace(f"→ {nodes[0]} ", f"→ {' '.join(map(str, nodes))} ", 1)
         if line:
             yield line
@@ -158,12 +160,12 @@ def _describe_change(name: str, was: Any, now: Any, show: Show, sign: str = "→
     long = type(was) is type(now) and (many or len(whole()) > WHOLE_MAX)
     if long and isinstance(now, frozenset):
         yield from (
-            f"{name} with {each}" for each in sorted(map(show, sorted(now - was, key=brief)))
+            f"{name} with {text}" for text in sorted(map(show, sorted(now - was, key=brief)))
         )
-        yield from (f"{name} without {each}" for each in sorted(map(show, was - now)))
+        yield from (f"{name} without {text}" for text in sorted(map(show, was - now)))
         return
     parts = _parts(was, now) if long else []
-    changed = [each for each in parts if each[1] != each[2]]
+    changed = [part for part in parts if part[1] != part[2]]
     if not 0 < 2 * len(changed) <= len(parts) + 1:  # no part has changed, or most have
         yield whole()
         return
@@ -187,7 +189,7 @@ def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
         return [(place, old, new) for place, (old, new) in enumerate(zip_longest(was, now))]
     if isinstance(now, msgspec.Struct):
         fields = now.__struct_fields__
-        return [(each, getattr(was, each), getattr(now, each)) for each in fields]
+        return [(field, getattr(was, field), getattr(now, field)) for field in fields]
     return []
 
 

@@ -46,7 +46,7 @@ def explanation_text(diagram: SpaceTime, width: int, with_source: bool = True) -
         step = diagram.steps[index]
         listings = handler_source(step.before, step.event)
         # Code in other files, such as the harness of a lab, is left to `replay --step`.
-        own = [each for each in listings if each.file == listings[0].file]
+        own = [listing for listing in listings if listing.file == listings[0].file]
         lines += _source(own[:METHODS_SHOWN], index, width)
     return "\n".join(lines)
 

@@ -17,7 +17,7 @@ from quorate.service.admin.doctor.findings import Finding, FindingCode
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
-from quorate.service.dashboard.cluster_view import ClusterView
+from quorate.service.dashboard.cluster_poller import ClusterPoller
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.transports.kinds import find_target
 from quorate.testing import World, run_seed
@@ -47,7 +47,7 @@ def observed(
             fault(world)
             await asyncio.sleep(1)
             findings = (await admin_of(find_target(where)).examine()).findings
-            return findings, await ClusterView(where, client).read()
+            return findings, await ClusterPoller(where, client).read()
 
     run = run_seed(scenario, 0)
     if run.error is not None:

@@ -13,7 +13,7 @@ import pytest
 from quorate import AsyncClient, JobKind, JobStatus, OutcomeUnknown, RunOutcome, UsageError
 from quorate.service.recipes.jobs import control, repository, scheduler
 from quorate.service.recipes.jobs.roster import Roster, Version
-from quorate.service.recipes.jobs.state import Attempt, Definition, JobState, Run, as_datetime
+from quorate.service.recipes.jobs.state import Attempt, Definition, DueRun, JobState, as_datetime
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
 from support.service.recipes.jobs.workers import Workers
@@ -140,9 +140,9 @@ def status_of(**fields: Any) -> JobStatus:
         ({}, 30),
         ({"is_paused": True}, None),
         ({"retry_at": 25}, 25),
-        ({"runs": [Run(10, attempt=Attempt(5, "holder", 11)), Run(20)]}, 20),
-        ({"runs": [Run(10, attempt=Attempt(4, "dead", 11)), Run(20)]}, 10),
-        ({"definition": Definition(JobKind.SINGLETON), "runs": [Run(10)]}, None),
+        ({"runs": [DueRun(10, attempt=Attempt(5, "holder", 11)), DueRun(20)]}, 20),
+        ({"runs": [DueRun(10, attempt=Attempt(4, "dead", 11)), DueRun(20)]}, 10),
+        ({"definition": Definition(JobKind.SINGLETON), "runs": [DueRun(10)]}, None),
         ({"definition": Definition(JobKind.SCHEDULE, cron="never")}, None),
         ({"retry_at": 1e300}, None),
         ({"cursor": 1e300}, None),
@@ -157,7 +157,7 @@ def test_the_next_time_is_that_of_a_retry_a_waiting_run_or_the_schedule(
 
 def test_only_the_attempt_of_the_holder_is_running() -> None:
     for token, expected in (5, (as_datetime(11), True)), (4, (None, False)):
-        status = status_of(runs=[Run(10, attempt=Attempt(token, "", 11, is_overdue=True))])
+        status = status_of(runs=[DueRun(10, attempt=Attempt(token, "", 11, is_overdue=True))])
         assert (status.running_since, status.overdue) == expected
 
 

@@ -14,12 +14,12 @@ from quorate.service.health import registry
 from quorate.service.health.registry import STALL_S, HealthRegistry
 from quorate.service.recipes.jobs import job_health
 from quorate.service.recipes.jobs.job_health import SETTLE_S, STABLE_S, JobHealth
-from quorate.service.recipes.jobs.state import Attempt, Definition, JobState, Run
+from quorate.service.recipes.jobs.state import Attempt, Definition, DueRun, JobState
 from quorate.service.recipes.jobs.status import job_argument
 
 SINGLETON = Definition(JobKind.SINGLETON)
 SCHEDULE = Definition(JobKind.SCHEDULE, interval_s=1)
-RUNNING = [Run(0, attempt=Attempt(1, "worker", 0))]
+RUNNING = [DueRun(0, attempt=Attempt(1, "worker", 0))]
 TTL_S = 10
 NO_TABLE = OSError("no such table: quorate_outbox")
 

@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 from quorate import JobKind, RunOutcome, Unavailable
-from quorate.service.recipes.jobs.state import Definition, JobState, Run
+from quorate.service.recipes.jobs.state import Definition, DueRun, JobState
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.memory_store import MemoryStore
 
@@ -81,7 +81,7 @@ def test_a_store_that_keeps_fewer_records_drops_those_of_the_store_that_it_came_
 
     def record(count: int) -> list[float]:
         def finish(state: JobState) -> None:
-            state.runs.append(run := Run(state.recorded, started=0))
+            state.runs.append(run := DueRun(state.recorded, started=0))
             state.finish(run, RunOutcome.DONE, "", 0)
 
         for _ in range(count):

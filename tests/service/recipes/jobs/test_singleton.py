@@ -20,7 +20,7 @@ from quorate.service.recipes.jobs.hooks import Hooks
 from quorate.service.recipes.jobs.roster import Roster, Version
 from quorate.service.recipes.jobs.singleton import Singleton
 from quorate.service.recipes.jobs.spec import JobSpec
-from quorate.service.recipes.jobs.state import BACKOFF_MAX_S, Attempt, Definition, JobState, Run
+from quorate.service.recipes.jobs.state import BACKOFF_MAX_S, Attempt, Definition, DueRun, JobState
 from quorate.service.recipes.jobs.versions import JobVersions
 from quorate.testing import Host, World, simulate
 from support.service.client.helpers import logged_problems, times_out
@@ -320,7 +320,7 @@ async def test_the_stored_state_decides_on_a_start_and_not_the_view(
 
 @simulate(seeds=1)
 async def test_a_former_holder_does_not_start_beside_its_successor(world: World) -> None:
-    job = Scripted(runs=[Run(0, started=0, attempt=Attempt(TOKEN + 1, "successor", 0))])
+    job = Scripted(runs=[DueRun(0, started=0, attempt=Attempt(TOKEN + 1, "successor", 0))])
     await job.run_for(1)
     assert (job.runs, type(job.task.exception())) == ([], LockLost)
 
@@ -334,7 +334,9 @@ async def test_a_former_holder_does_not_start_beside_its_successor(world: World)
 async def test_a_start_closes_the_run_of_a_former_holder(
     world: World, token: int, is_refunded: bool, outcomes: list[str]
 ) -> None:
-    job = Scripted(runs=[Run(0, started=0, attempt=Attempt(token, "", 0), is_refunded=is_refunded)])
+    job = Scripted(
+        runs=[DueRun(0, started=0, attempt=Attempt(token, "", 0), is_refunded=is_refunded)]
+    )
     await job.run_for(1)
     assert [outcome for outcome, _ in job.outcomes] == outcomes
     assert [run.attempt.token for run in job.store.state.runs] == [TOKEN]

@@ -8,7 +8,7 @@ import pytest
 
 from quorate import JobKind, LockLost, RunOutcome
 from quorate.service.recipes.jobs.schedule import DAY_S
-from quorate.service.recipes.jobs.state import Attempt, Definition, JobState, Run
+from quorate.service.recipes.jobs.state import Attempt, Definition, DueRun, JobState
 
 
 def every(interval_s: float = 10, **options: Any) -> Definition:
@@ -29,14 +29,14 @@ def skipped(state: JobState) -> list[tuple[float, int]]:
     return [(record.scheduled.timestamp(), record.count) for record in state.new_records]
 
 
-def begun(state: JobState, token: int = 5) -> Run:
+def begun(state: JobState, token: int = 5) -> DueRun:
     state.collect(10)
     state.begin(state.runs[0], Attempt(token, "worker", 11))
     return state.runs[0]
 
 
 def test_runs_have_different_ids() -> None:
-    runs = [Run(60), Run(61), Run(61.5), Run(60, "manual")]
+    runs = [DueRun(60), DueRun(61), DueRun(61.5), DueRun(60, "manual")]
     assert [run.id("job").removeprefix("job/1970-01-01T") for run in runs] == [
         "00:01Z",
         "00:01:01Z",
@@ -87,7 +87,7 @@ def test_a_paused_job_runs_only_when_triggered() -> None:
     state.set_paused(True, 15)
     assert state.next_run() is None
     state.trigger("manual", 16)
-    assert state.next_run() == Run(16, "manual")
+    assert state.next_run() == DueRun(16, "manual")
 
 
 def test_a_trigger_counts_once_and_ends_the_backoff() -> None:
@@ -230,7 +230,7 @@ def test_jitter_must_be_in_range(jitter_s: float) -> None:
 def test_any_outcome_frees_the_job_but_only_done_is_a_success(
     outcome: RunOutcome, last: float
 ) -> None:
-    run = Run(20, started=20)
+    run = DueRun(20, started=20)
     definition = Definition(JobKind.SCHEDULE, interval_s=10)
     state = JobState("job", definition, 1, 20, 0, runs=[run], last_success=10, is_held=True)
     state.finish(run, outcome, "", 21)

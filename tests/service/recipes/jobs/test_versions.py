@@ -17,7 +17,7 @@ from support.service.recipes.jobs.memory_store import MemoryStore
 MINE, OTHER, THIRD = (Definition(JobKind.SCHEDULE, interval_s=each) for each in (1.0, 2.0, 3.0))
 
 
-class View:
+class KnownVersions:
     """What a worker of the program "me" knows of a job whose active definition has generation 3."""
 
     def __init__(self, active: Definition = OTHER) -> None:
@@ -53,20 +53,20 @@ class View:
 def test_a_worker_joins_its_live_peers_and_is_otherwise_the_newest(
     is_alive: bool, generation: int
 ) -> None:
-    view = View()
-    view.add("peer", MINE, 2, is_alive=is_alive)
-    assert view.chosen_generation() == generation
-    view.add("later", THIRD, 9)
-    assert view.chosen_generation() == generation  # as after an outage
+    known = KnownVersions()
+    known.add("peer", MINE, 2, is_alive=is_alive)
+    assert known.chosen_generation() == generation
+    known.add("later", THIRD, 9)
+    assert known.chosen_generation() == generation  # as after an outage
 
 
 def test_a_definition_is_activated_only_while_it_is_stored_and_the_newest_alive() -> None:
-    view = View()
-    needs = [view.job.must_activate]
-    view.add("me", MINE, 4)
+    known = KnownVersions()
+    needs = [known.job.must_activate]
+    known.add("me", MINE, 4)
     for is_alive in True, False:
-        view.add("later", THIRD, 5, is_alive=is_alive)
-        needs.append(view.job.must_activate)
+        known.add("later", THIRD, 5, is_alive=is_alive)
+        needs.append(known.job.must_activate)
     assert needs == [False, False, True]
 
 
@@ -74,65 +74,65 @@ def test_a_definition_is_activated_only_while_it_is_stored_and_the_newest_alive(
 def test_a_late_activation_does_not_replace_a_third_definition(
     stored: Definition, expected: Definition
 ) -> None:
-    view = View(stored)
-    view.apply("state", View(OTHER).store.state)
-    asyncio.run(view.job.activate(mock.Mock(now=lambda: 0.0)))
-    assert view.store.state.definition == expected
+    known = KnownVersions(stored)
+    known.apply("state", KnownVersions(OTHER).store.state)
+    asyncio.run(known.job.activate(mock.Mock(now=lambda: 0.0)))
+    assert known.store.state.definition == expected
 
 
 @pytest.mark.parametrize(("active", "may_run"), [(MINE, True), (OTHER, False)])
 def test_only_a_worker_with_the_active_definition_sees_a_state(
     active: Definition, may_run: bool
 ) -> None:
-    view = View(active)
-    assert view.job.is_active(view.store.state) == bool(view.job.state) == may_run
+    known = KnownVersions(active)
+    assert known.job.is_active(known.store.state) == bool(known.job.state) == may_run
 
 
 @pytest.mark.parametrize(("generation", "writes"), [(3, {b"me": 7}), (4, {}), (5, {})])
 def test_a_worker_raises_the_generation_of_its_record_and_never_deletes_the_record(
     generation: int, writes: dict[bytes, int]
 ) -> None:
-    view = View()
-    assert view.chosen_generation() == 4
-    view.add("me", MINE, generation, is_alive=False)
-    assert view.writes() == writes
+    known = KnownVersions()
+    assert known.chosen_generation() == 4
+    known.add("me", MINE, generation, is_alive=False)
+    assert known.writes() == writes
 
 
 def test_only_the_records_of_dead_versions_are_deleted() -> None:
-    view = View()
-    view.add("alive", OTHER, 1)
-    view.add("dead", OTHER, 1, is_alive=False)
-    view.apply("unrelated", Version("dead", "job", OTHER))
-    assert view.writes() == {b"me": 0, b"dead": 7}
+    known = KnownVersions()
+    known.add("alive", OTHER, 1)
+    known.add("dead", OTHER, 1, is_alive=False)
+    known.apply("unrelated", Version("dead", "job", OTHER))
+    assert known.writes() == {b"me": 0, b"dead": 7}
 
 
 @pytest.mark.parametrize("by_snapshot", [False, True])
 def test_deleted_keys_are_created_again_but_a_malformed_state_is_kept(by_snapshot: bool) -> None:
-    view = View()
-    view.add("me", MINE, 1)
-    view.apply("state", "malformed")
-    assert (view.job.stored_state, view.writes()) == (None, {})
+    known = KnownVersions()
+    known.add("me", MINE, 1)
+    known.apply("state", "malformed")
+    assert (known.job.stored_state, known.writes()) == (None, {})
     if by_snapshot:
-        view.job.clear()
+        known.job.clear()
     else:
-        view.apply("state", None)
-        view.apply("versions/me", None)
-    assert view.writes() == {b"me": 0, b"state": 0}
+        known.apply("state", None)
+        known.apply("versions/me", None)
+    assert known.writes() == {b"me": 0, b"state": 0}
 
 
 def test_only_live_workers_with_the_same_definition_are_peers() -> None:
-    view = View()
-    view.add("me", MINE, 1)
-    view.add("other", OTHER, 2)
-    view.add("peer", MINE, 1, is_alive=False)
-    assert view.job.modules == {"me", "other"}
-    assert (view.job.peers(), view.job.has_mixed_code) == ({"me"}, False)
-    view.add("peer", MINE, 1)
-    assert (view.job.peers(), view.job.has_mixed_code) == ({"me", "peer"}, True)
+    known = KnownVersions()
+    known.add("me", MINE, 1)
+    known.add("other", OTHER, 2)
+    known.add("peer", MINE, 1, is_alive=False)
+    assert known.job.modules == {"me", "other"}
+    assert (known.job.peers(), known.job.has_mixed_code) == ({"me"}, False)
+    known.add("peer", MINE, 1)
+    assert (known.job.peers(), known.job.has_mixed_code) == ({"me", "peer"}, True)
 
 
 def test_a_change_wakes_the_current_waiters_and_the_monitor() -> None:
-    job = View().job
+    job = KnownVersions().job
     job.on_change = on_change = mock.Mock()
     changed = job.changed
     job.notify()

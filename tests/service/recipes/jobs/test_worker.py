@@ -3,32 +3,50 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 from unittest import mock
 
 import pytest
 
-from quorate import JobKind, JobRun, LockLost, PermissionDenied, RunOutcome, Unavailable
+from quorate import (
+    JobKind,
+    JobRun,
+    LockLost,
+    PermissionDenied,
+    RangeResult,
+    RunOutcome,
+    Unavailable,
+)
+from quorate._util import clock
 from quorate._util.tasks import first_of
+from quorate.service.api.etcd_queue_keys import QueueKey, queue_of
+from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.jobs import worker as worker_module
 from quorate.service.recipes.jobs.hooks import Hooks
+from quorate.service.recipes.jobs.repository import JobRepository
 from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
 from quorate.service.recipes.jobs.spec import JobSpec
-from quorate.service.recipes.jobs.state import Attempt, Definition, JobState, Run
+from quorate.service.recipes.jobs.state import Attempt, Definition, DueRun, JobState
 from quorate.service.recipes.jobs.supervisor import JobSupervisor
 from quorate.service.recipes.jobs.worker import HOOK_MAX_S, Worker
+from quorate.service.recipes.locks.lock_queue import Contender, evict_holders
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.memory_store import MemoryStore
+from support.service.recipes.jobs.office import PERIOD_S, TTL_S, Office
+from support.service.recipes.scripted_core import item
+from support.waiting import HANG_S, eventually
 
-PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
+SCRIPTED_PERIOD_S = 700  # the first scheduled time comes 400 s after the start of a simulation
 TOKEN = 5
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture
 def _scripted_lock() -> Iterator[None]:
-    with mock.patch.object(worker_module, "Contender", lambda spec: spec.store.contender):
+    with mock.patch.object(worker_module, "Contender", lambda spec: spec.core.contender):
         yield
 
 
@@ -46,7 +64,7 @@ class Job:
     def __init__(
         self,
         *,
-        run: Run | None = None,
+        run: DueRun | None = None,
         hook_s: float = 1,
         run_at_start: bool = False,
         **options: Any,
@@ -60,9 +78,9 @@ class Job:
         self.supervisor = JobSupervisor()
         self._hook_s = hook_s
         now = time.time()
-        definition = Definition(JobKind.SCHEDULE, interval_s=PERIOD_S, **options)
+        definition = Definition(JobKind.SCHEDULE, interval_s=SCRIPTED_PERIOD_S, **options)
         self.store: Any = MemoryStore(
-            JobState("job", definition, 1, now, now, runs=[run or Run(now)])
+            JobState("job", definition, 1, now, now, runs=[run or DueRun(now)])
         )
         self.lock = self.store.contender = mock.Mock(token=TOKEN, held=True)
         self.lock.acquire = mock.AsyncMock(side_effect=self._round_trip)
@@ -118,6 +136,7 @@ class Job:
         self.failures.append(error)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_is_recorded_and_the_worker_waits_for_the_next_without_the_lock(
     world: World,
@@ -136,6 +155,7 @@ async def test_a_run_is_recorded_and_the_worker_waits_for_the_next_without_the_l
     assert (job.store.commits, len(asyncio.all_tasks())) == (commits, 1)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_whose_definition_is_not_active_starts_nothing(world: World) -> None:
     job = Job()
@@ -144,6 +164,7 @@ async def test_a_worker_whose_definition_is_not_active_starts_nothing(world: Wor
     assert job.events == []
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_that_is_stopped_before_it_claims_a_run_starts_nothing(world: World) -> None:
     job = Job()
@@ -157,6 +178,7 @@ async def test_a_worker_that_is_stopped_before_it_claims_a_run_starts_nothing(wo
     assert (job.events, job.state.runs[0].started) == ([], None)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_that_is_stopped_while_it_claims_a_run_gives_the_attempt_back(
     world: World,
@@ -174,23 +196,26 @@ async def test_a_worker_that_is_stopped_while_it_claims_a_run_gives_the_attempt_
     assert (job.events, job.state.runs[0].attempts) == ([], 0)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_claim_whose_response_was_lost_is_not_repeated(world: World) -> None:
     """Another change came after it, so the worker cannot recognize the state that it wrote."""
-    job = Job(run=Run(0, started=0, attempts=1, attempt=Attempt(TOKEN, "this worker", 0)))
+    job = Job(run=DueRun(0, started=0, attempts=1, attempt=Attempt(TOKEN, "this worker", 0)))
     await job.run_once()
     assert job.outcomes == [RunOutcome.DONE]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_the_last_attempt_of_a_dead_worker_fails_the_run(world: World) -> None:
     for attempt in Attempt(TOKEN - 1, "dead", 0), None:
-        job = Job(run=Run(0, started=0, attempts=1, attempt=attempt))
+        job = Job(run=DueRun(0, started=0, attempts=1, attempt=attempt))
         await job.run_once()
         assert (job.events, job.outcomes) == ([], [RunOutcome.FAILED])
         assert list(map(type, job.failures)) == [LockLost]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_with_an_outdated_view_respects_the_backoff(world: World) -> None:
     job = Job()
@@ -204,13 +229,15 @@ async def test_a_worker_with_an_outdated_view_respects_the_backoff(world: World)
     assert job.events == []
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_that_is_too_late_is_skipped(world: World) -> None:
-    job = Job(run=Run(0), max_delay_s=1)
+    job = Job(run=DueRun(0), max_delay_s=1)
     await job.run_once()
     assert (job.events, job.outcomes) == ([], [RunOutcome.SKIPPED])
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_on_failure_is_called_after_the_last_attempt_only(world: World) -> None:
     job = Job(attempts=2)
@@ -221,6 +248,7 @@ async def test_on_failure_is_called_after_the_last_attempt_only(world: World) ->
     assert (job.outcomes, job.failures) == ([RunOutcome.FAILED], [job.error])
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_is_cancelled_at_its_time_limit_and_so_is_a_slow_on_failure(
     world: World,
@@ -239,6 +267,7 @@ async def test_a_run_is_cancelled_at_its_time_limit_and_so_is_a_slow_on_failure(
     assert (job.events[1], job.outcomes, job.failures) == ("cancelled", [RunOutcome.FAILED], [])
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_that_loses_its_lock_is_cancelled_and_not_recorded(world: World) -> None:
     job = Job()
@@ -249,6 +278,7 @@ async def test_a_run_that_loses_its_lock_is_cancelled_and_not_recorded(world: Wo
     assert (job.events, job.outcomes) == (["started", "cancelled", "ended"], [])
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_former_holder_does_not_finish_the_attempt_of_its_successor(world: World) -> None:
     job = Job()
@@ -260,6 +290,7 @@ async def test_a_former_holder_does_not_finish_the_attempt_of_its_successor(worl
     assert (job.outcomes, job.state.runs[0].attempt) == ([], successor)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_stop_refunds_the_attempt_before_the_grace_period_ends(world: World) -> None:
     job = await Job().started()
@@ -272,6 +303,7 @@ async def test_a_stop_refunds_the_attempt_before_the_grace_period_ends(world: Wo
     job.lock.release.assert_called_once()
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_stop_does_not_refund_an_attempt_that_has_exceeded_its_time_limit(
     world: World,
@@ -285,6 +317,7 @@ async def test_a_stop_does_not_refund_an_attempt_that_has_exceeded_its_time_limi
     await stopping
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_stop_during_an_outage_ends_the_worker_after_a_timeout(world: World) -> None:
     job = await Job().started()
@@ -294,6 +327,7 @@ async def test_a_stop_during_an_outage_ends_the_worker_after_a_timeout(world: Wo
     assert len(asyncio.all_tasks()) == 1
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_cancelled_worker_keeps_the_lock_until_its_coroutine_has_ended(
     world: World,
@@ -309,6 +343,7 @@ async def test_a_cancelled_worker_keeps_the_lock_until_its_coroutine_has_ended(
     assert (running.cancelled(), job.lock.release.called) == (True, True)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_denied_permission_is_reported_once(world: World) -> None:
     job = Job()
@@ -319,6 +354,7 @@ async def test_a_denied_permission_is_reported_once(world: World) -> None:
     await job.worker._working
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_first_of_raises_the_first_error_and_cancels_the_others(world: World) -> None:
     with pytest.raises(LockLost):
@@ -327,6 +363,7 @@ async def test_first_of_raises_the_first_error_and_cancels_the_others(world: Wor
     assert len(asyncio.all_tasks()) == 1
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_that_finishes_within_the_grace_period_is_done(world: World) -> None:
     job = await Job().started()
@@ -334,6 +371,7 @@ async def test_a_run_that_finishes_within_the_grace_period_is_done(world: World)
     assert job.outcomes == [RunOutcome.DONE]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_waits_for_the_state_and_then_queues_the_times_that_are_due(
     world: World,
@@ -342,7 +380,7 @@ async def test_a_worker_waits_for_the_state_and_then_queues_the_times_that_are_d
 
     def go_back(state: JobState) -> None:
         state.runs.clear()
-        state.cursor -= PERIOD_S
+        state.cursor -= SCRIPTED_PERIOD_S
 
     await job.store.repository.update(go_back)
     with mock.patch.object(Job, "state", None):
@@ -354,19 +392,21 @@ async def test_a_worker_waits_for_the_state_and_then_queues_the_times_that_are_d
     assert job.outcomes == [RunOutcome.DONE]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_without_a_time_limit_is_overdue_but_not_cancelled_at_the_next_time(
     world: World,
 ) -> None:
     job = Job()
-    job.duration_s = 2 * PERIOD_S
+    job.duration_s = 2 * SCRIPTED_PERIOD_S
     await job.started()
-    await asyncio.sleep(PERIOD_S)
+    await asyncio.sleep(SCRIPTED_PERIOD_S)
     attempt = job.state.runs[0].attempt
     assert attempt is not None
     assert (attempt.is_overdue, job.events) == (True, ["started"])
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_nothing_watches_a_run_after_its_end(world: World) -> None:
     await Job().run_once()
@@ -374,6 +414,7 @@ async def test_nothing_watches_a_run_after_its_end(world: World) -> None:
     assert len(asyncio.all_tasks()) == 1
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_stop_does_not_wait_for_a_thread_beyond_the_grace_period_or_free_its_lock(
     world: World,
@@ -387,6 +428,7 @@ async def test_a_stop_does_not_wait_for_a_thread_beyond_the_grace_period_or_free
     assert (job.worker._working.done(), job.lock.release.called) == (True, False)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_carries_on_after_an_error_of_the_service(world: World) -> None:
     job = Job()
@@ -396,6 +438,7 @@ async def test_a_worker_carries_on_after_an_error_of_the_service(world: World) -
     assert job.outcomes == [RunOutcome.DONE]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_run_at_start_requests_one_run_once_the_job_has_a_state(world: World) -> None:
     job = Job(run_at_start=True)
@@ -408,6 +451,7 @@ async def test_run_at_start_requests_one_run_once_the_job_has_a_state(world: Wor
     assert [record.triggered for record in job.store.records] == [True]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_run_can_fail_without_an_on_failure_callback(world: World) -> None:
     job = Job()
@@ -417,6 +461,7 @@ async def test_a_run_can_fail_without_an_on_failure_callback(world: World) -> No
     assert job.outcomes == [RunOutcome.FAILED]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_needs_health_checks_only_while_it_is_queued(world: World) -> None:
     job = Job()
@@ -426,6 +471,7 @@ async def test_a_worker_needs_health_checks_only_while_it_is_queued(world: World
     assert (quiet_when_queued, job.worker.is_quiet) == ([False], True)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @simulate(seeds=1)
 async def test_a_worker_that_leaves_the_queue_starts_nothing(world: World) -> None:
     job = Job()
@@ -434,6 +480,7 @@ async def test_a_worker_that_leaves_the_queue_starts_nothing(world: World) -> No
     assert (job.events, job.store.commits) == ([], 0)
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @pytest.mark.parametrize("fails", [False, True])
 @simulate(seeds=1)
 async def test_a_worker_takes_the_job_and_then_shares_it_or_passes_it_on(
@@ -446,6 +493,7 @@ async def test_a_worker_takes_the_job_and_then_shares_it_or_passes_it_on(
     assert calls[-2:] == ["take", "pass_on" if fails else "share"]
 
 
+@pytest.mark.usefixtures("_scripted_lock")
 @pytest.mark.parametrize("lost_after_s", [0, 2])
 @simulate(seeds=1)
 async def test_the_report_of_a_lost_lock_does_not_outlive_the_worker(
@@ -458,3 +506,127 @@ async def test_the_report_of_a_lost_lock_does_not_outlive_the_worker(
     await job.worker.stop(grace_s=3)
     await asyncio.sleep(1)
     assert len(asyncio.all_tasks()) == 1
+
+
+# A worker starts a job only while it holds the lock, and keeps the lock while the job runs.
+
+
+@contextlib.contextmanager
+def after_first_acquire(action: Callable[[ClientCore], Awaitable[object]]) -> Iterator[None]:
+    """Run `action` when a worker has got the lock, and has not looked at the job's state yet."""
+    acquire = Contender.acquire
+
+    async def acquire_and_act(self: Contender) -> None:
+        await acquire(self)
+        patch.undo()
+        await action(self.spec.core)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Contender, "acquire", acquire_and_act)
+        yield
+
+
+@simulate(seeds=1)
+async def test_a_worker_that_has_lost_the_lock_does_not_use_up_an_attempt(world: World) -> None:
+    office = Office(world)
+
+    async def lose_the_lock(core: ClientCore) -> None:
+        assert await evict_holders(core, "report", None)
+        await asyncio.sleep(TTL_S / 2)
+
+    with after_first_acquire(lose_the_lock):
+        office.hire("a", attempts=1, catch_up=5)
+        await asyncio.sleep(2 * PERIOD_S)
+    assert {record.outcome for record in await office.records()} == {RunOutcome.DONE}
+
+
+@simulate(seeds=1)
+async def test_a_worker_does_not_take_a_run_from_a_later_holder(world: World) -> None:
+    """The worker still believes in its lease, as after an eviction that it has not heard of."""
+    office = Office(world)
+    taken_over: list[bool] = []
+
+    def begin_as_successor(state: JobState) -> None:
+        state.collect(time.time())
+        state.begin(state.runs[0], Attempt(2**62, "successor", time.time()))
+
+    async def take_over(core: ClientCore) -> None:
+        await JobRepository(core, "report").update(begin_as_successor)
+        taken_over.append(True)
+
+    with after_first_acquire(take_over):
+        office.hire("a", attempts=3)
+        await asyncio.sleep(2 * PERIOD_S)
+    assert taken_over
+    assert office.started == []
+
+
+def test_the_lock_is_not_released_while_the_thread_of_the_job_runs() -> None:
+    """A thread cannot be cancelled, so it runs on when the worker's event loop shuts down."""
+    started, may_end = threading.Event(), threading.Event()
+    contender = mock.AsyncMock()
+    contender.lease.expired = asyncio.Event()
+
+    def job() -> None:
+        started.set()
+        may_end.wait(HANG_S)
+
+    async def hold_and_call() -> None:
+        spec = JobSpec.checked(
+            mock.Mock(namespace=""), "job", Definition(JobKind.SINGLETON), job, TTL_S, None, False
+        )
+        worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
+        async with worker.hold_lock() as hold:
+            assert hold is not None
+            await worker.call(hold, mock.Mock())
+
+    async def main() -> None:
+        working = asyncio.create_task(hold_and_call())
+        await eventually(lambda: started.is_set() or working.done())
+        assert not working.done()
+
+    try:
+        with mock.patch.object(worker_module, "Contender", return_value=contender):
+            asyncio.run(main())
+    finally:
+        may_end.set()
+    contender.release.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_the_wait_for_the_lock_does_not_count_while_an_etcd_client_leads(
+    world: World,
+) -> None:
+    async def read_queue(*_: object) -> RangeResult:
+        await asyncio.sleep(1)
+        return RangeResult((item(leader),))
+
+    async def check_twice() -> tuple[int, float | None]:
+        """The number of reads that this causes, and the start of the wait afterwards."""
+        core.read_queue.reset_mock()
+        worker.check_health()
+        worker.check_health()
+        await asyncio.sleep(2)
+        return core.read_queue.call_count, worker._queued_at
+
+    core = mock.Mock(namespace="", read_queue=mock.AsyncMock(side_effect=read_queue))
+    definition = Definition(JobKind.SINGLETON)
+    spec = JobSpec.checked(core, "job", definition, lambda: None, TTL_S, None, False)
+    worker = Worker(spec, mock.Mock(), Hooks(), mock.Mock())
+    worker.health = health = mock.Mock()
+    leader = queue_of(b"job") + b"native"
+    assert await check_twice() == (0, None)
+    worker._queued_at = queued_at = clock.now()
+    assert await check_twice() == (1, queued_at)
+    leader = QueueKey(queue_of(b"job"), 1, 1).key
+    assert await check_twice() == (1, pytest.approx(queued_at + 3, abs=0.1))
+    worker.check_health()
+    worker._queued_at = None  # the worker gets the lock before the response arrives
+    assert await check_twice() == (1, None)
+    worker._queued_at = queued_at
+    health.may_have_foreign_leader.return_value = False
+    assert await check_twice() == (0, queued_at)
+    health.reset_mock()
+    worker.stopping.set()
+    worker.check_health()
+    assert not health.mock_calls

@@ -11,7 +11,7 @@ from quorate.testing import (
     Fault,
     FaultKind,
     FaultyCluster,
-    Run,
+    SeedRun,
     World,
     run_seed,
     simulate,
@@ -43,7 +43,7 @@ async def test_with_a_fixture(world: World, tmp_path: Path) -> None:
 
 
 def test_by_seeds() -> None:
-    assert_type(simulate(scenario, seeds=range(5)), list[Run[int]])
+    assert_type(simulate(scenario, seeds=range(5)), list[SeedRun[int]])
     assert_type(run_seed(scenario, 0).result, int | None)
 
 

@@ -8,13 +8,13 @@ from quorate.workbench import (
     Actor,
     Context,
     Faults,
+    GlobalState,
     Majority,
     Map,
     Message,
     NodeId,
     Output,
     Stable,
-    View,
     World,
     always,
     check,
@@ -64,8 +64,8 @@ class Node(Actor):
             ctx.output(Elected(m.term))
 
 
-def one_leader(view: View) -> bool:
-    elected = set(assert_type(view.outputs(Elected), list[tuple[NodeId, Elected]]))
+def one_leader(state: GlobalState) -> bool:
+    elected = set(assert_type(state.outputs(Elected), list[tuple[NodeId, Elected]]))
     return len(elected) == len({output.term for _, output in elected})
 
 

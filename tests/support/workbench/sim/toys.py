@@ -22,7 +22,7 @@ from quorate.kernel import (
     World,
     core,
 )
-from quorate.workbench.sim import Faults, Run, simulate
+from quorate.workbench.sim import Faults, SimulationResult, simulate
 
 HEADER = Header(protocol="toys", executor="sim")
 
@@ -188,18 +188,18 @@ def world(*processes: Actor, properties: tuple[Property, ...] = (), may_crash: s
     return World(processes=processes, properties=properties, crashable=names)
 
 
-def run(of: World, seed: int = 0, **knobs: Any) -> Run:
+def run(of: World, seed: int = 0, **knobs: Any) -> SimulationResult:
     """A traced run."""
     return simulate(of, seed=seed, faults=Faults(**knobs), header=HEADER)
 
 
-def records(run: Run, node: NodeId, kind: type) -> list[Record]:
+def records(run: SimulationResult, node: NodeId, kind: type) -> list[Record]:
     """The records of one node with a kind of event, which may be wrapped."""
     assert run.trace is not None
     return [r for r in run.trace.records if r.node == node and isinstance(core(r.event), kind)]
 
 
-def pings(run: Run, node: NodeId) -> list[int]:
+def pings(run: SimulationResult, node: NodeId) -> list[int]:
     """The numbers of the pings that reached a node, in that order."""
     events = [core(record.event) for record in records(run, node, Receive)]
     return [event.msg.number for event in events if isinstance(event.msg, Ping)]

@@ -132,7 +132,7 @@ class Ping(Message, frozen=True):
     pass
 
 
-DONE = eventually("done", lambda view: any(view.outputs(Done)))
+DONE = eventually("done", lambda state: any(state.outputs(Done)))
 
 
 def verdict_of(world: World, **how: Any) -> Verdict:
@@ -194,7 +194,7 @@ def test_a_step_that_changes_nothing_does_not_count() -> None:
 
 @pytest.mark.parametrize("on", [True, False])
 def test_a_property_that_keeps_changing_does_not_hold_eventually(on: bool) -> None:
-    prop = eventually("on", lambda view: next(view.roles(Spinner)).on is on, reads_actors=True)
+    prop = eventually("on", lambda state: next(state.roles(Spinner)).on is on, reads_actors=True)
     verdict = verdict_of(alone(Spinner("a"), prop))
     assert verdict.verdict == "violated"
     assert verdict.trace is not None
@@ -265,7 +265,7 @@ def test_repeating_a_message_is_a_loop_of_one_step() -> None:
 
 
 def test_crashed_nodes_return_even_if_others_may_stop() -> None:
-    free = at_rest("free", lambda view: True)
+    free = at_rest("free", lambda state: True)
     world = World(processes=(Sender("a", "b"), Echo("b")), properties=(DONE, free), crashes=1)
     assert verdict_of(msgspec.structs.replace(world, delivers=True)).verdict == "holds"
 
@@ -307,8 +307,8 @@ class Patient(Actor):
             ctx.set_timer("ask", (1, 1))
 
 
-def ran_out(view: Any) -> bool:
-    return any(p.asks == p.asks_max for p in view.roles(Patient))
+def ran_out(state: Any) -> bool:
+    return any(p.asks == p.asks_max for p in state.roles(Patient))
 
 
 def test_a_run_that_ends_at_a_bound_is_no_violation() -> None:
@@ -328,7 +328,7 @@ def test_a_run_that_ends_elsewhere_is_a_violation() -> None:
         processes=(Patient("p", 3), Sender("a", "b"), Echo("b", deaf=True)),
         properties=(DONE,),
         bounds=("3 asks",),
-        bounded=lambda view: False,
+        bounded=lambda state: False,
     )
     assert verdict_of(world).verdict == "violated"
 
@@ -341,7 +341,7 @@ def test_a_verdict_within_bounds_says_so() -> None:
 
 @pytest.mark.parametrize("engine", ["numpy", "plain"])
 def test_a_run_may_have_no_steps(engine: str) -> None:
-    there = eventually("a is there", lambda view: "a" in view.actors, reads_actors=True)
+    there = eventually("a is there", lambda state: "a" in state.actors, reads_actors=True)
     assert check(World(processes=(Actor("a"),), properties=(there,)), engine=engine).exit_code == 0
 
 
@@ -396,7 +396,7 @@ def test_a_loop_is_found_although_ballots_grow() -> None:
 
 
 def test_ballots_that_do_not_grow_leave_a_clear_verdict() -> None:
-    calm = eventually("calm", lambda view: not any(view.outputs(Done)))
+    calm = eventually("calm", lambda state: not any(state.outputs(Done)))
     world = msgspec.structs.replace(climbing(9, "round"), properties=(calm,))
     silent = msgspec.structs.replace(world, processes=(Climber("a", "b", 9, False),))
     assert verdict_of(silent).verdict == "holds"
@@ -448,7 +448,7 @@ class Greeted(Output, frozen=True):
 
 def test_a_node_that_keeps_making_choices_still_receives_messages() -> None:
     """Messages wait for each choice, but must arrive eventually."""
-    greeted = eventually("greeted", lambda view: bool(view.outputs(Greeted)))
+    greeted = eventually("greeted", lambda state: bool(state.outputs(Greeted)))
     nodes = (Gossip("a"), Gossip("b"))
     of = World(processes=nodes, properties=(greeted,), network=Network.FIFO)
     assert verdict_of(of).verdict == "holds"

@@ -38,7 +38,7 @@ class TCommit(Board, kw_only=True):
 
 consistent = always(
     "consistent",
-    lambda view: all(not {COMMITTED, ABORTED} <= set(b.states) for b in view.roles(TCommit)),
+    lambda state: all(not {COMMITTED, ABORTED} <= set(b.states) for b in state.roles(TCommit)),
     reads_actors=True,
 )
 
@@ -218,27 +218,27 @@ class HastyBroadcast(ReliableBroadcast, kw_only=True):
 
 AC1 = always(
     "AC1",
-    lambda view: all(
-        not {COMMIT, ABORT} <= set(board.decisions) for board in view.roles(SimpleBroadcast)
+    lambda state: all(
+        not {COMMIT, ABORT} <= set(board.decisions) for board in state.roles(SimpleBroadcast)
     ),
     reads_actors=True,
 )
 AC2 = always(
     "AC2",
-    lambda view: all(
+    lambda state: all(
         COMMIT not in board.decisions or set(board.votes) == {YES}
-        for board in view.roles(SimpleBroadcast)
+        for board in state.roles(SimpleBroadcast)
     ),
     reads_actors=True,
 )
 COMMITS = sometimes(
     "all commit",
-    lambda view: any(set(b.decisions) == {COMMIT} for b in view.roles(SimpleBroadcast)),
+    lambda state: any(set(b.decisions) == {COMMIT} for b in state.roles(SimpleBroadcast)),
     reads_actors=True,
 )
 NOBODY_IS_BLOCKED = always(
     "nobody is blocked",
-    lambda view: all(map(goes_on, view.roles(SimpleBroadcast))),
+    lambda state: all(map(goes_on, state.roles(SimpleBroadcast))),
     reads_actors=True,
 )
 

@@ -90,10 +90,10 @@ def chosen(votes: Collection[tuple[int, int, str]], quorums: Quorums) -> set[str
 def test_voting_chooses_one_value() -> None:
     one_value = always(
         "one value is chosen",
-        lambda view: all(
+        lambda state: all(
             len(chosen({(a, *vote) for a, row in enumerate(b.votes) for vote in row}, b.quorums))
             <= 1
-            for b in view.roles(Voting)
+            for b in state.roles(Voting)
         ),
         reads_actors=True,
     )
@@ -160,12 +160,12 @@ class Paxos(Board, kw_only=True):
 NO_VOTE = (-1, "")
 ONE_VALUE = always(
     "one value is chosen",
-    lambda view: all(len(chosen(b.accepted, b.phase2)) <= 1 for b in view.roles(Paxos)),
+    lambda state: all(len(chosen(b.accepted, b.phase2)) <= 1 for b in state.roles(Paxos)),
     reads_actors=True,
 )
 SOME_VALUE = sometimes(
     "some value is chosen",
-    lambda view: any(chosen(b.accepted, b.phase2) for b in view.roles(Paxos)),
+    lambda state: any(chosen(b.accepted, b.phase2) for b in state.roles(Paxos)),
     reads_actors=True,
 )
 

@@ -151,7 +151,7 @@ def test_a_declaration_that_would_be_ignored_is_rejected(
 
 def test_a_property_for_actors_is_rejected() -> None:
     with pytest.raises(UsageError, match=r"quorate\.workbench\.spec"):
-        count(p=workbench.always("p", lambda view: False))
+        count(p=workbench.always("p", lambda state: False))
 
 
 def test_an_option_for_actors_is_rejected_even_if_it_is_zero(check_file: Any) -> None:
@@ -290,7 +290,7 @@ class Light(Actor):
     def on_timer(self, ctx, timer):
         self.on = True
 
-dark = always("dark", lambda view: 1 // (1 - view.actors["light"].on) == 1)
+dark = always("dark", lambda state: 1 // (1 - state.actors["light"].on) == 1)
 
 def world():
     return World(processes=(Light("light"),), properties=PROPERTIES)

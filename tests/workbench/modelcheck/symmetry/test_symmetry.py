@@ -273,8 +273,8 @@ def test_a_property_need_not_be_symmetric(who: str, states: bool) -> None:
     world = build_world("gray_lamport_commit", "tla", {"participants": 3})
     names = {"rm1", "rm2", "rm3"}
 
-    def decided(view: object) -> set[NodeId]:
-        return {node for node, output in view.emitted if type(output).__name__ == "Decided"}  # type: ignore[attr-defined]
+    def decided(state: object) -> set[NodeId]:
+        return {node for node, output in state.emitted if type(output).__name__ == "Decided"}  # type: ignore[attr-defined]
 
     properties = (
         always("never alone", lambda v: decided(v) & names != {who}, reads_actors=states),

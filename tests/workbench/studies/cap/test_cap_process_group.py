@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from quorate.errors import StorageError
-from quorate.kernel import Actor, NodeId, Output, View
+from quorate.kernel import Actor, GlobalState, NodeId, Output
 from quorate.properties.linearizable import History, Returned
 from quorate.properties.register import atomic, finished
 from quorate.protocols import build_world
@@ -40,9 +40,9 @@ def test_a_world_runs_on_processes_and_its_outputs_satisfy_its_properties(tmp_pa
     history = History("history")
     for _, role, output in run(main()).emitted:
         history = history.see(role, output)
-    view = View({history.me: history}, ())
-    assert atomic.holds(view)
-    assert finished.holds(view)
+    state = GlobalState({history.me: history}, ())
+    assert atomic.holds(state)
+    assert finished.holds(state)
 
 
 def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

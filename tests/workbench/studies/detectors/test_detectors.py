@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from quorate.kernel import View
+from quorate.kernel import GlobalState
 from quorate.properties.detection import (
     Began,
     Suspected,
@@ -125,19 +125,19 @@ TRUSTS, SUSPECTS, HAD_SUSPECTED = (
 )
 
 
-def view(n1: tuple[Watch, Watch], n2: tuple[Watch, Watch], *wronged: str) -> View:
+def state_of(n1: tuple[Watch, Watch], n2: tuple[Watch, Watch], *wronged: str) -> GlobalState:
     actors: dict[str, Node] = {p.me: p for p in world().processes[:2]}  # type: ignore[misc]
     for name, (other, last) in (("n1", n1), ("n2", n2)):
         before = actors[name].watches
         other_name = "n2" if name == "n1" else "n1"
         actors[name].watches = before.put(other_name, other).put("n3", last)
     began = tuple((name, Began(1)) for name in ("n1", "n2", "n3"))
-    return View(actors, (*began, *(("n1", Suspected(node, 1)) for node in wronged)))
+    return GlobalState(actors, (*began, *(("n1", Suspected(node, 1)) for node in wronged)))
 
 
 def test_completeness_is_weak_if_some_notice_and_strong_if_all_do() -> None:
     nobody, one, both = (
-        view((TRUSTS, a), (TRUSTS, b))
+        state_of((TRUSTS, a), (TRUSTS, b))
         for a, b in ((TRUSTS, TRUSTS), (TRUSTS, SUSPECTS), (SUSPECTS, SUSPECTS))
     )
     for prop, expected in (
@@ -149,7 +149,7 @@ def test_completeness_is_weak_if_some_notice_and_strong_if_all_do() -> None:
 
 def test_accuracy_is_weak_if_one_node_is_never_wrongly_suspected() -> None:
     worlds = [
-        view((TRUSTS, SUSPECTS), (TRUSTS, SUSPECTS), *wronged)
+        state_of((TRUSTS, SUSPECTS), (TRUSTS, SUSPECTS), *wronged)
         for wronged in (("n3",), ("n2", "n3"), ("n1", "n2"))
     ]
     assert [strong_accuracy.holds(each) for each in worlds] == [True, False, False]
@@ -158,7 +158,7 @@ def test_accuracy_is_weak_if_one_node_is_never_wrongly_suspected() -> None:
 
 def test_eventual_accuracy_is_weak_if_one_node_is_finally_trusted_by_all() -> None:
     worlds = [
-        view((one, SUSPECTS), (other, SUSPECTS))
+        state_of((one, SUSPECTS), (other, SUSPECTS))
         for one, other in (
             (TRUSTS, TRUSTS),
             (TRUSTS, HAD_SUSPECTED),

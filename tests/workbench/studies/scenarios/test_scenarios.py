@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Crash, Header, Receive, Start, World, core
 from quorate.properties.register import atomic
 from quorate.protocols import build_world, names
-from quorate.workbench.sim import Faults, Run, replay, simulate
+from quorate.workbench.sim import Faults, SimulationResult, replay, simulate
 from quorate.workbench.sim.fault_schedule import Act, Action, read_scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.studies.scenarios.builtin import (
@@ -22,18 +22,18 @@ from quorate.workbench.studies.scenarios.builtin import (
     find_scenario,
     scenarios_of,
 )
-from quorate.workbench.studies.two_generals import GENERALS, chain, groups, patterns, views
+from quorate.workbench.studies.two_generals import GENERALS, chain, groups, histories, patterns
 from support.workbench.sim.toys import HEADER, Counter, Sender, pings, records, world
 
 STEADY = world(Sender("s", ("c", "d"), count=100, every_ms=10), Counter("c"), Counter("d"))
 KNOBS: dict[str, Any] = {"delay_us": (1_000, 1_000), "unsafe_ms": 2_000}
 
 
-def acted(*acts: Act, of: World = STEADY, **knobs: Any) -> Run:
+def acted(*acts: Act, of: World = STEADY, **knobs: Any) -> SimulationResult:
     return simulate(of, seed=0, faults=Faults(**KNOBS | knobs), header=HEADER, acts=acts)
 
 
-def notes(outcome: Run) -> list[tuple[int, str]]:
+def notes(outcome: SimulationResult) -> list[tuple[int, str]]:
     assert outcome.trace is not None
     return [(note.at_us, note.note) for note in outcome.trace.notes]
 
@@ -178,7 +178,7 @@ def test_a_file_that_is_not_a_scenario_is_rejected(
 # Built-in scenarios.
 
 
-def played(protocol: str, name: str, seed: int = 0, **more: Any) -> Run:
+def played(protocol: str, name: str, seed: int = 0, **more: Any) -> SimulationResult:
     built = build_world(protocol)
     scenario = find_scenario(name, protocol, built)
     faults = Faults().with_settings({**scenario.settings, **more})
@@ -323,7 +323,7 @@ def test_a_chain_of_runs_connects_all_letters_delivered_to_none(rounds: int) -> 
     assert steps[-1].less == ((False, False),) * rounds
     for step in steps:
         blind = GENERALS.index(step.by)
-        assert views(step.more)[blind] == views(step.less)[blind]
-        assert views(step.more)[1 - blind] != views(step.less)[1 - blind]
+        assert histories(step.more)[blind] == histories(step.less)[blind]
+        assert histories(step.more)[1 - blind] != histories(step.less)[1 - blind]
         letters = [[arrives for each in run for arrives in each] for run in (step.more, step.less)]
         assert sum(map(operator.ne, *letters)) == 1

@@ -49,7 +49,7 @@ def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | No
     """The highest checkpoint that f + 1 replicas list, and above which 2f + 1 still have their
     log."""
     candidates = []
-    for listed in {each for body in bodies.values() for each in body.checkpoints}:
+    for listed in {checkpoint for body in bodies.values() for checkpoint in body.checkpoints}:
         have = frozenset(node for node, body in bodies.items() if listed in body.checkpoints)
         with_log = frozenset(node for node, body in bodies.items() if body.stable <= listed[0])
         # f + 1 replicas must list the checkpoint, or a faulty one could invent the state from which

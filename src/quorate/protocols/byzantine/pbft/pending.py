@@ -55,7 +55,7 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     def completed_by(self, results: Iterable[Performed]) -> list[NodeId]:
         """The clients whose requests these results complete. A client's last result counts."""
-        last = {each.client: each.timestamp for each in results}
+        last = {result.client: result.timestamp for result in results}
         return [
             client
             for client, sealed in self.requests.items()
@@ -66,7 +66,9 @@ class Pending(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """The requests; with a clock, ticks first and the others in order of arrival."""
         clients = sorted(self.requests)
         if group.clock:
-            clients.sort(key=lambda it: (not self.is_tick(group, it), self.arrivals[it]))
+            clients.sort(
+                key=lambda client: (not self.is_tick(group, client), self.arrivals[client])
+            )
         return [self.requests[client] for client in clients]
 
     def is_tick(self, group: Group, client: NodeId) -> bool:

@@ -55,7 +55,9 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         for _, reply in self.replies.sorted():
             if reply.result is None:
                 continue
-            versions = {node: it.version for node, it in replies if it.result == reply.result}
+            versions = {
+                node: other.version for node, other in replies if other.result == reply.result
+            }
             versions |= dict.fromkeys(silent, reply.version)
             if not self.is_quorum(group, frozenset(versions)):
                 continue
@@ -77,11 +79,15 @@ class Reading(msgspec.Struct, frozen=True, gc=False):
         # A version between those of two correct replies is not good enough. r4 finds a key absent
         # at version 0, and r2 at version 2. The faulty r1 reports "absent at version 1", but the
         # key was created at version 1 and deleted at version 2.
-        return group.weak.won(frozenset(n for n, each in versions.items() if each == version))
+        return group.weak.won(
+            frozenset(n for n, reported in versions.items() if reported == version)
+        )
 
     def is_fresh(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
         """Return whether a version is at least that of a fresh replica."""
         # The lagging r4 and the faulty r1 agree on an old version at which the result also held.
         # The client would then read other keys at that version, and miss writes that had already
         # returned. A quorum at or below the version includes a fresh replica.
-        return group.strong.won(frozenset(n for n, each in versions.items() if each <= version))
+        return group.strong.won(
+            frozenset(n for n, reported in versions.items() if reported <= version)
+        )

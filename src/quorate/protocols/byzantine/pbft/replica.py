@@ -592,9 +592,9 @@ class Replica(Actor):
 
     def announce(self, ctx: Context, done: tuple[Performed, ...]) -> None:
         """Output the results of the batch that was just executed, and send them to the clients."""
-        for each in done:
-            ctx.output(each)
-            self.reply(ctx, each)
+        for output in done:
+            ctx.output(output)
+            self.reply(ctx, output)
 
     def reply(self, ctx: Context, done: Performed) -> None:
         """Send a result to its client, unless the client is a replica that requested a tick."""
@@ -655,7 +655,7 @@ class Replica(Actor):
         # Once the log is gone, the checkpoint is the only way to catch up, and a replica fetches
         # only a checkpoint that f + 1 others announce. A quorum includes that many correct ones.
         own = checkpoint_ids(self.checkpoints)
-        shared = [each[0] for each in own[1:] if self.group.strong.won(self.holders(each))]
+        shared = [message[0] for message in own[1:] if self.group.strong.won(self.holders(message))]
         seq = max(shared, default=0)
         if seq > self.stable_seq:
             self.collect_garbage(seq)
@@ -903,7 +903,11 @@ class Replica(Actor):
         if self.group.clock:
             self.pending = self.pending.count_from(self.now_ms(ctx))
         self.unverified = Map()
-        untimed = [client for client, it in self.pending.requests.items() if not self.may_time(it)]
+        untimed = [
+            client
+            for client, request in self.pending.requests.items()
+            if not self.may_time(request)
+        ]
         self.pending = self.pending.drop(untimed)
         self.restart_timer(ctx)
         self.vote_for_view_start(ctx)
@@ -1029,9 +1033,9 @@ class Replica(Actor):
         for seq, snapshot in self.checkpoints.sorted():
             if seq > m.stable:
                 ctx.send(src, Checkpoint(seq, own_digest(snapshot)))
-        for each in m.missing:
-            if each in self.batches and self.may_send(src, self.resent_bytes(each)):
-                ctx.send(src, MissingBatch(self.batches[each], self.stamps.get(each)))
+        for missing in m.missing:
+            if missing in self.batches and self.may_send(src, self.resent_bytes(missing)):
+                ctx.send(src, MissingBatch(self.batches[missing], self.stamps.get(missing)))
         if m.view == self.view and not (m.waits or self.leaving):
             for seq in range(max(m.executed, self.stable_seq) + 1, self.last + 1):
                 if not self.may_resend(src, seq, m):

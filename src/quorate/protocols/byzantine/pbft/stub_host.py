@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
-from quorate.kernel import Context, NodeId, Output, View, always
+from quorate.kernel import Context, GlobalState, NodeId, Output, always
 from quorate.properties.linearizable import Returned
 from quorate.properties.replication import Requested
 from quorate.protocols.byzantine.pbft.client import Client
@@ -132,14 +132,19 @@ def _client(output: Output) -> Hashable:
     return output.client if type(output) is Requested else None
 
 
-def _is_unique(view: View) -> bool:
-    return len({applied for _, applied in view.outputs(Applied)}) < 2
+def _is_unique(state: GlobalState) -> bool:
+    return len({applied for _, applied in state.outputs(Applied)}) < 2
 
 
-def _is_requested(view: View) -> bool:
-    requested = {Operation(it.client, it.timestamp, it.op) for _, it in view.outputs(Requested)}
+def _is_requested(state: GlobalState) -> bool:
+    requested = {
+        Operation(requested.client, requested.timestamp, requested.op)
+        for _, requested in state.outputs(Requested)
+    }
     # A client without outputs is Byzantine, and may have requested anything.
-    return not requested or all(it.operation in requested for _, it in view.outputs(Applied))
+    return not requested or all(
+        applied.operation in requested for _, applied in state.outputs(Applied)
+    )
 
 
 applied_in_one_order = always("one order", _is_unique, per=_count, nodes=False)

@@ -42,5 +42,5 @@ class TentativeReplica(Replica):
     def announce(self, ctx: Context, done: tuple[Performed, ...]) -> None:
         if self.tentative != (self.state.seq, self.prepared.get(self.state.seq)):
             return super().announce(ctx, done)
-        for each in done:  # the clients have their replies already
-            ctx.output(each)
+        for output in done:  # the clients have their replies already
+            ctx.output(output)

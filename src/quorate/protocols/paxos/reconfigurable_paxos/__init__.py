@@ -137,14 +137,14 @@ def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: 
     peer_incarnations = Map({"n3": ("disk of n3", "a later incarnation")})
     first, second, third = (
         msgspec.structs.replace(
-            each,
+            node,
             backoff_max=0,
             rounds_max=rounds,
             versions_max=versions,
-            ready=each.me != "n3",
+            ready=node.me != "n3",
             peer_incarnations=peer_incarnations if copied else Map(),
         )
-        for each in nodes
+        for node in nodes
     )
     ballot = Ballot(1, "n1")
     first.promised = ballot

@@ -35,19 +35,21 @@ def diagnose(
     statuses: Sequence[ReplicaStatus], earlier: Sequence[ReplicaStatus] = ()
 ) -> Iterator[Finding]:
     """Yield all problems, the worst first. `earlier` is a survey that ended before this began."""
-    mismatches = [each.error for each in statuses if isinstance(each.error, IncompatibleVersion)]
+    mismatches = [
+        status.error for status in statuses if isinstance(status.error, IncompatibleVersion)
+    ]
     for mismatch in mismatches:
         yield Finding(FindingCode.INCOMPATIBLE_VERSION, mismatch.problem, mismatch.advice)
-    tls_errors = [each.error for each in statuses if isinstance(each.error, TlsError)]
+    tls_errors = [status.error for status in statuses if isinstance(status.error, TlsError)]
     for error in tls_errors:
         yield Finding(FindingCode.AUTHENTICATION_FAILED, str(error), TLS_ADVICE)
-    statuses = [each for each in statuses if each.error not in (*mismatches, *tls_errors)]
+    statuses = [status for status in statuses if status.error not in (*mismatches, *tls_errors)]
     if (mismatches or tls_errors) and not statuses:
         return
     # A replica may respond at two addresses, such as localhost and 127.0.0.1.
     reports = [*{(report.cluster, report.node): report for report in reports_in(statuses)}.values()]
     if not reports:
-        reasons = dict.fromkeys(str(each.error) for each in statuses)
+        reasons = dict.fromkeys(str(status.error) for status in statuses)
         yield Finding(
             FindingCode.UNREACHABLE,
             f"no replica responds: {'; '.join(reasons)}",
@@ -58,18 +60,20 @@ def diagnose(
     yield from _leadership(reports)
     leader = next((report for report in reports if report.leads), None)
     names = {at: node for report in reports for node, at in report.endpoints.items()}
-    all_respond = leader is not None and leader.members.keys() <= {it.node for it in reports}
-    for each in statuses:
-        if each.report is None and all_respond:
+    all_respond = leader is not None and leader.members.keys() <= {
+        report.node for report in reports
+    }
+    for status in statuses:
+        if status.report is None and all_respond:
             yield Finding(
                 FindingCode.UNUSED_ADDRESS,
-                f"there is no member at {each.endpoint}",
+                f"there is no member at {status.endpoint}",
                 "remove this address from --endpoints, and from QUORATE where your programs run",
             )
-        elif each.report is None:
+        elif status.report is None:
             yield Finding(
                 FindingCode.MISSING_REPLICA,
-                f"{names.get(each.endpoint, 'a replica')} is missing: {each.error}",
+                f"{names.get(status.endpoint, 'a replica')} is missing: {status.error}",
                 f"{MISSING_ADVICE} `quorate member replace`",
             )
     if leader is not None:
@@ -77,7 +81,7 @@ def diagnose(
         yield from _broken_links(leader, reports)
     yield from _divergence(reports, reports_in(earlier))
     yield from _differences(reports)
-    yield from _clocks([each for each in statuses if each.report])
+    yield from _clocks([status for status in statuses if status.report])
     yield from diagnose_each_replica(reports)
 
 
@@ -224,14 +228,18 @@ def _divergence(reports: Sequence[Report], earlier: Sequence[Report]) -> Iterato
     digests among themselves, and report a warning.
     """
     for cluster, slot in sorted({(report.cluster, report.applied) for report in reports}):
-        peers = [it for it in reports if (it.cluster, it.applied) == (cluster, slot)]
-        states = _nodes_by_value([(f"{it.revision} {it.digest}", it.node) for it in peers])
+        peers = [
+            report for report in reports if (report.cluster, report.applied) == (cluster, slot)
+        ]
+        states = _nodes_by_value([(f"{peer.revision} {peer.digest}", peer.node) for peer in peers])
         if len(states) > 1:
             groups = (" ".join(nodes) for nodes in sorted(states.values(), key=len))
             problem = f"the replicas differ at slot {slot}: {' against '.join(groups)}"
             yield Finding(FindingCode.DIVERGED, problem, DIVERGENCE_ADVICE)
     # A new leader may still be learning what was decided, so it must have led in both surveys.
-    terms = {(it.cluster, it.ballot) for it in earlier if it.role == ReplicaRole.LEADER}
+    terms = {
+        (report.cluster, report.ballot) for report in earlier if report.role == ReplicaRole.LEADER
+    }
     for leader in reports:
         if leader.role == ReplicaRole.LEADER and (leader.cluster, leader.ballot) in terms:
             for report in earlier:
@@ -267,8 +275,8 @@ def diagnose_versions(reports: Sequence[Report]) -> Iterator[Finding]:
 
 
 def _clocks(statuses: Sequence[ReplicaStatus]) -> Iterator[Finding]:
-    slow = min(statuses, key=lambda each: each.ahead_s)
-    fast = max(statuses, key=lambda each: each.ahead_s)
+    slow = min(statuses, key=lambda status: status.ahead_s)
+    fast = max(statuses, key=lambda status: status.ahead_s)
     apart_s = fast.ahead_s - slow.ahead_s
     uncertainty_s = fast.uncertainty_s + slow.uncertainty_s
     # Take the median, because a faulty PBFT replica may misreport the setting.

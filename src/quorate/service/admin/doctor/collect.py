@@ -38,7 +38,11 @@ async def examine_replicas(target: ConnectionString) -> Examination:
     """Have each replica verify its files. Return the problems found."""
     earlier = await survey_cluster(target)
     await asyncio.gather(
-        *(_scrub(it.endpoint, target.credentials) for it in earlier if it.report and not it.via)
+        *(
+            _scrub(status.endpoint, target.credentials)
+            for status in earlier
+            if status.report and not status.via
+        )
     )
     if any(finding.code is FindingCode.BROKEN_LINKS for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)

@@ -82,7 +82,9 @@ def _differing(values: Mapping[str, Hashable], faults_max: int, what: str) -> It
         problem = f"one group of replicas reports {what} than another"
         yield Finding(FindingCode.TOO_MANY_FAULTS, problem, TOO_MANY_ADVICE)
     elif confirmed:
-        others = ", ".join(sorted(node for node, it in values.items() if it == confirmed[0]))
+        others = ", ".join(
+            sorted(node for node, reported in values.items() if reported == confirmed[0])
+        )
         for node in sorted(node for node, value in values.items() if value != confirmed[0]):
             problem = f"{node} is faulty: it reports {what} than {others}"
             yield Finding(FindingCode.FAULTY_REPLICA, problem, _recover(node))
@@ -90,7 +92,11 @@ def _differing(values: Mapping[str, Hashable], faults_max: int, what: str) -> It
 
 def _states(reports: Sequence[Report], faults_max: int) -> Iterator[Finding]:
     for seq in sorted({report.applied for report in reports}):
-        states = {it.node: (it.revision, it.digest) for it in reports if it.applied == seq}
+        states = {
+            report.node: (report.revision, report.digest)
+            for report in reports
+            if report.applied == seq
+        }
         yield from _differing(states, faults_max, f"a different state after batch {seq}")
 
 
@@ -102,7 +108,7 @@ def _checkpoints(reports: Sequence[Report], faults_max: int) -> Iterator[Finding
         digests = {node: its[seq] for node, its in own.items() if seq in its}
         for digest in agreed(digests, faults_max):
             for node in sorted(reports[0].members.keys() - named):
-                heard = (it.checkpoints.get(node, {}).get(seq, digest) for it in reports)
+                heard = (report.checkpoints.get(node, {}).get(seq, digest) for report in reports)
                 witnesses = sum(other != digest for other in heard)
                 if digests.get(node, digest) != digest or witnesses > faults_max:
                     named.add(node)

@@ -107,12 +107,13 @@ def diagnose_failure(error: RequestFailed) -> Finding:
 
 def _blocked(error: WritesBlocked) -> Finding:
     sessions = [
-        f"session {it.pid} ({', '.join(filter(None, (it.role, it.application, it.state)))})"
-        if it.pid
+        f"session {session.pid} "
+        f"({', '.join(filter(None, (session.role, session.application, session.state)))})"
+        if session.pid
         else "a prepared transaction"
-        for it in error.sessions
+        for session in error.sessions
     ]
-    if any(it.state.endswith("SyncRep") for it in error.sessions):
+    if any(session.state.endswith("SyncRep") for session in error.sessions):
         advice = (
             "start the synchronous standby, or remove it from synchronous_standby_names. Do not "
             "cancel the session: its commit would become visible without being replicated"

@@ -28,7 +28,7 @@ def without_revision(query: Query, response: ReadResponse) -> ReadResponse:
 
 def with_revision(query: Query, response: ReadResponse, revision: int) -> ReadResponse:
     """The inverse of `without_revision`, for a response that has been decoded."""
-    return _at_revision(query, response, revision, lambda it: msgspec.convert(it, RangeResult))
+    return _at_revision(query, response, revision, lambda raw: msgspec.convert(raw, RangeResult))
 
 
 def _at_revision(

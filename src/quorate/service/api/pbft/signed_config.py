@@ -60,7 +60,7 @@ def is_genuine(signed: Members, operator: str) -> bool:
 def _content(members: Members) -> dict[str, Any]:
     """The fields that are signed. Whether plain text is allowed is up to each host."""
     content: dict[str, Any] = without_defaults(members.public())
-    return {name: it for name, it in content.items() if name not in ("signature", "insecure")}
+    return {name: value for name, value in content.items() if name not in ("signature", "insecure")}
 
 
 # The handshake on the client port. A replica proves its identity, and a client proves that it has a

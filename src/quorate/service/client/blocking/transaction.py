@@ -86,13 +86,13 @@ class Transaction:
         self._transaction.delete(key)
 
 
-def call_atomically(loop: LoopThread, store: ClientCore, function: Callable[[Transaction], T]) -> T:
+def call_atomically(loop: LoopThread, core: ClientCore, function: Callable[[Transaction], T]) -> T:
     """Like `run_atomically`. The function runs in this thread, and only its requests in `loop`."""
 
     async def call(transaction: AsyncTransaction) -> T:
         return function(Transaction(transaction))
 
-    return run_here(run_atomically(store, call, sender(loop)))
+    return run_here(run_atomically(core, call, sender(loop)))
 
 
 def sender(loop: LoopThread) -> Sender:

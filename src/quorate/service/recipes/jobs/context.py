@@ -10,7 +10,7 @@ from enum import Enum
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.api.values import seconds as as_seconds
-from quorate.service.recipes.locks.lock_base import LockView
+from quorate.service.recipes.locks.lock_base import ReadOnlyLock
 from quorate.service.recipes.locks.lock_queue import Contender
 
 POLL_S = 0.05
@@ -67,7 +67,7 @@ class StopSignal:
         return False
 
 
-class RunContext(LockView):
+class RunContext(ReadOnlyLock):
     """A running function's view of its lock and of requests to stop. It is thread-safe."""
 
     def __init__(self, signal: StopSignal) -> None:

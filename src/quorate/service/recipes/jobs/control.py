@@ -34,8 +34,8 @@ log = logging.getLogger(__name__)
 class JobControl:
     """Reads and changes the jobs of any client. `timeout` is in seconds; None is the store's."""
 
-    def __init__(self, store: ClientCore, timeout: float | None) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore, timeout: float | None) -> None:
+        self._core = core
         self._timeout = timeout
 
     async def statuses(self) -> list[JobStatus]:
@@ -45,8 +45,8 @@ class JobControl:
     async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
         """Like `statuses`, each with up to `limit` of its latest records, newest first."""
         items, roster = await self._read_jobs()
-        records = _items(await visible_snapshot(self._store, RUNS_PREFIX, self._timeout))
-        queues = await list_queues(self._store, self._timeout)
+        records = _items(await visible_snapshot(self._core, RUNS_PREFIX, self._timeout))
+        queues = await list_queues(self._core, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = defaultdict[bytes, list[tuple[bytes, bytes]]](list)
         for key, item in items.items():
@@ -55,7 +55,7 @@ class JobControl:
         for key, item in items.items():
             if key.endswith(b"/state"):
                 try:
-                    keys = JobRepository(self._store, name_in(key))
+                    keys = JobRepository(self._core, name_in(key))
                     if key != keys.state:  # no worker reads this key, whatever name it resembles
                         continue
                     state = decode_state(item.value)
@@ -70,17 +70,17 @@ class JobControl:
 
     async def _read_jobs(self) -> tuple[dict[bytes, Item], Roster]:
         """The states and versions that the user may see, and the registrations."""
-        parts = await visible_parts(self._store, JOBS_PREFIX, self._timeout)
-        roster = Roster(self._store.namespace)
+        parts = await visible_parts(self._core, JOBS_PREFIX, self._timeout)
+        roster = Roster(self._core.namespace)
         roster.visible = tuple(parts)
         items = _items(*parts.values())
         return {key: item for key, item in items.items() if not roster.apply(key, True)}, roster
 
     async def records(self, job: str) -> list[RunRecord]:
         """The latest records of a job, newest first."""
-        keys = JobRepository(self._store, job)
+        keys = JobRepository(self._core, job)
         state = await self._state_of(job)
-        records = _items(await snapshot(self._store, keys.runs, self._timeout))
+        records = _items(await snapshot(self._core, keys.runs, self._timeout))
         return keys.records_in(state, records, HISTORY_MAX)
 
     async def trigger(self, job: str) -> None:
@@ -100,12 +100,14 @@ class JobControl:
 
     async def forget(self, job: str) -> None:
         """Delete the state and the records of a job that has no worker."""
-        keys = JobRepository(self._store, job)
+        keys = JobRepository(self._core, job)
         while True:
             state = await self._state_of(job)
-            store_id = self._store.store_id
+            store_id = self._core.store_id
             items, roster = await self._read_jobs()
-            stored = {key: it.value for key, it in items.items() if key.startswith(keys.versions)}
+            stored = {
+                key: item.value for key, item in items.items() if key.startswith(keys.versions)
+            }
             workers = _count_workers(decode_valid(stored.items(), Version), roster)
             if workers is None:
                 raise UsageError(
@@ -119,30 +121,30 @@ class JobControl:
 
     async def _state_of(self, job: str) -> Item:
         """The key with a job's state. Raises UsageError if there is no such job."""
-        state = await self._store.get(JobRepository(self._store, job).state, self._timeout)
+        state = await self._core.get(JobRepository(self._core, job).state, self._timeout)
         if state is None:
             raise UsageError(f"no such job: {job!r}; run `quorate jobs` to list the jobs")
         return state
 
     async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
-        keys = JobRepository(self._store, job)
+        keys = JobRepository(self._core, job)
         await self._state_of(job)
-        clock = WallClock(self._store)
+        clock = WallClock(self._core)
         await clock.synchronize()
         try:
-            async with asyncio.timeout(self._timeout or self._store.timeout):
+            async with asyncio.timeout(self._timeout or self._core.timeout):
                 await keys.update(lambda state: change(state, clock.now()))
         except TimeoutError:
-            raise OutcomeUnknown(self._store.timeout_message) from None
+            raise OutcomeUnknown(self._core.timeout_message) from None
 
 
 def _items(*snapshots: Change) -> dict[bytes, Item]:
-    return {key: item for each in snapshots for key, item, _ in each.events if item}
+    return {key: item for snapshot in snapshots for key, item, _ in snapshot.events if item}
 
 
 def _count_workers(versions: list[Version], roster: Roster) -> int | None:
     """The number of a job's workers; None if the user sees none, but may not see all."""
-    is_complete = all(roster.workers_of(each) is not None for each in versions)
+    is_complete = all(roster.workers_of(version) is not None for version in versions)
     return len(roster.all_workers_of(versions)) or (0 if is_complete else None)
 
 
@@ -172,7 +174,9 @@ def _status(
         next_time=_as_time(next_time) if next_time else None,
         last_run=latest[0] if latest else None,
         failures=state.failures,
-        modules=tuple(sorted({it.module for it in versions if roster.workers_of(it)} - {""})),
+        modules=tuple(
+            sorted({version.module for version in versions if roster.workers_of(version)} - {""})
+        ),
     )
 
 

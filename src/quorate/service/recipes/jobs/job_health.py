@@ -67,8 +67,8 @@ class JobHealth:
 
     def close(self) -> None:
         """End all problems, because the worker has stopped."""
-        for each in self._stored, self.work, self.duration, self._obstacle, self._outcome:
-            each.close()
+        for condition in self._stored, self.work, self.duration, self._obstacle, self._outcome:
+            condition.close()
         self._clash.close()
 
     def report_failure(self, error: BaseException) -> None:

@@ -36,16 +36,16 @@ PROBE_TIMEOUT_MIN_S = 3.0
 class JobMonitor:
     """Checks the health of a client's workers from `start` to `stop`, and writes the heartbeat."""
 
-    def __init__(self, store: ClientCore, workers: Sequence[Worker]) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore, workers: Sequence[Worker]) -> None:
+        self._core = core
         self._workers = workers
         self._to_check = dict.fromkeys(workers)  # an ordered set, so that idle jobs cost nothing
         for worker in workers:
             check_soon = functools.partial(self._to_check.setdefault, worker)
             worker.on_queued = worker.versions.on_change = check_soon
-        self._connection = store.health.indicator("worker")
-        self._progress = store.health.indicator("worker")
-        self._heartbeat = store.health.indicator("heartbeat")
+        self._connection = core.health.indicator("worker")
+        self._progress = core.health.indicator("worker")
+        self._heartbeat = core.health.indicator("heartbeat")
         directory = os.environ.get(DIRECTORY_VARIABLE)
         self._file = HeartbeatFile(Path(directory)) if directory else None
         self._tasks = TaskSet()
@@ -73,7 +73,7 @@ class JobMonitor:
                 f"the event loop or the process has been blocked for more than {STALL_S:g} s",
                 "move blocking calls out of `async def` functions",
             )
-            may_recover = bool(self._store.health.snapshot().problems)
+            may_recover = bool(self._core.health.snapshot().problems)
             for worker in list(self._workers if may_recover else self._to_check):
                 worker.check_health()
                 if worker.is_quiet:
@@ -82,26 +82,26 @@ class JobMonitor:
             await asyncio.sleep(INTERVAL_S)
 
     async def _keep_probing(self, key: bytes) -> None:
-        store = self._store
-        timeout_s = min(max(store.timeout, PROBE_TIMEOUT_MIN_S), STALL_S)
+        core = self._core
+        timeout_s = min(max(core.timeout, PROBE_TIMEOUT_MIN_S), STALL_S)
         responded_at = clock.now()
         while True:
             await asyncio.sleep(INTERVAL_S)
-            if clock.now() > max(responded_at, store.renewed_at) + PROBE_AFTER_S:
+            if clock.now() > max(responded_at, core.renewed_at) + PROBE_AFTER_S:
                 try:
-                    await store.get(key, timeout_s)
+                    await core.get(key, timeout_s)
                 except ServiceError as error:
                     self._connection.report_error(error, "no job can start")
                     continue
                 responded_at = clock.now()
-                store.health.note_response()
+                core.health.note_response()
             self._connection.recover()
 
     def _write_heartbeat(self, *, has_stopped: bool = False) -> None:
         if self._file is None:
             return
         try:
-            self._file.write(self._store.health.snapshot(), has_stopped=has_stopped)
+            self._file.write(self._core.health.snapshot(), has_stopped=has_stopped)
         except OSError as error:
             self._heartbeat.report(
                 HealthReason.HEARTBEAT_FAILED,

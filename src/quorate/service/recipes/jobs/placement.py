@@ -78,7 +78,7 @@ class Placement:
                 start += backoff_s + rank * self._step_in_s
             if (delay_s := start - clock.now()) > 0:
                 changes = self.versions.changed, self._registration.workers_changed
-                await first_of(*(each.wait() for each in changes), asyncio.sleep(delay_s))
+                await first_of(*(change.wait() for change in changes), asyncio.sleep(delay_s))
             # When the store is overloaded, every worker is late. If each of them then queued, their
             # writes would keep the store overloaded. So only the first two queue behind a holder.
             elif rank > 1 and await is_locked(self._lock):
@@ -126,6 +126,10 @@ class Placement:
         order = self._order()
         if order[0] != self._me:
             states = (job.state for job in self._registration.jobs.values())
-            owners = [it.owner for it in states if it and it.definition.kind is JobKind.SCHEDULE]
+            owners = [
+                other.owner
+                for other in states
+                if other and other.definition.kind is JobKind.SCHEDULE
+            ]
             if owners.count(self._me) > math.ceil(len(owners) / len(order)):
                 state.owner = order[0]

@@ -50,24 +50,24 @@ class Registration:
         workers_changed: An event that is set when a worker comes or goes, and is then replaced.
     """
 
-    def __init__(self, store: ClientCore, specs: Collection[JobSpec], clock: WallClock) -> None:
+    def __init__(self, core: ClientCore, specs: Collection[JobSpec], clock: WallClock) -> None:
         self.id = secrets.token_hex(8)
         first, *others = (spec.name for spec in specs)
         self.subject = f"job {first!r}" + (f" and {len(others)} more" if others else "")
-        self.health = store.health.indicator(self.subject)
+        self.health = core.health.indicator(self.subject)
         self.health.report(HealthReason.STARTING, "not registered yet", "wait a few seconds")
         self.workers_changed = asyncio.Event()
-        self._store = store
+        self._core = core
         self._clock = clock
         # Others take a job over when the registration of its worker expires, so that must not be
         # later than the expiry of any job's lock.
         self._ttl_s = min(spec.lock.ttl_s for spec in specs)
         self._has_schedule = any(spec.definition.kind is JobKind.SCHEDULE for spec in specs)
-        self._roster = Roster(store.namespace)
-        versions = _versions_of(specs, store.namespace)
+        self._roster = Roster(core.namespace)
+        versions = _versions_of(specs, core.namespace)
         self._version = next(iter(versions.values()))  # each has the program and the home
         self.jobs = {
-            name: JobVersions(JobRepository(store, name), version, self._roster)
+            name: JobVersions(JobRepository(core, name), version, self._roster)
             for name, version in versions.items()
         }
         self._by_prefix = {job.repository.prefix: job for job in self.jobs.values()}
@@ -99,7 +99,7 @@ class Registration:
                 for job in self.jobs.values():
                     job.choose_generation()
                 prefix = b"%s%s/" % (self._roster.prefix_of(self._version), self.id.encode())
-                joined = presence(self._store, prefix, process_name(), self._ttl_s, self.subject)
+                joined = presence(self._core, prefix, process_name(), self._ttl_s, self.subject)
                 async with joined as self._presence:
                     await first_of(*map(self._keep_reading, self._watches))
         finally:
@@ -111,7 +111,7 @@ class Registration:
         """The fewest prefixes that cover all jobs, and all else that the user may read."""
         prefixes = set(self._by_prefix)  # the store rejects the watch of a job without permission
         with contextlib.suppress(PermissionDenied):  # etcd does not tell every user its roles
-            prefixes.update(await self._store.readable_below(JOBS_PREFIX, None))
+            prefixes.update(await self._core.readable_below(JOBS_PREFIX, None))
         outermost: list[bytes] = []
         for prefix in sorted(prefixes):
             if not (outermost and prefix.startswith(outermost[-1])):
@@ -122,7 +122,7 @@ class Registration:
         """Begin the watches, and apply their snapshots."""
         self._roster.visible = tuple(prefixes)
         self._watches = {
-            prefix: stack.enter_context(self._store.watching(prefix, prefix_end(prefix)))
+            prefix: stack.enter_context(self._core.watching(prefix, prefix_end(prefix)))
             for prefix in prefixes
         }
         for prefix, watch in self._watches.items():
@@ -138,7 +138,7 @@ class Registration:
         # Two watches need not keep pace. One may show the definition of a new version, and the
         # other not yet its first worker. Acting on that would undo the deployment.
         for prefix, watch in self._watches.items():
-            await self._store.catch_up(watch)
+            await self._core.catch_up(watch)
             if self._watches.get(prefix) is watch:
                 self._apply(prefix, await _unread(watch))
 
@@ -203,7 +203,7 @@ class Registration:
     def _rank(self) -> int | None:
         """How many workers of this version come before this one; None unless it is registered."""
         workers = self._roster.workers_of(self._version) or ()
-        return sum(each < self.id for each in workers) if self.id in workers else None
+        return sum(worker < self.id for worker in workers) if self.id in workers else None
 
     async def _wait_for_turn(self) -> None:
         """Wait until there is work that the workers before this one have left undone."""
@@ -231,7 +231,7 @@ class Registration:
         if writes := writes[:WRITES_MAX]:
             reads = {write.key: write.mod_revision for write in writes}
             values = {write.key: write.value for write in writes}
-            await self._store.commit(reads, values, self._store.store_id)
+            await self._core.commit(reads, values, self._core.store_id)
         return bool(writes)
 
     async def _activate(self) -> None:

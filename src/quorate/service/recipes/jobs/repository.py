@@ -45,8 +45,8 @@ class JobRepository:
         runs: The prefix of the job's records.
     """
 
-    def __init__(self, store: ClientCore, job: str) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore, job: str) -> None:
+        self._core = core
         self._job = job
         self.prefix = key_prefix(JOBS_PREFIX, job)
         self.state = self.prefix + b"state"
@@ -70,7 +70,7 @@ class JobRepository:
 
     def new_state(self, definition: Definition, generation: int, now: float) -> JobState:
         """The initial state of the job."""
-        namespace = self._store.namespace
+        namespace = self._core.namespace
         return JobState(self._job, definition, generation, now, now, namespace=namespace)
 
     async def update(self, change: Callable[[JobState], T]) -> T:
@@ -87,7 +87,7 @@ class JobRepository:
         unresolved_revision = None  # the mod_revision on which the latest of them depends
         while True:
             try:
-                item = await self._store.get(self.state, math.inf)
+                item = await self._core.get(self.state, math.inf)
                 if item is None:
                     raise Unavailable("the job's state has been deleted", retryable=False)
                 if item.value in unresolved_writes:
@@ -108,7 +108,7 @@ class JobRepository:
                     # that was read. Two workers that both saw a run as due cannot both claim it,
                     # and a crash cannot remove a run from the queue without leaving its record.
                     reads = {self.state: item.mod_revision}
-                    if await self._store.commit(reads, writes, self._store.store_id):
+                    if await self._core.commit(reads, writes, self._core.store_id):
                         _log_skipped(state.name, records)
                         return result
                 except OutcomeUnknown:
@@ -123,7 +123,7 @@ class JobRepository:
     def _encode(self, state: JobState) -> tuple[bytes, dict[bytes, bytes | None]]:
         """The value of a state, and the writes that store it with its new records."""
         writes: dict[bytes, bytes | None] = {}
-        kept = min(self._store.target.job_records_max, HISTORY_MAX)
+        kept = min(self._core.target.job_records_max, HISTORY_MAX)
         for record in state.new_records:
             # The ring has the same size on every store, so that a store can be moved.
             if state.recorded >= kept:
@@ -137,7 +137,7 @@ class JobRepository:
     async def delete(self, mod_revision: int, versions: Iterable[bytes], store_id: int) -> bool:
         """Delete the state, the records and some versions. False if the state has changed."""
         keys = [self.state, *versions, *map(self.record, range(HISTORY_MAX))]
-        return await self._store.commit({self.state: mod_revision}, dict.fromkeys(keys), store_id)
+        return await self._core.commit({self.state: mod_revision}, dict.fromkeys(keys), store_id)
 
 
 def decode_state(value: bytes) -> JobState:

@@ -1,4 +1,12 @@
-"""The live workers of each version of a program, as far as a user may see them."""
+"""Tracks which versions of a program have live workers.
+
+During a deployment, old and new workers may define the same job differently, and only the
+definitions of live versions count. So each worker registers under a key with a lease. One key
+serves all jobs of the worker, and lies below one of them, the *home* job, where the worker's user
+has permission to write. With the home job `billing`, the key is:
+
+    quorate/jobs/billing/workers/PROGRAM/WORKER/…
+"""
 
 from __future__ import annotations
 
@@ -18,7 +26,8 @@ class Version(msgspec.Struct, frozen=True):
 
     Attributes:
         program: Identifies the version of the program, with all of its jobs.
-        home: The job below whose key the workers of that version register, with its namespace.
+        home: Tells readers where to find the workers of this version: the name of the home job,
+            with its namespace, such as `billing`.
         definition: The arguments of the decorator.
         generation: The rank among the job's definitions; see `JobVersions`.
         module: The module of the function; see `name_clash`.
@@ -92,4 +101,6 @@ class Roster:
 
     def clear(self, prefix: bytes) -> None:
         """Forget the registrations with a prefix."""
-        self._workers = {key: it for key, it in self._workers.items() if not key.startswith(prefix)}
+        self._workers = {
+            key: worker for key, worker in self._workers.items() if not key.startswith(prefix)
+        }

@@ -20,7 +20,7 @@ from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.jobs.context import JobRun, StopReason
 from quorate.service.recipes.jobs.invocation import describe
 from quorate.service.recipes.jobs.schedule import Schedule
-from quorate.service.recipes.jobs.state import WORKER_LOST, JobState, Run
+from quorate.service.recipes.jobs.state import WORKER_LOST, DueRun, JobState
 from quorate.service.recipes.jobs.status import RunOutcome
 from quorate.service.recipes.jobs.worker import LockHold, Worker
 
@@ -91,7 +91,7 @@ class ScheduledJob:
         now = self._clock.now()
         return state is not None and (_due_at(state) <= now or state.is_in_the_future(now))
 
-    def _claim(self, state: JobState, hold: LockHold) -> Run | None:
+    def _claim(self, state: JobState, hold: LockHold) -> DueRun | None:
         """Start an attempt at the next run, or fail it if it has none left. Returns the run."""
         # If the write of this claim succeeded but its response was lost, the claim is applied
         # again. Without this check, the worker would take its own attempt for that of a dead
@@ -140,7 +140,7 @@ class ScheduledJob:
     async def _record_done(self, hold: LockHold) -> None:
         now = self._clock.now()
 
-        def finish(state: JobState, run: Run) -> None:
+        def finish(state: JobState, run: DueRun) -> None:
             state.finish(run, RunOutcome.DONE, "", now)
             self._worker.placement.share(state)
 
@@ -152,7 +152,7 @@ class ScheduledJob:
         log.error(message, self._name, context.attempt, attempts, context.id, exc_info=error)
         now = self._clock.now()
 
-        def fail(state: JobState, run: Run) -> None:
+        def fail(state: JobState, run: DueRun) -> None:
             state.fail(run, describe(error), now)
             self._worker.placement.pass_on(state)
 
@@ -183,7 +183,7 @@ class ScheduledJob:
             await self._worker.update_run(hold, JobState.mark_overdue)
 
 
-def _context_of(run: Run, state: JobState, hold: LockHold) -> JobRun:
+def _context_of(run: DueRun, state: JobState, hold: LockHold) -> JobRun:
     zone = state.schedule.zone
     last = state.last_success
     return JobRun(

@@ -31,7 +31,7 @@ Function = TypeVar("Function", bound=Callable[..., object])
 class _Running:
     """The workers of one call of `Scheduler.run`, and their registration."""
 
-    def __init__(self, store: ClientCore, specs: Collection[JobSpec], hooks: Hooks) -> None:
+    def __init__(self, core: ClientCore, specs: Collection[JobSpec], hooks: Hooks) -> None:
         from quorate.service.recipes.jobs.placement import Placement
         from quorate.service.recipes.jobs.registration import Registration
         from quorate.service.recipes.jobs.scheduled_job import ScheduledJob
@@ -44,13 +44,13 @@ class _Running:
         self.denial = supervisor.denial
         self.stopped: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.workers: list[Worker] = []
-        self._timeout_s = store.timeout
+        self._timeout_s = core.timeout
         self.registration: Registration | None = None
         self._tasks: list[asyncio.Task[None]] = []
         if not specs:
             return
-        clock = WallClock(store)
-        registration = self.registration = Registration(store, specs, clock)
+        clock = WallClock(core)
+        registration = self.registration = Registration(core, specs, clock)
         for work in registration.follow, registration.maintain:
             self._tasks.append(
                 supervisor.spawn(work, registration.health, "cannot register this worker")
@@ -88,13 +88,13 @@ class Scheduler:
     Mistakes are reported when a function is decorated, and not when its first run is due.
     """
 
-    def __init__(self, store: ClientCore) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
         self._specs: dict[str, JobSpec] = {}
         self.hooks = Hooks()
         self._running = PerProcess[_Running | None]()
-        self._denial = store.health.indicator("jobs")
-        self._idleness = store.health.indicator("jobs")
+        self._denial = core.health.indicator("jobs")
+        self._idleness = core.health.indicator("jobs")
 
     @property
     def is_empty(self) -> bool:
@@ -118,7 +118,7 @@ class Scheduler:
 
         def decorate(function: Function) -> Function:
             options = ttl_s, on_failure, run_at_start
-            self._add(JobSpec.checked(self._store, name, definition, function, *options))
+            self._add(JobSpec.checked(self._core, name, definition, function, *options))
             return function
 
         return decorate
@@ -140,7 +140,7 @@ class Scheduler:
             log.info(
                 "worker: starting with the jobs %s; store: %s",
                 ", ".join(map(repr, self._specs)),
-                self._store.describe(),
+                self._core.describe(),
             )
         else:
             self._idleness.report(
@@ -158,14 +158,14 @@ class Scheduler:
         """
         from quorate.service.recipes.jobs.monitor import JobMonitor
 
-        closed = self._store.when_closed()
+        closed = self._core.when_closed()
         if self._is_running:
             raise UsageError("this client's jobs are already running")
-        running = _Running(self._store, self._specs.values(), self.hooks)
+        running = _Running(self._core, self._specs.values(), self.hooks)
         self._running.set(running)
         self._denial.close()
         self._report_start()
-        monitor = JobMonitor(self._store, running.workers)
+        monitor = JobMonitor(self._core, running.workers)
         monitor.start()
         try:
             ends: list[asyncio.Future[Any]] = [closed, running.stopped, running.denial]

@@ -18,14 +18,18 @@ _SCALAR_TYPE = re.compile(r"(<class ')?(bool|int|float|str|bytes)\b")
 def run_parameter(job: str, function: Callable[..., object]) -> Parameter | None:
     """The parameter that receives the run, if any. Raises InvalidType if there cannot be a call."""
     parameters = [
-        each
-        for each in inspect.signature(function).parameters.values()
-        if each.kind not in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+        parameter
+        for parameter in inspect.signature(function).parameters.values()
+        if parameter.kind not in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
     ]
     # An optional parameter gets the run only if it asks for it. Given `def purge(dry_run=False)`,
     # passing the run would make `dry_run` true, and each run would be recorded as done although
     # it had purged nothing.
-    wanted = [each for each in parameters if each.default is Parameter.empty or _is_for_run(each)]
+    wanted = [
+        parameter
+        for parameter in parameters
+        if parameter.default is Parameter.empty or _is_for_run(parameter)
+    ]
     if not wanted:
         return None
     first = wanted[0]

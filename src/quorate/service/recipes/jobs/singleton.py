@@ -15,7 +15,7 @@ from quorate._util.tasks import first_of
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.recipes.jobs.context import SingletonRun, StopReason
 from quorate.service.recipes.jobs.invocation import describe
-from quorate.service.recipes.jobs.state import BACKOFF_MAX_S, WORKER_LOST, JobState, Run
+from quorate.service.recipes.jobs.state import BACKOFF_MAX_S, WORKER_LOST, DueRun, JobState
 from quorate.service.recipes.jobs.status import RunOutcome
 from quorate.service.recipes.jobs.worker import LockHold, Worker
 
@@ -106,7 +106,7 @@ class Singleton:
                 state.finish(former, RunOutcome.DONE, StopReason.SHUTDOWN.value, now)
             else:
                 state.finish(former, RunOutcome.FAILED, WORKER_LOST, now)
-        run = Run(now)
+        run = DueRun(now)
         state.runs.append(run)
         self._worker.begin(state, run, hold)
         state.is_restart_due = False
@@ -141,7 +141,7 @@ class Singleton:
     async def _record_end(self, hold: LockHold, outcome: RunOutcome, reason: str) -> None:
         now = self._worker.clock.now()
 
-        def finish(state: JobState, run: Run) -> None:
+        def finish(state: JobState, run: DueRun) -> None:
             state.finish(run, outcome, reason, now)
             state.is_restart_due = False  # a trigger has no effect on a function that is running
             if outcome is RunOutcome.FAILED:
@@ -165,7 +165,7 @@ class Singleton:
     async def _reset_failures(self, hold: LockHold) -> None:
         """Reset the count of consecutive failures once the function has run for a while."""
 
-        def forget_failures(state: JobState, _: Run) -> None:
+        def forget_failures(state: JobState, _: DueRun) -> None:
             state.failures = 0
 
         await asyncio.sleep(BACKOFF_MAX_S)

@@ -33,7 +33,7 @@ class JobSpec(NamedTuple):
     @classmethod
     def checked(
         cls,
-        store: ClientCore,
+        core: ClientCore,
         name: str,
         definition: Definition,
         function: Callable[..., object],
@@ -50,6 +50,6 @@ class JobSpec(NamedTuple):
             raise InvalidType(f"job {name!r} must not be a generator: its body would never execute")
         if on_failure is not None and not accepts(on_failure, 2):
             raise InvalidType(f"on_failure of job {name!r} must take two arguments: run and error")
-        lock = LockSpec(store, name, ttl_s)
+        lock = LockSpec(core, name, ttl_s)
         defined_at = time.monotonic() if run_at_start else None
         return cls(name, definition, lock, function, on_failure, parameter, defined_at)

@@ -114,7 +114,7 @@ class Attempt(msgspec.Struct, omit_defaults=True):
     is_overdue: bool = False
 
 
-class Run(msgspec.Struct, omit_defaults=True):
+class DueRun(msgspec.Struct, omit_defaults=True):
     """A run that is due, and has no outcome yet.
 
     Attributes:
@@ -180,7 +180,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     cursor: float
     streak_start: float
     covered: tuple[float, float] | None = None
-    runs: list[Run] = []
+    runs: list[DueRun] = []
     retry_at: float = 0.0
     is_paused: bool = False
     last_trigger: str = ""
@@ -203,7 +203,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         name = qualified_name(self.namespace, self.name).encode(errors="replace")
         return DelayedSchedule(schedule, zlib.crc32(name) % jitter_ms)
 
-    def id_of(self, run: Run) -> str:
+    def id_of(self, run: DueRun) -> str:
         """The idempotency key of a run: the same for every attempt, and unique to the run."""
         # Staging and production both run "invoices" at 03:00, and may share an inbox table or a
         # payment account. With equal ids, the later run would be dropped as a duplicate.
@@ -241,7 +241,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if self.definition.kind is JobKind.SINGLETON:
             self.is_restart_due = True
         elif not any(run.trigger and run.started is None for run in self.runs):
-            self.runs.append(Run(float(math.floor(now)), trigger))
+            self.runs.append(DueRun(float(math.floor(now)), trigger))
 
     def request_at_start(self, worker_started: float, now: float) -> None:
         """Request a run for a starting worker, unless one was requested since its start."""
@@ -281,7 +281,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             self.cursor = last_skipped
             self.streak_start = latest[0] if latest else last_skipped
         if latest:
-            self.runs += [Run(time, streak_start=self.streak_start) for time in latest]
+            self.runs += [DueRun(time, streak_start=self.streak_start) for time in latest]
             self.cursor = latest[-1]
             self._limit_backlog(keep, now)
 
@@ -297,7 +297,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         late = [run for run in self.runs if run.may_be_skipped and now - run.scheduled > limit_s]
         self._skip_runs(late, f"missed: it could not start within {limit_s:g} s", now)
 
-    def _skip_runs(self, runs: list[Run], reason: str, now: float) -> None:
+    def _skip_runs(self, runs: list[DueRun], reason: str, now: float) -> None:
         self.runs = [run for run in self.runs if run not in runs]
         # A record stands for consecutive times, so it must not span those that a pause has skipped.
         for _, streak in groupby(runs, lambda run: run.streak_start):
@@ -307,7 +307,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def _skip(self, times: Iterable[float], last: float, reason: str, now: float) -> None:
         counted = list(islice(times, COUNT_MAX))
         record = RunRecord(
-            id=self.id_of(Run(counted[0])),
+            id=self.id_of(DueRun(counted[0])),
             scheduled=as_datetime(counted[0]),
             ended=as_datetime(now),
             outcome=RunOutcome.SKIPPED,
@@ -343,11 +343,11 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     # From the queue to a record.
 
-    def next_run(self) -> Run | None:
+    def next_run(self) -> DueRun | None:
         """The run to execute next. While the job is paused, only triggered runs are executed."""
         return next((run for run in self.runs if run.trigger or not self.is_paused), None)
 
-    def run_of(self, token: int) -> Run | None:
+    def run_of(self, token: int) -> DueRun | None:
         """The run whose attempt has this token; None if it has ended or was taken over."""
         return next((run for run in self.runs if run.attempt and run.attempt.token == token), None)
 
@@ -356,11 +356,11 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if any(run.attempt and run.attempt.token > token for run in self.runs):
             raise LockLost(f"another worker has taken over job {self.name!r}")
 
-    def has_attempts_left(self, run: Run) -> bool:
+    def has_attempts_left(self, run: DueRun) -> bool:
         """Whether `run` may start once more."""
         return run.attempts < self.definition.attempts
 
-    def begin(self, run: Run, attempt: Attempt) -> None:
+    def begin(self, run: DueRun, attempt: Attempt) -> None:
         """Record an attempt that is about to start."""
         # Count the attempt before the call, not after it fails. A function that kills its process,
         # for example by exhausting memory, never reports a failure. Every worker in turn would
@@ -372,18 +372,18 @@ class JobState(msgspec.Struct, omit_defaults=True):
         run.is_refunded = False
         self.retry_at = 0.0
 
-    def refund(self, run: Run) -> None:
+    def refund(self, run: DueRun) -> None:
         """Stop counting the current attempt, because its worker is shutting down gracefully."""
         if not run.is_refunded:
             run.is_refunded = True
             run.attempts -= 1
 
-    def mark_overdue(self, run: Run) -> None:
+    def mark_overdue(self, run: DueRun) -> None:
         """Record, for operators, that the current attempt is taking too long."""
         assert run.attempt is not None
         run.attempt.is_overdue = True
 
-    def fail(self, run: Run, reason: str, now: float) -> None:
+    def fail(self, run: DueRun, reason: str, now: float) -> None:
         """Record a failed attempt. The run is retried after a backoff if attempts remain."""
         self._cancel_refund(run)
         if self.has_attempts_left(run):
@@ -392,7 +392,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         else:
             self.finish(run, RunOutcome.FAILED, reason, now)
 
-    def finish(self, run: Run, outcome: RunOutcome, reason: str, now: float) -> None:
+    def finish(self, run: DueRun, outcome: RunOutcome, reason: str, now: float) -> None:
         """Remove a started run from the queue, and record its outcome."""
         assert run.started is not None
         self._cancel_refund(run)
@@ -414,7 +414,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         )
         self.new_records.append(record)
 
-    def _cancel_refund(self, run: Run) -> None:
+    def _cancel_refund(self, run: DueRun) -> None:
         """Count a refunded attempt again, because it finished within the grace period."""
         if run.is_refunded:
             run.is_refunded = False

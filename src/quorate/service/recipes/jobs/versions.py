@@ -68,18 +68,20 @@ class JobVersions:
     @property
     def modules(self) -> set[str]:
         """The modules in which the job's live workers define its function."""
-        return {each.module for each in self._live()}
+        return {worker.module for worker in self._live()}
 
     @property
     def has_mixed_code(self) -> bool:
         """Whether the live workers with this worker's definition have different source code."""
-        peers = [each for each in self._live() if each.definition == self._mine.definition]
-        return len({each.source_checksum for each in peers} - {0}) > 1
+        peers = [worker for worker in self._live() if worker.definition == self._mine.definition]
+        return len({peer.source_checksum for peer in peers} - {0}) > 1
 
     def peers(self) -> set[str]:
         """The ids of the live workers that have this worker's definition."""
         mine = self._mine
-        same = (each for each in self._versions.values() if each.definition == mine.definition)
+        same = (
+            version for version in self._versions.values() if version.definition == mine.definition
+        )
         return self._roster.all_workers_of({mine, *same})
 
     def is_active(self, state: JobState) -> bool:
@@ -125,7 +127,7 @@ class JobVersions:
 
     def choose_generation(self) -> None:
         """Give this worker's definition its rank, once, before the worker first registers."""
-        known = [(each.definition, each.generation) for each in self._contenders()]
+        known = [(contender.definition, contender.generation) for contender in self._contenders()]
         if self.stored_state is not None:
             known.append((self.stored_state.definition, self.stored_state.generation))
         highest = max((generation for _, generation in known), default=0)
@@ -134,7 +136,7 @@ class JobVersions:
 
     def _generation_of_peers(self, known: list[tuple[Definition, int]]) -> int:
         """The generation of this worker's definition; 0 if the definition is new."""
-        return max((rank for it, rank in known if it == self._mine.definition), default=0)
+        return max((rank for version, rank in known if version == self._mine.definition), default=0)
 
     def writes(self, now: float) -> list[ConditionalWrite]:
         """The writes that store this worker's version, create the job, and remove dead versions."""
@@ -170,7 +172,7 @@ class JobVersions:
             if state.definition == seen.definition:
                 state.redefine(mine.definition, mine.generation, clock.now())
 
-        old, new = (msgspec.structs.asdict(each.definition) for each in (seen, mine))
+        old, new = (msgspec.structs.asdict(version.definition) for version in (seen, mine))
         changes = (
             f"{name} from '{old[name]}' to '{new[name]}'" for name in new if old[name] != new[name]
         )
@@ -183,16 +185,16 @@ class JobVersions:
         # tie in the same way on every worker; otherwise each would keep reactivating its own.
         newest = max(
             self._contenders(),
-            key=lambda each: (each.generation, msgspec.json.encode(each.definition)),
+            key=lambda version: (version.generation, msgspec.json.encode(version.definition)),
             default=None,
         )
         return newest is not None and newest.definition == self._mine.definition
 
     def _live(self) -> list[Version]:
-        return [each for each in self._versions.values() if self._roster.workers_of(each)]
+        return [version for version in self._versions.values() if self._roster.workers_of(version)]
 
     def _contenders(self) -> list[Version]:
-        return [each for each in self._versions.values() if not self._is_dead(each)]
+        return [version for version in self._versions.values() if not self._is_dead(version)]
 
     def _is_dead(self, version: Version) -> bool:
         # A version whose workers this user may not see counts as alive. Otherwise this worker would

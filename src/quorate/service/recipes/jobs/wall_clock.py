@@ -24,8 +24,8 @@ DISAGREEMENT_TTL_S = 60.0
 class WallClock:
     """This host's clock, corrected if it disagrees with most replicas."""
 
-    def __init__(self, store: ClientCore) -> None:
-        self._store = store
+    def __init__(self, core: ClientCore) -> None:
+        self._core = core
         self._ahead_s = 0.0
         self._monotonic_offset_s = 0.0  # changes only when the host's clock is set
         self._expires_at = -math.inf  # of the last comparison, on the monotonic clock
@@ -65,7 +65,7 @@ class WallClock:
         return abs(time.time() - time.monotonic() - self._monotonic_offset_s) > TOLERANCE_S
 
     async def _compare(self) -> None:
-        readings = await self._store.target.clocks(RESPONSE_TIMEOUT_S)
+        readings = await self._core.target.clocks(RESPONSE_TIMEOUT_S)
         if not readings:
             return  # keep the result of the last comparison
         here = time.time()

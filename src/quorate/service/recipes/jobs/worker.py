@@ -26,7 +26,7 @@ from quorate.service.recipes.jobs.job_health import JobHealth
 from quorate.service.recipes.jobs.placement import Placement
 from quorate.service.recipes.jobs.signature import bind_run
 from quorate.service.recipes.jobs.spec import JobSpec
-from quorate.service.recipes.jobs.state import Attempt, JobState, Run
+from quorate.service.recipes.jobs.state import Attempt, DueRun, JobState
 from quorate.service.recipes.jobs.supervisor import JobSupervisor
 from quorate.service.recipes.jobs.wall_clock import WallClock
 from quorate.service.recipes.locks.lock_queue import Contender
@@ -90,14 +90,14 @@ class Worker:
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, hooks: Hooks, placement: Placement) -> None:
-        store = spec.lock.store
+        core = spec.lock.core
         self.spec = spec
         self.clock = clock
         self.placement = placement
         self.versions = placement.versions
         self.repository = self.versions.repository
         self.health = JobHealth(
-            store.health, spec.name, spec.definition, spec.lock.ttl_s, store.namespace
+            core.health, spec.name, spec.definition, spec.lock.ttl_s, core.namespace
         )
         self.stopping = asyncio.Event()
         self.on_queued: Callable[[], object] = lambda: None
@@ -129,7 +129,7 @@ class Worker:
     def check_health(self) -> None:
         """Report what keeps the job from running, or that nothing does any more."""
         if not self.stopping.is_set():
-            self.health.check_requests(self.spec.lock.store.renewed_at)
+            self.health.check_requests(self.spec.lock.core.renewed_at)
             self.health.check_state(self.versions.error)
             self.health.check_name(self.versions.modules, self.versions.has_mixed_code)
             self.health.check(self.versions.stored_state, self._queued_at)
@@ -144,8 +144,10 @@ class Worker:
         """Do not count the wait for the lock as a problem while an etcd client leads instead."""
         lock = self.spec.lock
         with contextlib.suppress(ServiceError, UsageError):  # the client may have been closed
-            holders = (await lock.store.read_queue(lock.prefix, 1, None, None)).items
-            if self._queued_at is not None and any(QueueKey.parse(it.key) for it in holders):
+            holders = (await lock.core.read_queue(lock.prefix, 1, None, None)).items
+            if self._queued_at is not None and any(
+                QueueKey.parse(holder.key) for holder in holders
+            ):
                 self._queued_at = boot_clock.now()
         self._leader_check = None
 
@@ -169,7 +171,7 @@ class Worker:
             log.warning("job %r is still running at the end of its grace period", self.spec.name)
         else:
             tasks.add(self._working)
-        _, unfinished = await asyncio.wait(tasks, timeout=self.spec.lock.store.timeout)
+        _, unfinished = await asyncio.wait(tasks, timeout=self.spec.lock.core.timeout)
         for task in unfinished:
             task.cancel()
 
@@ -230,7 +232,7 @@ class Worker:
         if not hold.is_running:
             await hold.contender.release()
 
-    def begin(self, state: JobState, run: Run, hold: LockHold) -> None:
+    def begin(self, state: JobState, run: DueRun, hold: LockHold) -> None:
         """Record an attempt by this process, starting now."""
         state.begin(run, Attempt(hold.token, process_name(), self.clock.now()))
         self.placement.take(state)
@@ -248,7 +250,7 @@ class Worker:
         state.reject_former_holder(hold.token)
         return self.versions.is_active(state) and not self.stopping.is_set()
 
-    async def update_run(self, hold: LockHold, change: Callable[[JobState, Run], None]) -> None:
+    async def update_run(self, hold: LockHold, change: Callable[[JobState, DueRun], None]) -> None:
         """Update the run of this hold, unless another worker has taken the run over."""
         # The condition is the attempt's token, not the lock. If A loses the lock and finishes
         # before anyone else starts, recording "done" saves a second execution. But once B has
@@ -267,7 +269,9 @@ class Worker:
         """Call the function while `monitors` run concurrently. Returns its exception, if any."""
         self.health.work.recover()
         function = bind_run(self.spec.function, self.spec.run_parameter, run)
-        tasks = [asyncio.create_task(each) for each in (self._cancel_if_lost(hold), *monitors)]
+        tasks = [
+            asyncio.create_task(coroutine) for coroutine in (self._cancel_if_lost(hold), *monitors)
+        ]
         call = hold.call = JobInvocation(
             function, self._hooks.wrappers_for(run), self._hooks.thread_wrappers
         )

@@ -25,7 +25,7 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
     return math.inf if timeout == -1 else max(seconds(timeout, "timeout"), 0.0)
 
 
-class LockView(abc.ABC):
+class ReadOnlyLock(abc.ABC):
     """Read-only access to the state of a lock, shared by lock objects and job runs."""
 
     def __init__(self, spec: LockSpec) -> None:
@@ -44,7 +44,7 @@ class LockView(abc.ABC):
     @property
     def namespace(self) -> str:
         """The namespace of the lock's client; "" if it has none."""
-        return self._spec.store.namespace
+        return self._spec.core.namespace
 
     @property
     def token(self) -> int:
@@ -74,7 +74,7 @@ class LockView(abc.ABC):
         self._contender.check()
 
 
-class BaseLock(LockView):
+class BaseLock(ReadOnlyLock):
     """A lock object. Each thread or task that shares the object sees its own acquisition."""
 
     def __init__(self, client: object, spec: LockSpec) -> None:

@@ -159,7 +159,7 @@ class _Claims:
     def named(self, name: str) -> list[_Claim]:
         """The claims of a lock whose leases have not ended."""
         claims = self._buckets[hash(name) % self.BUCKETS].get(name, ())
-        return [each for each in claims if _is_live(each.lease())]
+        return [claim for claim in claims if _is_live(claim.lease())]
 
     def with_claim(self, claim: _Claim) -> _Claims:
         """A copy with one more claim."""
@@ -203,13 +203,15 @@ def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
     """The leases of locks with this name that cannot be released while the caller is waiting."""
     task = current_task()
     claims = [
-        each
-        for each in _in_context.get().named(name)
-        if each.thread is threading.current_thread() and each.task in (None, task)
+        claim
+        for claim in _in_context.get().named(name)
+        if claim.thread is threading.current_thread() and claim.task in (None, task)
     ]
     if blocks_thread and task is not None:
         claims += _of_tasks.claims.named(name)
-    return [lease for lease in dict.fromkeys(each.lease() for each in claims) if lease is not None]
+    return [
+        lease for lease in dict.fromkeys(claim.lease() for claim in claims) if lease is not None
+    ]
 
 
 def _is_live(lease: LeasedKey | None) -> bool:

@@ -106,7 +106,7 @@ class LockSpec:
 
     def __init__(
         self,
-        store: ClientCore,
+        core: ClientCore,
         name: str,
         ttl: Duration,
         wait: Duration | None = None,
@@ -123,7 +123,7 @@ class LockSpec:
             )
         if as_int64(permits, "permits") < 1:
             raise InvalidValue(f"permits must be at least 1, got {permits}")
-        self.store = store
+        self.core = core
         self.name = name
         self.permits = permits
         self.prefix = key_prefix(LOCKS_PREFIX, name)
@@ -177,12 +177,12 @@ class Contender:
             UsageError: If an unlimited wait would deadlock, because `own` takes all permits.
             Unavailable: If the store did not respond, or its grace period outlasts the call.
         """
-        store = self.spec.store
+        core = self.spec.core
         wait_s = self._wait_s = self.spec.wait_s if wait_s is None else wait_s
         is_limited = wait_s < FOREVER_S
         deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
         # Even with `wait=0`, finding out whether the lock is free takes one request.
-        limit = asyncio.timeout(max(wait_s, store.timeout) if is_limited else None)
+        limit = asyncio.timeout(max(wait_s, core.timeout) if is_limited else None)
         try:
             async with limit:
                 while not await self._attempt(deadline, own, limit):
@@ -195,7 +195,7 @@ class Contender:
                 raise
             if self._saw_holder:
                 raise self._timed_out() from None
-            raise Unavailable(store.timeout_message) from None
+            raise Unavailable(core.timeout_message) from None
 
     async def release(self) -> None:
         """Leave the queue, which passes the lock to the next waiter."""
@@ -225,7 +225,7 @@ class Contender:
     async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
         """Join the queue and wait for the lock. Returns False if the lease expired first."""
         spec = self.spec
-        lease = LeasedKey(spec.store, spec.ttl_s, f"lock {spec.name!r}")
+        lease = LeasedKey(spec.core, spec.ttl_s, f"lock {spec.name!r}")
         self.lease = lease
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
@@ -271,7 +271,7 @@ class Contender:
             return False
         taken = 0
         for lease in leases:
-            item = await self.spec.store.get(lease.key)
+            item = await self.spec.core.get(lease.key)
             taken += item is not None and item.value == lease.value
         return taken >= self.spec.permits
 
@@ -281,7 +281,7 @@ class Contender:
         Raises LockLost if the lease expires.
         """
         spec = self.spec
-        if not spec.store.target.has_queue_watches:
+        if not spec.core.target.has_queue_watches:
             return await self._follow_queue(lease, queued.revision)
         place = {"since": queued.revision, "store_id": queued.store_id, "permits": spec.permits}
         asked_at = clock.now()
@@ -323,7 +323,7 @@ class Contender:
         spec = self.spec
         while (remaining_s := lease.remaining_s) > 0:
             try:
-                return await spec.store.read_queue(spec.prefix, count, revision, remaining_s)
+                return await spec.core.read_queue(spec.prefix, count, revision, remaining_s)
             except Unavailable as error:
                 if not error.retryable:
                     raise
@@ -346,7 +346,7 @@ class Contender:
         """A watch from the key `first` to `last`, which raises LockLost if the lease expires."""
         if lease.remaining_s <= 0:
             raise LockLost("the waiter's lease expired")
-        with self.spec.store.watching(first, last + b"\0", **options) as watch:
+        with self.spec.core.watching(first, last + b"\0", **options) as watch:
             lease.on_end = lambda: watch.fail(LockLost("the waiter's lease expired"))
             try:
                 yield watch
@@ -380,9 +380,9 @@ def holder_in(value: bytes) -> Holder:
     return msgspec.structs.replace(holder, permits=min(max(holder.permits, 1), 2**31 - 1))
 
 
-async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEntry]:
+async def list_queues(core: ClientCore, timeout: float | None) -> list[QueueEntry]:
     """The holders and waiters that the user may read, sorted by lock name and queue position."""
-    snapshot = await visible_snapshot(store, LOCKS_PREFIX, timeout)
+    snapshot = await visible_snapshot(core, LOCKS_PREFIX, timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
     ahead = Counter[bytes]()  # by queue, because two spellings of a key can give the same name
@@ -398,21 +398,21 @@ async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEnt
 
 async def is_locked(spec: LockSpec) -> bool:
     """Whether all permits of a lock are taken."""
-    head = await spec.store.read_queue(spec.prefix, spec.permits, None, None)
+    head = await spec.core.read_queue(spec.prefix, spec.permits, None, None)
     return len(head.items) == spec.permits
 
 
-async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> bool:
+async def evict_holders(core: ClientCore, name: str, timeout: float | None) -> bool:
     """Revoke the leases of all holders of a lock. Returns False if there was no holder."""
     prefix = key_prefix(LOCKS_PREFIX, name)
-    holders = (await store.read_queue(prefix, 1, None, timeout)).items
+    holders = (await core.read_queue(prefix, 1, None, timeout)).items
     if not holders:
         return False
     permits = holder_in(holders[0].value).permits
     if permits > 1:
-        holders = (await store.read_queue(prefix, permits, None, timeout)).items
+        holders = (await core.read_queue(prefix, permits, None, timeout)).items
     # Revoke by lease id, and not "whoever is first". The request may be delayed or retried, and if
     # the holder released the lock in the meantime, it would otherwise evict the next holder.
     for holder in holders:
-        await store.revoke(holder.lease, store.timeout if timeout is None else timeout, forced=True)
+        await core.revoke(holder.lease, core.timeout if timeout is None else timeout, forced=True)
     return bool(holders)

@@ -55,7 +55,9 @@ class FormatGate:
         check_members(format, {name: self._announced.get(name, 0) for name in self._members()})
 
     async def _ask(self) -> None:
-        self._announced = await self._health_check.run(lambda it: it.issuperset(self._members()))
+        self._announced = await self._health_check.run(
+            lambda responders: responders.issuperset(self._members())
+        )
         self._valid_until = time.monotonic() + VALID_S
         self._is_asking = False
 

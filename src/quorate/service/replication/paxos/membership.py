@@ -121,7 +121,7 @@ class Membership:
                     )
             return None
 
-        responded = await self._health_check.run(lambda it: obstacle(it) is None)
+        responded = await self._health_check.run(lambda responders: obstacle(responders) is None)
         if problem := obstacle(set(responded)):
             raise Unavailable(problem)
 

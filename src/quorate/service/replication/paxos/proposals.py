@@ -314,7 +314,9 @@ class Proposals:
 
     def drop_ordered(self) -> None:
         """Before `abort`: stop keeping the order of releases, because the leader has changed."""
-        self._queue = deque(msgspec.structs.replace(each, is_ordered=False) for each in self._queue)
+        self._queue = deque(
+            msgspec.structs.replace(proposal, is_ordered=False) for proposal in self._queue
+        )
         self._queued_ordered = self._ordered_number = 0
 
 

@@ -289,7 +289,9 @@ class PaxosReplicator(Replicator, RequestServer):
         )
 
     def _has_waiters(self, release: messages.Write) -> bool:
-        leases = (each.lease for each in release.commands if isinstance(each, messages.Release))
+        leases = (
+            command.lease for command in release.commands if isinstance(command, messages.Release)
+        )
         keys = (key for lease in leases for key in self.machine.leases.keys(lease))
         return any(map(self._watchers.is_watched, keys))
 

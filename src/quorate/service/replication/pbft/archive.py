@@ -205,7 +205,10 @@ class Archive:
         """If a snapshot is due, start to write the stable checkpoint, whose digest is `stable`."""
         # Only the stable checkpoint may replace earlier files. If a later one did, the replica
         # would lose the stable one, which lagging peers fetch and a new view may start from.
-        kept = next((it for it in reversed(self._kept) if it.tree.digest == stable), None)
+        kept = next(
+            (checkpoint for checkpoint in reversed(self._kept) if checkpoint.tree.digest == stable),
+            None,
+        )
         if kept is None or self._saving:
             return
         if self._is_corrupt or self._bytes_up_to(kept.number) > self._threshold_bytes():

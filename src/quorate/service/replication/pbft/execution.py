@@ -92,7 +92,12 @@ class Executor:
             self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
             self._agreed_access = self.access.under(batch.stamp.settings)
             self.advance_time(batch.stamp)
-        return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
+        return tuple(
+            [
+                b"" if operation.op == TICK else self.execute(operation)
+                for operation in batch.operations
+            ]
+        )
 
     def format_of(self, replica: NodeId) -> int:
         """The newest format that a replica can apply, according to its latest announcement."""
@@ -251,7 +256,7 @@ class Executor:
         # an upgraded replica would raise the format where an older one rejects the command, or
         # where it had rejected the command itself before it was upgraded and replayed its log.
         if (format := store_format.requested_format(write)) > self.machine.format:
-            announced = {it: self.format_of(it) for it in self._members.replicas}
+            announced = {replica: self.format_of(replica) for replica in self._members.replicas}
             store_format.check_members(format, announced)
         results = self.machine.write(
             write, client, budget, caller, partial(self.on_audited, client)
@@ -269,7 +274,9 @@ def _first_store_id(batch: Ordered, stamp: Stamp) -> int:
 def _decode_requests(encoded: bytes, format: int) -> Requests | None:
     """The requests in an operation, with placeholders for what a format lacks; None if invalid."""
     requests = _decode_canonical(encoded)
-    if requests is not None and all(store_format.is_within(format, it) for it in requests):
+    if requests is not None and all(
+        store_format.is_within(format, request) for request in requests
+    ):
         return requests
     try:
         scan(encoded, messages.ELEMENTS_MAX)  # limits the work below
@@ -306,4 +313,6 @@ def _is_too_deep(command: messages.Command | messages.Range, depth: int = 0) -> 
         return False
     if depth >= messages.TRANSACTION_DEPTH_MAX:
         return True
-    return any(_is_too_deep(it, depth + 1) for it in (*command.success, *command.failure))
+    return any(
+        _is_too_deep(operation, depth + 1) for operation in (*command.success, *command.failure)
+    )

@@ -112,8 +112,10 @@ class Fetcher:
     async def _complete(self, wanted: list[_Wanted]) -> None:
         """Fetch these nodes and all below them, depth first, so that little is ever incomplete."""
         known = self._known
-        self._done_bytes += sum(known[it.digest].size_bytes for it in wanted if it.digest in known)
-        missing = [it for it in wanted if it.digest not in known]
+        self._done_bytes += sum(
+            known[reference.digest].size_bytes for reference in wanted if reference.digest in known
+        )
+        missing = [reference for reference in wanted if reference.digest not in known]
         while missing:
             pieces = await self._request(missing[:PATHS_MAX])
             branches = {}
@@ -150,9 +152,9 @@ class Fetcher:
         while True:
             source = self.choose_source()
             began = time.monotonic()
-            pieces = await self._ask(source, tuple(it.path for it in wanted))
+            pieces = await self._ask(source, tuple(reference.path for reference in wanted))
             self._cost_s[source] += REQUEST_S + time.monotonic() - began
-            if pieces and self.are_valid(pieces, [it.digest for it in wanted]):
+            if pieces and self.are_valid(pieces, [reference.digest for reference in wanted]):
                 self._failing.discard(source)
                 size = sum(map(len, pieces))
                 self.fetched_bytes += size

@@ -96,7 +96,9 @@ class PieceServer:
             if reader.requested_s < expired_s:
                 reader.pinned = None
         self._clients = {
-            name: it for name, it in self._clients.items() if it.requested_s >= expired_s
+            name: client
+            for name, client in self._clients.items()
+            if client.requested_s >= expired_s
         }
 
     def on_request(self, peer: NodeId, request: FetchPieces) -> None:

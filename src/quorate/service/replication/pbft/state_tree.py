@@ -79,7 +79,9 @@ def read_record(piece: bytes, digest: bytes) -> Leaf:
 
 def updated(tree: InnerNode, edits: Mapping[Table, Edits]) -> InnerNode:
     """The tree after edits of some of its tables."""
-    return InnerNode.of([merkle.updated(tree.children[it], edits.get(it, {})) for it in Table])
+    return InnerNode.of(
+        [merkle.updated(tree.children[table], edits.get(table, {})) for table in Table]
+    )
 
 
 def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[Table, bytes, Leaf | None]]:
@@ -178,7 +180,9 @@ class StateTree:
         self._leases.clear()
         self._owned_keys.clear()
         self._revision = machine.revision
-        self.tree = updated(self.tree, {table: _edits(table, it) for table, it in changes.items()})
+        self.tree = updated(
+            self.tree, {table: _edits(table, changed) for table, changed in changes.items()}
+        )
         return self.tree
 
     def _history_changes(self) -> _Values:
@@ -301,7 +305,9 @@ def _numbered(parts: list[UserTable]) -> _Values:
 
 
 def _edits(table: int, values: _Values) -> Edits:
-    return {key: None if it is None else Leaf.of(table, key, it) for key, it in values.items()}
+    return {
+        key: None if value is None else Leaf.of(table, key, value) for key, value in values.items()
+    }
 
 
 def _changes(present: _Values, wanted: _Values) -> _Values:

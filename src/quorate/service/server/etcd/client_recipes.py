@@ -147,7 +147,7 @@ async def _find_predecessor(
         return plain
     request = _oldest_key(name)
     request.min_create_revision = request.max_create_revision = newest + 1
-    if not any(_is_plain_key(it, name) for it in (await kv.read_range(session, request)).kvs):
+    if not any(_is_plain_key(item, name) for item in (await kv.read_range(session, request)).kvs):
         return plain
     queue = queue_of(name)
     end = messages.sequential_key(queue, newest + 1)

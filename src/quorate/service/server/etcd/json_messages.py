@@ -119,20 +119,20 @@ def _known(value: Any, descriptor: Any) -> Any:
     also skips characters that are not base64, and so would write to a different key than intended.
     """
     if isinstance(value, list):
-        return [_known(each, descriptor) for each in value]
+        return [_known(item, descriptor) for item in value]
     if not isinstance(value, dict) or descriptor is None:
         return value
     known = {}
-    for name, each in value.items():
+    for name, member in value.items():
         field = descriptor.fields_by_name.get(name) or descriptor.fields_by_camelcase_name.get(name)
         if field is None:
             continue
-        if field.type == field.TYPE_ENUM and isinstance(each, bool):  # protobuf only warns
+        if field.type == field.TYPE_ENUM and isinstance(member, bool):  # protobuf only warns
             raise json_format.ParseError(f"{name} must be an enum name or number, got a boolean")
-        if field.type == field.TYPE_BYTES and isinstance(each, str):
-            known[field.name] = _url_safe_base64(name, each)
+        if field.type == field.TYPE_BYTES and isinstance(member, str):
+            known[field.name] = _url_safe_base64(name, member)
         else:
-            known[field.name] = _known(each, field.message_type)
+            known[field.name] = _known(member, field.message_type)
     return known
 
 

@@ -148,8 +148,8 @@ def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.T
         raise EtcdError.TOO_DEEP.error()
     return messages.Txn(
         [_compare_of(compare) for compare in request.compare],
-        [_operation_of(each, size_max - size, depth) for each in request.success],
-        [_operation_of(each, size_max - size, depth) for each in request.failure],
+        [_operation_of(operation, size_max - size, depth) for operation in request.success],
+        [_operation_of(operation, size_max - size, depth) for operation in request.failure],
     )
 
 
@@ -200,7 +200,9 @@ class _WriteSet:
                 bounds = success._bounds + failure._bounds
                 for start, end in zip(bounds[::2], bounds[1::2], strict=True):
                     self._add_delete(start, end)
-        self._add_puts(each.request_put.key for each in branch if each.HasField("request_put"))
+        self._add_puts(
+            operation.request_put.key for operation in branch if operation.HasField("request_put")
+        )
 
     def _add_delete(self, start: bytes, end: bytes) -> None:
         """Merge a range into the others, so that checking a put does not visit each of them."""

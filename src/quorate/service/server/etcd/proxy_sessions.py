@@ -123,7 +123,9 @@ class ProxySessions:
 
     def _open(self, principal: Principal) -> ProxySession:
         if len(self._sessions) >= SESSIONS_MAX:
-            unused = next((key for key, it in self._sessions.items() if not it.calls), None)
+            unused = next(
+                (key for key, session in self._sessions.items() if not session.calls), None
+            )
             if unused is None:
                 raise EtcdError.TOO_MANY_REQUESTS.error()
             self._close(unused)

@@ -364,7 +364,7 @@ def _trimmed(request: schema.WatchCreateRequest) -> schema.WatchCreateRequest:
         range_end=request.range_end,
         start_revision=request.start_revision,
         progress_notify=request.progress_notify,
-        filters=[each for each in FilterType if each in request.filters],
+        filters=[kind for kind in FilterType if kind in request.filters],
         prev_kv=request.prev_kv,
         fragment=request.fragment,
     )

@@ -92,12 +92,12 @@ class Relay:
         self._counted_s = -math.inf
         self._retrying: dict[str, str] = {}  # the id and the latest error of each such message
 
-    async def serve(self, store: ClientCore) -> None:
+    async def serve(self, core: ClientCore) -> None:
         """Deliver messages and publish the status until the singleton should stop."""
-        self._progress = store.health.indicator(f"outbox {self._spec.name!r}")
-        self._deliveries = store.health.indicator(f"outbox {self._spec.name!r}")
-        self._handler = store.health.indicator(f"outbox {self._spec.name!r}")
-        publishing = asyncio.create_task(self._publish(StatusPublisher(store)))
+        self._progress = core.health.indicator(f"outbox {self._spec.name!r}")
+        self._deliveries = core.health.indicator(f"outbox {self._spec.name!r}")
+        self._handler = core.health.indicator(f"outbox {self._spec.name!r}")
+        publishing = asyncio.create_task(self._publish(StatusPublisher(core)))
         try:
             if self._spec.is_async:
                 await self._work()
@@ -312,7 +312,11 @@ class Relay:
         await self._table.release([message.id for message in results.released])
         for message, error in results.failed:
             await self._record_failure(message, describe(error), error)
-        for message in *results.delivered, *results.released, *(each for each, _ in results.failed):
+        for message in (
+            *results.delivered,
+            *results.released,
+            *(failed for failed, _ in results.failed),
+        ):
             self._isolation.remove(message.id)
 
     async def _record_failure(

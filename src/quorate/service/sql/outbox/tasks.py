@@ -48,10 +48,11 @@ class Task(Generic[P, R]):
         self._send = send
         self._function = function
         self._signature = inspect.signature(function)
-        for each in self._signature.parameters.values():
-            if each.kind not in (each.POSITIONAL_OR_KEYWORD, each.KEYWORD_ONLY):
+        for parameter in self._signature.parameters.values():
+            if parameter.kind not in (parameter.POSITIONAL_OR_KEYWORD, parameter.KEYWORD_ONLY):
                 raise InvalidType(
-                    f"task {name!r} must take all its arguments by name, got the parameter {each}"
+                    f"task {name!r} must take all its arguments by name, "
+                    f"got the parameter {parameter}"
                 )
 
     def __call__(self, *args: P.args, **kwargs: P.kwargs) -> R:

@@ -88,7 +88,9 @@ class WorkerPool(abc.ABC):
         """Deliver these messages, after those that were submitted before."""
         with self._mutex:
             self._pending += messages
-            self._submitted_s |= dict.fromkeys((each.id for each in messages), time.monotonic())
+            self._submitted_s |= dict.fromkeys(
+                (message.id for message in messages), time.monotonic()
+            )
             wanted = len(self._startable())
             woken = [self._idle.pop() for _ in range(min(wanted, len(self._idle)))]
             new = min(wanted - len(woken), self._concurrency - self._workers)

@@ -369,7 +369,7 @@ class Commit:
             return bool(
                 self._offload(
                     self._databases.any_confirms,
-                    lambda each: each is database and query(),
+                    lambda candidate: candidate is database and query(),
                     MARKER_WAIT_S,
                 )
             )

@@ -189,15 +189,17 @@ class Databases:
 
     def known(self, id: str) -> Database | None:
         """Return the database with this id if it is already known to be suitable. Never blocks."""
-        return next((each for each in self if each.id == id and not each.problems), None)
+        return next(
+            (database for database in self if database.id == id and not database.problems), None
+        )
 
     def find(self, id: str) -> Database:
         """Inspect all databases, and return the one with this id.
 
         Raises Aborted if it may be unreachable, and DatabaseUnsuitable if it is unknown or unsafe.
         """
-        inspections = {in_background(each.inspect): each for each in self}
-        unreachable = {each.name for each in self}
+        inspections = {in_background(database.inspect): database for database in self}
+        unreachable = {database.name for database in self}
         with contextlib.suppress(TimeoutError):
             for inspection in futures.as_completed(inspections, NETWORK_TIMEOUT_S):
                 database = inspections[inspection]
@@ -216,7 +218,7 @@ class Databases:
 
     def any_confirms(self, query: Callable[[Database], bool], timeout_s: float) -> bool:
         """Return whether `query` is true for some database in time. False proves nothing."""
-        results = [in_background(query, each) for each in self]
+        results = [in_background(query, database) for database in self]
         with contextlib.suppress(TimeoutError):
             for result in futures.as_completed(results, timeout_s):
                 if not result.exception() and result.result():

@@ -93,9 +93,12 @@ class Recovery:
         self.statuses: dict[str, InDoubtStatus] = {}
         self._decisions = decisions
         self._databases = databases
-        self._first_seen: dict[str, dict[str, float]] = {each.name: {} for each in databases}
+        self._first_seen: dict[str, dict[str, float]] = {
+            database.name: {} for database in databases
+        }
         self._foreign = {
-            each.name: health.indicator(f"recovery of {each.name}") for each in databases
+            database.name: health.indicator(f"recovery of {database.name}")
+            for database in databases
         }
 
     def close(self) -> None:
@@ -169,10 +172,10 @@ class Recovery:
                 )
             # Without the store, commit markers are the only evidence. Rolling back is safe only if
             # no database has committed, so an unreachable one must raise here, not count as no.
-            is_committed = any(each.has_commit_marker(id) for each in self._databases)
+            is_committed = any(database.has_commit_marker(id) for database in self._databases)
             decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
         is_committed = decision is Decision.COMMITTED
-        had_branches = [self._finish(each, id, is_committed) for each in self._databases]
+        had_branches = [self._finish(database, id, is_committed) for database in self._databases]
         if any(had_branches) and not is_committed:
             return Outcome.ABORTED
         return OUTCOMES.get(decision, Outcome.UNKNOWN)
@@ -210,7 +213,9 @@ class Recovery:
             self.statuses[database.name] = InDoubtStatus(database.name, len(overdue), oldest, ids)
 
     def _has_commit_marker(self, id: TransactionId) -> bool:
-        return self._databases.any_confirms(lambda each: each.has_commit_marker(id), MARKER_WAIT_S)
+        return self._databases.any_confirms(
+            lambda database: database.has_commit_marker(id), MARKER_WAIT_S
+        )
 
     def _report_foreign(self, database: Database, ids: list[TransactionId]) -> None:
         if not ids:

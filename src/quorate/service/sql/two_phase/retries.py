@@ -61,12 +61,12 @@ class _Attempts:
             # database where that attempt had inserted it, too. Attempt 1 commits in the ledger, and
             # the response is lost. Attempt 2 inserts the key in an audit database, and then cannot
             # reach the ledger. Its `Aborted` must not become the result of the call.
-            self._doubts = [each for each in self._doubts if not each.databases & commit.claimed]
+            self._doubts = [doubt for doubt in self._doubts if not doubt.databases & commit.claimed]
         if not isinstance(error, InDoubt):
             return
         if commit is None or error is not commit.error:  # from a transaction within the function
             self._doubts.append(_Doubt(error))
-        elif not any(each.databases & commit.in_doubt_at for each in self._doubts):
+        elif not any(doubt.databases & commit.in_doubt_at for doubt in self._doubts):
             self._doubts.append(_Doubt(error, frozenset(commit.in_doubt_at)))
 
     def _is_worth_retrying(self, error: Exception) -> bool:

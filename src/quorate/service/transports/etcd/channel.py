@@ -364,7 +364,7 @@ class Channel:
             self._unclassified.discard(connection.endpoint)
 
     def _adopt(self, connection: GrpcConnection) -> None:
-        self._connections = [each for each in self._connections if not each.is_closed]
+        self._connections = [existing for existing in self._connections if not existing.is_closed]
         self._connections.append(connection)
         self._attempt_s = ATTEMPT_S
         self._problem = ""
@@ -421,7 +421,9 @@ def _writes(method: Method, request: Any) -> bool:
 
 def changes_keys(txn: schema.TxnRequest) -> bool:
     """Whether a transaction has anything but reads in a branch."""
-    return not all(each.HasField("request_range") for each in (*txn.success, *txn.failure))
+    return not all(
+        operation.HasField("request_range") for operation in (*txn.success, *txn.failure)
+    )
 
 
 async def _cannot_resolve(_: float | None) -> None:

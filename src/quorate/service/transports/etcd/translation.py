@@ -73,9 +73,9 @@ def comparison(compare: messages.Comparison) -> schema.Compare:
 def txn_request(txn: messages.Txn, lease_of: LeaseOf) -> schema.TxnRequest:
     """Translate a transaction. Raises Unsupported."""
     return schema.TxnRequest(
-        compare=[comparison(each) for each in txn.compares],
-        success=[_step(each, lease_of) for each in txn.success],
-        failure=[_step(each, lease_of) for each in txn.failure],
+        compare=[comparison(compare) for compare in txn.compares],
+        success=[_step(operation, lease_of) for operation in txn.success],
+        failure=[_step(operation, lease_of) for operation in txn.failure],
     )
 
 

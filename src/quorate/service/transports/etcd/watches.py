@@ -163,9 +163,9 @@ class WatchFeeder:
         self._keys.identity.observe(response.header)
         end = self._range.end  # the range that etcd watches may be wider
         events = [
-            each
-            for each in response.events
-            if each.kv.mod_revision > revision and (not end or each.kv.key < end)
+            event
+            for event in response.events
+            if event.kv.mod_revision > revision and (not end or event.kv.key < end)
         ]
         for event in events:
             is_deleted = event.type == schema.EventType.DELETE

@@ -35,7 +35,7 @@ STATUS_TIMEOUT_S = 2.0
 
 def reports_in(statuses: Iterable[ReplicaStatus]) -> list[messages.Report]:
     """Return the reports of the replicas that responded."""
-    return [each.report for each in statuses if each.report]
+    return [status.report for status in statuses if status.report]
 
 
 async def status(
@@ -73,7 +73,7 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
         statuses = await asyncio.gather(
             *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
         )
-        found |= {client_address(each.endpoint): each for each in statuses}
+        found |= {client_address(status.endpoint): status for status in statuses}
         reports = reports_in(found.values())
         # Do not query a replica again under another address: a container's address differs
         # inside and outside of its network.
@@ -87,7 +87,7 @@ async def survey_cluster(connection: ConnectionString) -> list[ReplicaStatus]:
         unasked = sorted(endpoint for endpoint in known if client_address(endpoint) not in found)
     if not any(report.leads for report in reports):
         leader = await _leader_through(
-            [each.endpoint for each in found.values() if each.report], credentials
+            [status.endpoint for status in found.values() if status.report], credentials
         )
         if leader is not None:
             former = found.get(client_address(leader.endpoint), leader)
@@ -106,12 +106,12 @@ async def survey_members(
     reports = reports_in(statuses)
     return [
         replace(
-            each,
-            report=each.report
-            and untrusted_status.with_confirmed_role(each.report, reports, members.faults_max),
+            status,
+            report=status.report
+            and untrusted_status.with_confirmed_role(status.report, reports, members.faults_max),
             faults_max=members.faults_max,
         )
-        for each in statuses
+        for status in statuses
     ]
 
 

@@ -210,8 +210,12 @@ class Dispatcher:
     async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
         """Return the prefixes that start with `prefix` and that the client's user may read."""
         me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), Identity)
-        named = (each for name in me.lock for each in messages.lock_permission_prefixes(name))
-        return [each for each in (*me.read, *named) if each.startswith(prefix)]
+        named = (
+            lock_prefix
+            for name in me.lock
+            for lock_prefix in messages.lock_permission_prefixes(name)
+        )
+        return [readable for readable in (*me.read, *named) if readable.startswith(prefix)]
 
     def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
         """Queue a sequential Put."""

@@ -131,7 +131,9 @@ class LeaderSearch(Connector):
         loop = asyncio.get_running_loop()
         now = loop.time()
         hint = None if self.hint is None or self._is_avoided(self.hint, now) else self.hint
-        address = hint or min(self._addresses, key=lambda each: self._asked_at.get(each, 0.0))
+        address = hint or min(
+            self._addresses, key=lambda candidate: self._asked_at.get(candidate, 0.0)
+        )
         was_silent = self._is_avoided(address, now)
         self.hint = None
         self._current = address

@@ -42,8 +42,8 @@ async def fetch_config(
             if not ask_all:
                 break
     finally:
-        for each in tasks:
-            each.cancel()
+        for task in tasks:
+            task.cancel()
     if configs:
         return max(configs, key=lambda members: members.epoch)
     tls_errors = [error for error in errors if isinstance(error, TlsError)]

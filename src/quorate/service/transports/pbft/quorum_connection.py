@@ -251,12 +251,14 @@ class QuorumConnection:
             self._pass_on(_responses.decode(output.result))
         elif type(output) is ReadAccepted:
             pairs = zip(self._queries, _read_responses.decode(output.result), strict=True)
-            self._pass_on([with_revision(query, it, output.version) for query, it in pairs])
+            self._pass_on(
+                [with_revision(query, response, output.version) for query, response in pairs]
+            )
 
     def _pass_on(self, responses: Responses) -> None:
         self._submitted_at = None
-        errors = [each for each in responses if type(each) is messages.ErrorResponse]
-        denial = next((each for each in errors if each.code is Code.UNAUTHENTICATED), None)
+        errors = [response for response in responses if type(response) is messages.ErrorResponse]
+        denial = next((error for error in errors if error.code is Code.UNAUTHENTICATED), None)
         self._is_authenticated = denial is None
         if self._is_checking_login:
             responses = []

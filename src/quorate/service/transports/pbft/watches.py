@@ -219,7 +219,9 @@ class QuorumWatches:
 
     def must_wait(self, response: messages.ReadResponse) -> bool:
         """Whether a watch that is reported as caught up lacks changes that precede a response."""
-        return any(it.is_in_sync and it.is_behind(response) for it in self._quorums.values())
+        return any(
+            quorum.is_in_sync and quorum.is_behind(response) for quorum in self._quorums.values()
+        )
 
     def _release_responses(self) -> None:
         while self._responses and not self.must_wait(self._responses[0]):
@@ -260,8 +262,8 @@ class QuorumWatches:
                     raise BadMessage("too many unconfirmed watch events")
         except BadMessage:
             self._discard(feed)
-        for each in self._feeds.values():
-            each.ask_for_more()
+        for other in self._feeds.values():
+            other.ask_for_more()
         self._release_responses()
 
     def is_flooding(self, feed: _Feed) -> bool:
@@ -303,9 +305,9 @@ class QuorumWatches:
             source.is_over_quota = response.code is Code.QUOTA_EXCEEDED
             # Each replica counts its own watches, so an ordered request cannot settle this error:
             # it would admit the watch again, and the same replicas would reject it again.
-            if quorum.is_agreed(sum(each.is_over_quota for each in quorum.by_replica.values())):
+            if quorum.is_agreed(sum(feed.is_over_quota for feed in quorum.by_replica.values())):
                 self._on_error(replace(response, message="", leader=""))
-            elif quorum.is_agreed(sum(each.has_failed for each in quorum.by_replica.values())):
+            elif quorum.is_agreed(sum(feed.has_failed for feed in quorum.by_replica.values())):
                 self._ask(quorum.remainder(response.id))
 
     def _schedule_check(self) -> None:

@@ -327,8 +327,8 @@ async def _attempts(url: PostgresUrl, first: str | None) -> list[tuple[str, dict
     except (psycopg.Error, UnicodeError) as error:
         raise Unavailable(f"cannot connect to {url}: {_first_line(str(error))}") from None
     attempts = []
-    for each in found:
-        attempt = {name: str(value) for name, value in each.items()}
+    for page in found:
+        attempt = {name: str(value) for name, value in page.items()}
         is_named = len(url.endpoints) > 1
         named = endpoint(attempt.get("host", ""), attempt.get("port", ""))
         attempts.append((named if is_named else url.endpoints[0], attempt))

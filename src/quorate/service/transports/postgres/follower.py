@@ -252,7 +252,7 @@ class LogFollower:
                 return client.send(messages.ErrorResponse.of(request, error))
             case messages.Write():
                 self._writes.append(_QueuedWrite(client, request, size))
-                if any(type(each) is not messages.KeepAlive for each in request.commands):
+                if any(type(command) is not messages.KeepAlive for command in request.commands):
                     self._active_at = clock.now()
             case messages.Query():
                 service.reads.append((client, request))
@@ -490,7 +490,7 @@ class LogFollower:
         self._await_entry(append, queued, tail.appended)
         self._changed_keys = []
         await self.reader.catch_up(table, tail)
-        writes = [each.write for each in queued]
+        writes = [pending.write for pending in queued]
         if missed := notifications.missed_channels(self._changed_keys, writes, append.channels):
             await table.notify(missed, tail.appended)
 
@@ -500,7 +500,7 @@ class LogFollower:
             return False
         assert self.reader.copy is not None
         machine = self.reader.copy.machine
-        return all(machine.is_certain_release(each.write) for each in self._writes)
+        return all(machine.is_certain_release(pending.write) for pending in self._writes)
 
     async def _order_releases(self, table: LogTable, service: _Service) -> None:
         queued = self._take_writes()
@@ -517,13 +517,15 @@ class LogFollower:
     def _append_of(self, queued: list[_QueuedWrite]) -> Append:
         reader = self.reader
         assert reader.copy is not None
-        writes = [each.write for each in queued]
+        writes = [pending.write for pending in queued]
         keys = notifications.expected_keys(writes, reader.copy.machine.leases)
         channels = frozenset(notifications.channels_of_keys(keys))
         # The database rejects a request that was delayed past the deadline of one of its writes.
         # The caller has stopped waiting by then, and the store may have forgotten the session.
         latest_ms = int(1000 * (clock.now() + FRAME_TTL_S))
-        deadline_ms = reader.clock.database_ms(min(it.expires_ms or latest_ms for it in writes))
+        deadline_ms = reader.clock.database_ms(
+            min(pending.expires_ms or latest_ms for pending in writes)
+        )
         return reader.append_of(writes, deadline_ms=deadline_ms, channels=channels)
 
     @contextlib.contextmanager

@@ -76,7 +76,9 @@ def channel_of_range(start: bytes, end: bytes) -> str:
     if end == start + b"\0":
         return _key_channel(start)
     *_, directory = (
-        each for each in _directories(start) if not each or (end and end <= prefix_end(each))
+        directory
+        for directory in _directories(start)
+        if not directory or (end and end <= prefix_end(directory))
     )
     return _directory_channel(directory)
 

@@ -240,7 +240,7 @@ class SqlTable(LogTable):
 
     def _array(self, channels: Collection[str]) -> str:
         """Channels belong to the database, and their names have at most 63 bytes."""
-        return "{" + ",".join(f"quorate.{self._store[:40]}.{each}" for each in channels) + "}"
+        return "{" + ",".join(f"quorate.{self._store[:40]}.{channel}" for channel in channels) + "}"
 
     def _on_notification(self, channel: str, payload: str) -> None:
         if _SLOT_NUMBER.fullmatch(payload):  # any role of the database can send any payload

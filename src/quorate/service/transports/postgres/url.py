@@ -103,13 +103,13 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
         user, _, password = (parts["login"] or "").partition(":")
         query = parts["options"] or ""
         query = query.replace("+", " ") if scheme[2] else query  # as SQLAlchemy writes a space
-        options = [each.partition("=")[::2] for each in query.split("&") if each]
+        options = [parameter.partition("=")[::2] for parameter in query.split("&") if parameter]
         # SQLAlchemy names several servers as ?host=db1:5432&host=db2:5432.
         listed = ",".join(unquote(value) for name, value in options if name == "host")
         addresses = listed or unquote(parts["hosts"])
         hosts, ports = zip(*map(_split_port, addresses.split(",")), strict=True)
         if listed and not any(ports):
-            ports = tuple(_split_port(each)[1] for each in parts["hosts"].split(","))
+            ports = tuple(_split_port(host)[1] for host in parts["hosts"].split(","))
         found = {
             "port": ",".join(ports) if any(ports) else "",
             "dbname": parts["database"] or "",

@@ -19,7 +19,7 @@ from quorate.kernel import Network
 from quorate.kernel.ballot_cycles import round_range, with_rounds
 from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
-from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.state_vector import ProcessStates, Row
 from quorate.workbench.modelcheck.world_model import Model
 
 SPREAD_MAX = 2
@@ -32,11 +32,11 @@ class BallotFolding:
     At most `flight_max` messages may be in flight, and rounds may differ by at most SPREAD_MAX.
     """
 
-    def __init__(self, views: Views, flight_max: int) -> None:
-        self._views = views
-        self._model = views.model
+    def __init__(self, process_states: ProcessStates, flight_max: int) -> None:
+        self._process_states = process_states
+        self._model = process_states.model
         self._flight_max = flight_max
-        self._fields = views.model.world.rounds
+        self._fields = process_states.model.world.rounds
         self._folded: dict[Row, tuple[Row | None, int]] = {}
         self._ranges: dict[Any, tuple[int, int]] = {}
 
@@ -50,9 +50,9 @@ class BallotFolding:
     def _fold(self, row: Row) -> tuple[Row | None, int]:
         """The same, with the number that was added to every round."""
         model = self._model
-        views = self._views
-        values = [views.columns[p].values[row[p]] for p in range(views.processes)]
-        flights = [list(views.inbox.in_flight(inbox)) for _, inbox in values]
+        process_states = self._process_states
+        values = [process_states.columns[p].values[row[p]] for p in range(process_states.processes)]
+        flights = [list(process_states.inbox.in_flight(inbox)) for _, inbox in values]
         if sum(map(len, flights)) > self._flight_max:
             return None, 0
         locals = [model.locals[p][local] for p, (local, _) in enumerate(values)]
@@ -65,10 +65,12 @@ class BallotFolding:
             return row, 0
         new = list(row)
         for process, (local, flight) in enumerate(zip(locals, flights, strict=True)):
-            sent = tuple(model.envelope(self.moved(model.envelopes[each], by)) for each in flight)
-            inbox = views.inbox.put(views.inbox.empty, sent)
-            view = model.intern(process, self.moved(local, by)), inbox
-            new[process] = views.columns[process].number(view)
+            sent = tuple(
+                model.envelope(self.moved(model.envelopes[envelope], by)) for envelope in flight
+            )
+            inbox = process_states.inbox.put(process_states.inbox.empty, sent)
+            process_state = model.intern(process, self.moved(local, by)), inbox
+            new[process] = process_states.columns[process].number(process_state)
         return tuple(new), by
 
     def moved(self, value: Any, by: int) -> Any:
@@ -78,7 +80,7 @@ class BallotFolding:
     def added(self, graph: StateGraph, number: int) -> int:
         """The number that was added to every round after a transition."""
         row = graph.row(graph.source(number))
-        after = self._views.after(row, *graph.transition(number))
+        after = self._process_states.after(row, *graph.transition(number))
         return 0 if after is None else self._folded[after][1]
 
     def labels(self, graph: StateGraph, labels: frozenset[int], number: int) -> frozenset[int]:

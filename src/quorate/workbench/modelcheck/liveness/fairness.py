@@ -32,7 +32,7 @@ from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.result import BOUNDED, Status, Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
-from quorate.workbench.modelcheck.state_vector import Path, Views
+from quorate.workbench.modelcheck.state_vector import Path, ProcessStates
 from quorate.workbench.modelcheck.world_model import Model
 
 FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))
@@ -60,8 +60,10 @@ def runs_of(search: Search) -> list[FairRuns]:
 
 def explore(model: Model, limits: Limits, progress: Progress | None = None) -> FairRuns:
     """The runs of a model."""
-    views = Views(model, by_event=True)
-    search = NumpySearch(views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize)
+    process_states = ProcessStates(model, by_event=True)
+    search = NumpySearch(
+        process_states, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
+    )
     found = search.run(limits, progress)
     return FairRuns(StateGraph(search, found.stop_reason))
 
@@ -72,11 +74,11 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Fair
         for flight_max in flights:
             model = Model(of.world, of.network, of.crashes)
             model.queues = True  # take off messages that change nothing, or they would pile up
-            views = Views(model, by_event=True)
+            process_states = ProcessStates(model, by_event=True)
             search = PythonSearch(
-                views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
+                process_states, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
             )
-            ballots = BallotFolding(views, flight_max)
+            ballots = BallotFolding(process_states, flight_max)
             search.fold = ballots.fold
             found = search.run(Limits(states_max), progress)
             yield FairRuns(StateGraph(search, found.stop_reason), ballots)

@@ -159,7 +159,7 @@ class Components:
     def _within(self, at: int) -> list[tuple[int, int, int]]:
         """The transitions of a state that stay in its component."""
         of = self.of
-        return [each for each in self.graph.leaving(at) if each[1] >= 0 and of[each[1]] == of[at]]
+        return [edge for edge in self.graph.leaving(at) if edge[1] >= 0 and of[edge[1]] == of[at]]
 
     def _left(
         self, number: int, target: int, label: int, obligations: frozenset[int]

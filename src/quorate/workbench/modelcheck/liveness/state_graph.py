@@ -14,9 +14,9 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
-from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
+from quorate.kernel import Choice, GlobalState, Receive, Timeout, TraceEvent, address, core
 from quorate.workbench.lint.predicate_dependencies import HiddenActors
-from quorate.workbench.modelcheck.evaluator import view_of
+from quorate.workbench.modelcheck.evaluator import global_state_of
 from quorate.workbench.modelcheck.search import UNEXPLORED, Search
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, RowLayout, RowSet
 from quorate.workbench.modelcheck.state_vector import Path, Row, Transition
@@ -37,8 +37,8 @@ class StateGraph:
 
     def __init__(self, search: Search, stop_reason: str | None) -> None:
         assert search.kept is not None
-        self.views = search.views
-        self.model = search.views.model
+        self.process_states = search.process_states
+        self.model = search.process_states.model
         self.stop_reason = stop_reason
         self._lossy = not (self.model.reliable or self.model.world.delivers)
         self._search = search
@@ -55,17 +55,17 @@ class StateGraph:
         self.target: Int32s = targets
         self._taken: Int32s = taken
         self._classes: dict[tuple[Hashable, ...], int] = {}
-        labels = [self._class_of(*each) for each in self.views.taken]
+        labels = [self._class_of(*taken) for taken in self.process_states.taken]
         self.label: Int32s = np.array(labels, np.int32).take(taken)
         # By number in `taken`: the classes of deliveries of messages sent, if these may be lost.
-        self._resends = [self._arrivals(each) for _, each in self.views.taken]
+        self._resends = [self._arrivals(transition) for _, transition in self.process_states.taken]
         # By label: whether it is the delivery of a message that may be lost; False for NOT_FAIR.
         lossy = self._lossy
-        losable = [lossy and isinstance(core(each[-1]), Receive) for each in self._classes]
+        losable = [lossy and isinstance(core(member[-1]), Receive) for member in self._classes]
         self.losable = np.array([*losable, False], bool)
         # By label: whether a state has at most one transition of it, unlike choices; False for
         # NOT_FAIR.
-        self.is_single = np.array([*(len(each) == 2 for each in self._classes), False])
+        self.is_single = np.array([*(len(member) == 2 for member in self._classes), False])
         # Events that only wait for a choice of their node: states, in order, and labels.
         self.waiting = self._waiting()
 
@@ -112,17 +112,19 @@ class StateGraph:
 
     def transition(self, number: int) -> tuple[int, Transition]:
         """A transition, with its process."""
-        return self.views.taken[int(self._taken[number])]
+        return self.process_states.taken[int(self._taken[number])]
 
     def row(self, at: int) -> Row:
         """A state."""
         return self._search.rows([at])[0]
 
-    def view(self, at: int, reads_actors: bool = True) -> View:
-        """The view of a state for a property."""
+    def global_state(self, at: int, reads_actors: bool = True) -> GlobalState:
+        """The state with a number, for a property."""
         row = self.row(at)
-        view = view_of(self.model, self.views.locals(row), self.views.observers(row))
-        return view if reads_actors else View(HiddenActors(""), view.emitted)
+        state = global_state_of(
+            self.model, self.process_states.locals(row), self.process_states.observers(row)
+        )
+        return state if reads_actors else GlobalState(HiddenActors(""), state.emitted)
 
     def where(
         self,
@@ -130,25 +132,29 @@ class StateGraph:
         reads_actors: bool = True,
         among: Numbers | None = None,
     ) -> Mask:
-        """Whether a predicate on views holds in each state, or in each of some.
+        """Whether a predicate holds in each state, or in each of some.
 
         It is called once for all states that look the same to it.
         """
         among = np.arange(len(self)) if among is None else among
-        processes = range(self.views.processes)
+        processes = range(self.process_states.processes)
         tables = [self._locals(process, reads_actors) for process in processes]
-        known = RowSet(RowLayout([1] * (len(tables) + (self.views.observers_at is not None))))
+        known = RowSet(
+            RowLayout([1] * (len(tables) + (self.process_states.observers_at is not None)))
+        )
         results: list[bool] = []
         seen = [np.empty(0, np.int64)]
         for start in range(0, among.size, BLOCK):
             some = among[start : start + BLOCK]
             columns = self._search.columns(some)
             kinds = [table.take(c) for table, c in zip(tables, columns, strict=False)]
-            if self.views.observers_at is not None:
-                kinds.append(columns[self.views.observers_at] * reads_actors)
+            if self.process_states.observers_at is not None:
+                kinds.append(columns[self.process_states.observers_at] * reads_actors)
             found, places = known.add_columns(kinds)
-            views = (self.view(at, reads_actors) for at in some.take(places).tolist())
-            results += [bool(holds(view)) for view in views]
+            global_states = (
+                self.global_state(at, reads_actors) for at in some.take(places).tolist()
+            )
+            results += [bool(holds(state)) for state in global_states]
             seen.append(found)
         return np.array(results, bool).take(np.concatenate(seen))
 
@@ -156,14 +162,14 @@ class StateGraph:
         """The states in which every node runs, traitors aside."""
         up = np.ones(len(self), bool)
         columns = self._search.columns(np.arange(len(self)))
-        for process in set(range(self.views.processes)) - self.model.traitors:
+        for process in set(range(self.process_states.processes)) - self.model.traitors:
             local_up = np.array([local.up for local in self.model.locals[process]])
             up &= local_up.take(self._locals(process, True)).take(columns[process])
         return up
 
     def _locals(self, process: int, reads_actors: bool) -> Numbers:
-        """For each view of a process: its local state, or only its outputs."""
-        values = self.views.columns[process].values
+        """For each state of a process: its local state, or only its outputs."""
+        values = self.process_states.columns[process].values
         locals = np.array([local for local, _ in values], np.int64)
         outputs = np.array(self.model.outputs[process], np.int64)
         return locals if reads_actors else outputs.take(locals)
@@ -175,26 +181,29 @@ class StateGraph:
             if not any(local.offers for local in known):
                 continue
             by_state = self._search.columns(np.arange(len(self)))[process]
-            views: dict[int, list[int]] = {}
-            for view in range(len(self.views.columns[process].values)):
-                for label in self._behind_choice(process, view):
-                    views.setdefault(label, []).append(view)
-            for label, some in views.items():
+            process_states: dict[int, list[int]] = {}
+            for process_state in range(len(self.process_states.columns[process].values)):
+                for label in self._behind_choice(process, process_state):
+                    process_states.setdefault(label, []).append(process_state)
+            for label, some in process_states.items():
                 states.append(np.flatnonzero(np.isin(by_state, some)))
                 labels.append(np.full(states[-1].size, label, np.int32))
         order = np.argsort(np.concatenate(states), kind="stable")
         return np.concatenate(states)[order], np.concatenate(labels)[order]
 
-    def _behind_choice(self, process: int, view: int) -> list[int]:
+    def _behind_choice(self, process: int, process_state: int) -> list[int]:
         """The classes of messages and timers that wait for a choice of a process."""
-        local, inbox = self.views.columns[process].values[view]
+        local, inbox = self.process_states.columns[process].values[process_state]
         before = self.model.locals[process][local]
         if not (before.up and before.offers):
             return []
-        events = [self.model.delivery_event(each) for each in self.views.inbox.deliverable(inbox)]
+        events = [
+            self.model.delivery_event(envelope)
+            for envelope in self.process_states.inbox.deliverable(inbox)
+        ]
         events += [address(before.actor, role, Timeout(timer)) for role, timer in before.armed()]
         classes = [(process, event) for event in events if not before.takes(event)]
-        return [self._classes[each] for each in classes if each in self._classes]
+        return [self._classes[member] for member in classes if member in self._classes]
 
     def sent_within(self, of: Int32s) -> Numbers:
         """The messages that are sent over and over by runs that stay in one component.
@@ -223,7 +232,9 @@ class StateGraph:
             return ()
         target = self.model.target
         event = self.model.delivery_event
-        return tuple(self.label_of((target[each], event(each))) for each in transition.sent)
+        return tuple(
+            self.label_of((target[envelope], event(envelope))) for envelope in transition.sent
+        )
 
     def _class_of(self, process: int, transition: Transition) -> int:
         if not transition.is_regular:

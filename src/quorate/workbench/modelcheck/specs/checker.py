@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, P
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
 from quorate.workbench.modelcheck.specs.result import Result
-from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecViews
+from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecStates
 from quorate.workbench.modelcheck.specs.variables import MustBeKeptWhole, Variables
 from quorate.workbench.modelcheck.specs.verdicts import STEP_KINDS, Judge, needs_runs
 from quorate.workbench.spec import Property, Spec, initial_states, properties_of
@@ -85,8 +85,8 @@ def check_spec(
     whole: frozenset[str] = frozenset()
     while True:
         try:
-            views = _views(spec, whole)
-            result = _check(spec, views, limits, keep_going, symmetry, progress, graph_max)
+            process_states = _process_states(spec, whole)
+            result = _check(spec, process_states, limits, keep_going, symmetry, progress, graph_max)
         except MustBeKeptWhole as restart:
             whole |= {restart.name}
         else:
@@ -95,7 +95,7 @@ def check_spec(
 
 def _check(
     spec: Spec,
-    views: SpecViews,
+    process_states: SpecStates,
     limits: Limits,
     keep_going: bool,
     symmetry: bool,
@@ -103,16 +103,18 @@ def _check(
     graph_max: int,
 ) -> Result:
     if symmetry:
-        views.use_symmetry()
-    properties = properties_of(type(spec), views.actions.constants())
+        process_states.use_symmetry()
+    properties = properties_of(type(spec), process_states.actions.constants())
     checked = [prop for prop in properties if not (symmetry and prop.kind in STEP_KINDS)]
-    evaluator = SpecEvaluator(spec, views.actions, checked)
+    evaluator = SpecEvaluator(spec, process_states.actions, checked)
     keeps_graph = not symmetry and any(needs_runs(prop, evaluator) for prop in checked)
     keep_max = graph_max if keeps_graph else 0
-    search = SpecSearch(cast("Any", views), cast("Any", evaluator), keep_going, keep_max=keep_max)
+    search = SpecSearch(
+        cast("Any", process_states), cast("Any", evaluator), keep_going, keep_max=keep_max
+    )
     with gc_disabled():
         stats = search.run(limits, progress)
-        views.actions.require_constant_arguments()
+        process_states.actions.require_constant_arguments()
         if search.failure is None:
             search.require_deterministic()
         judge = Judge(search, properties, stats.ending)
@@ -131,7 +133,7 @@ def _check(
     )
 
 
-def _views(spec: Spec, whole: frozenset[str]) -> SpecViews:
+def _process_states(spec: Spec, whole: frozenset[str]) -> SpecStates:
     kind = type(spec)
     if not kind.__variables__:
         raise UsageError(
@@ -144,11 +146,11 @@ def _views(spec: Spec, whole: frozenset[str]) -> SpecViews:
         side.append(state)
     if not inside:
         raise UsageError(f"{kind.__name__} must have an initial state for which `within` is true")
-    return SpecViews(inside, outside, Variables(kind, whole))
+    return SpecStates(inside, outside, Variables(kind, whole))
 
 
 def _warnings(search: SpecSearch, properties: list[Property]) -> Iterator[str]:
-    taken = {label.name for label in search.views.actions.labels}
+    taken = {label.name for label in search.process_states.actions.labels}
     undecided = (search.evaluator.everywhere.undecided | search.evaluator.resting.undecided).items()
     reads_nothing = {prop.name: table.reads_nothing for prop, table in undecided}
     reads_nothing |= search.reads_nothing
@@ -156,4 +158,4 @@ def _warnings(search: SpecSearch, properties: list[Property]) -> Iterator[str]:
     # some of its arguments, and `TRUE ~> on` reads nothing in one of its two predicates.
     useful = {prop.__wrapped__ for prop in properties if not reads_nothing.get(prop.name)}
     vacuous = [prop.name for prop in properties if prop.__wrapped__ not in useful]
-    return find_warnings(search.views.spec, taken, vacuous)
+    return find_warnings(search.process_states.spec, taken, vacuous)

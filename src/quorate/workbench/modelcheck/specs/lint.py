@@ -21,12 +21,20 @@ def require_all_declared(spec: type[Spec]) -> None:
     """
     for parent in spec.__mro__[: spec.__mro__.index(Spec)]:
         names = getattr(sys.modules.get(parent.__module__), "__dict__", {})
-        classes = [each for each in (*spec.__mro__, *names.values()) if isinstance(each, type)]
-        outside = {each: at for name in names for at, each in _globals(name, names[name])}
+        classes = [
+            candidate
+            for candidate in (*spec.__mro__, *names.values())
+            if isinstance(candidate, type)
+        ]
+        outside = {value: at for name in names for at, value in _globals(name, names[name])}
         if outside:
-            inside = {each for kind in classes for _, each in declarations_in("", vars(kind))}
-            for each, name in outside.items():
-                if each not in inside:
+            inside = {
+                declaration
+                for kind in classes
+                for _, declaration in declarations_in("", vars(kind))
+            }
+            for value, name in outside.items():
+                if value not in inside:
                     raise UsageError(
                         f"{name} must be declared in a specification, or it is ignored: move it "
                         f"into {spec.__name__}"
@@ -85,7 +93,7 @@ def find_warnings(
         elif name not in taken:
             near = difflib.get_close_matches(name, sorted(taken), 1, 0.5)
             yield f"{name!r} is declared fair, but no step has that name" + "".join(
-                f"; did you mean {each}?" for each in near
+                f"; did you mean {neighbour}?" for neighbour in near
             )
     for name in vacuous:
         yield f"{name!r} reads no variable, so it checks nothing"
@@ -100,7 +108,9 @@ def _unused(spec: type[Spec]) -> list[str]:
     own: dict[str, None] = {}
     mentioned: set[str] = set()
     for kind in spec.__mro__[: spec.__mro__.index(Spec)]:
-        own |= dict.fromkeys(name for name, each in vars(kind).items() if inspect.isfunction(each))
+        own |= dict.fromkeys(
+            name for name, member in vars(kind).items() if inspect.isfunction(member)
+        )
         file = getattr(sys.modules.get(kind.__module__), "__file__", None)
         if file is None:
             return []

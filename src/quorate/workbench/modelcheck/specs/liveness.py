@@ -56,18 +56,22 @@ class SpecGraph:
 
     def __init__(self, search: SpecSearch) -> None:
         assert search.kept is not None
-        counts, target, label = (np.concatenate(each) for each in zip(*search.kept, strict=True))
+        counts, target, label = (
+            np.concatenate(column) for column in zip(*search.kept, strict=True)
+        )
         search.kept = None  # frees as much memory as the arrays take
         self._search = search
         self._size = len(search)
         source = np.repeat(np.arange(self._size, dtype=np.int32), counts)
-        labels = search.views.actions.labels
-        conditions = list(dict.fromkeys(each.condition for each in labels if each.condition))
+        labels = search.process_states.actions.labels
+        conditions = list(dict.fromkeys(label.condition for label in labels if label.condition))
         numbers = {condition: number for number, condition in enumerate(conditions)}
-        by_label = [numbers.get(each.condition, NOT_FAIR) for each in labels]
+        by_label = [numbers.get(label.condition, NOT_FAIR) for label in labels]
         condition = np.array(by_label, np.int32).take(label)
         self._conditions = len(conditions) or 1
-        self._is_strong = np.array([each.fairness is Fairness.STRONG for each in conditions], bool)
+        self._is_strong = np.array(
+            [condition.fairness is Fairness.STRONG for condition in conditions], bool
+        )
         inside = target != UNEXPLORED
         self._source = source[inside]
         self._target = target[inside]
@@ -104,8 +108,8 @@ class SpecGraph:
             self._search.results(refinement.images), return_index=True, return_inverse=True
         )
         rows = self._search.rows(examples.tolist())
-        steps = [refinement.explore(*each) for each in zip(images.tolist(), rows, strict=True)]
-        enabled = [{each for some in step.values() for each in some} for step in steps]
+        steps = [refinement.explore(*pair) for pair in zip(images.tolist(), rows, strict=True)]
+        enabled = [{member for some in step.values() for member in some} for step in steps]
         pairs, pair = np.unique(
             image.take(self._source) * images.size + image.take(self._target), return_inverse=True
         )
@@ -113,7 +117,7 @@ class SpecGraph:
             steps[before].get(int(images[after]), ())
             for before, after in zip(*np.divmod(pairs, images.size), strict=True)
         ]
-        for condition in sorted({each for some in enabled for each in some}):
+        for condition in sorted({member for some in enabled for member in some}):
             able = np.array([condition in some for some in enabled], bool).take(image)
             others = np.array([condition not in some for some in satisfied], bool).take(pair)
             reason = f"{condition.name} of {refinement.abstract.__name__} is fair, but not taken"
@@ -185,7 +189,9 @@ class SpecGraph:
             visited = np.unique(lap)
             able, states = np.unique(condition[np.isin(state, visited)], return_counts=True)
             required = able[self._is_strong.take(able) | (states == visited.size)].tolist()
-            unmet = next((each for each in required if each not in taken), None)
+            unmet = next(
+                (requirement for requirement in required if requirement not in taken), None
+            )
             if unmet is None:
                 return lap[1:]
             # Take a step that satisfies it. Without one, it is weak and disabled somewhere.

@@ -202,7 +202,7 @@ class Monitor:
 
     def _violate_refinement(self, prop: Property, reason: str, **how: Any) -> None:
         steps = (
-            Step(each.action, each.state, self._image(prop, each.state)) for each in self.steps
+            Step(step.action, step.state, self._image(prop, step.state)) for step in self.steps
         )
         self._violate(prop.name, prop.kind, reason, steps=tuple(steps), **how)
 

@@ -25,7 +25,9 @@ def replay_spec(spec: Spec, trace: SpecTrace) -> Replay:
     options = [("", state) for state in rules.relation.initials]
     for number, step in enumerate(trace.steps):
         named = [state for name, state in options if name == step.action]
-        state = next((each for each in named if exact_state(each) == step.state), None)
+        state = next(
+            (candidate for candidate in named if exact_state(candidate) == step.state), None
+        )
         if state is None:
             return Replay(tuple(run.steps), f"step {number}: {_difference(step, named)}", None)
         run.take(step.action, state)

@@ -28,7 +28,7 @@ SAMPLED = 1_000
 """How many states to examine for variables that keep growing."""
 
 
-class SpecViews:
+class SpecStates:
     """The states of a specification in the form that a search needs.
 
     `outside`: the initial states that are beyond the bound.
@@ -108,19 +108,19 @@ class SpecSearch(NumpySearch):
     exception that ended the search, if any, and the state in which it was raised.
     """
 
-    views: Any
+    process_states: Any
     evaluator: Any
     cut = 0
     failure: tuple[SpecRaised, StateRef] | None = None
 
     def _prepare(self) -> None:
-        variables = self.views.variables
-        spec = self.views.spec
+        variables = self.process_states.variables
+        spec = self.process_states.spec
         bounded = spec.within is not Spec.within
         self._within = predicate_table(variables, "within", spec.within) if bounded else None
-        self._columns_at_first = len(self.views.columns)
-        self._successors = Successors(self.views.actions, self._within)
-        self._canonicalizer = self.views.canonicalizer
+        self._columns_at_first = len(self.process_states.columns)
+        self._successors = Successors(self.process_states.actions, self._within)
+        self._canonicalizer = self.process_states.canonicalizer
         self._everywhere = _StoredStates(self.evaluator.everywhere, self._successors, False)
         symmetry = self._canonicalizer is not None
         self._resting = _StoredStates(self.evaluator.resting, self._successors, symmetry)
@@ -133,7 +133,7 @@ class SpecSearch(NumpySearch):
             super()._start()
             inside = self._successors.rows(self._states.words[:, : len(self)])
             self.evaluator.check_initials(inside, lambda at: StateRef(at, ()))
-            outside = self.views.outside
+            outside = self.process_states.outside
             self.cut += len(outside)
             if outside:
                 rows = self._successors.rows(self._pack(outside))
@@ -200,7 +200,7 @@ class SpecSearch(NumpySearch):
 
     def effort(self) -> int:
         """The number of values; with more entries, each state takes longer."""
-        columns = self.views.columns
+        columns = self.process_states.columns
         met = len(columns) - self._columns_at_first
         return sum(len(column.values) for column in columns) + 2 * met * met
 
@@ -213,7 +213,7 @@ class SpecSearch(NumpySearch):
 
     def _found(self, numbers: list[int]) -> list[Spec]:
         rows = self.rows(numbers)
-        return [self.views.variables.state(self.views.spec, row) for row in rows]
+        return [self.process_states.variables.state(self.process_states.spec, row) for row in rows]
 
     def _check_overflow(self) -> None:
         self._successors.check_overflow()
@@ -235,18 +235,20 @@ class SpecSearch(NumpySearch):
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
         predicates = [*self.evaluator.everywhere.undecided.values()]
-        images = [each.images for each in self.evaluator.refinements.values()]
-        for table in (*self.views.actions.tables, *predicates, *images):
+        images = [refinement.images for refinement in self.evaluator.refinements.values()]
+        for table in (*self.process_states.actions.tables, *predicates, *images):
             with suppress(SpecRaised):  # in a state that the search ended before expanding
                 table.require_deterministic(rows[::4])
-        canonicalizer = self.views.canonicalizer
+        canonicalizer = self.process_states.canonicalizer
         if canonicalizer is not None:
             canonicalizer.require_symmetric_actions(rows)
             # A representative need not be reachable itself, if the initial states are not
             # symmetric. So a finding counts only if the end of a real run shows it too.
             for table, end in (*self.evaluator.everywhere.decided, *self.evaluator.resting.decided):
                 run = self.run_to(end)
-                canonicalizer.require_same_result(table, run[-1], self.views.run_through(run)[-1])
+                canonicalizer.require_same_result(
+                    table, run[-1], self.process_states.run_through(run)[-1]
+                )
             if self._within is not None:
                 predicates.append(self._within)
             for start in range(0, len(self), BLOCK):
@@ -265,7 +267,7 @@ class SpecSearch(NumpySearch):
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds. Pass the goal of a property last."""
-        table = predicate_table(self.views.variables, name, holds)
+        table = predicate_table(self.process_states.variables, name, holds)
         found = self.results(table) == 1
         # `on ~> TRUE` checks nothing, but `on ~> FALSE` and `TRUE ~> on` do.
         is_trivial = self.reads_nothing.get(name, True) or bool(found.all())

@@ -87,7 +87,7 @@ class Actions:
                 f"{variables.spec.__name__} must have at least one @action whose arguments all "
                 "have values, or override `next`"
             )
-        self.tables = [MemoTable(variables, *each) for each in self._asks]
+        self.tables = [MemoTable(variables, *ask) for ask in self._asks]
 
     def constants(self) -> Any:
         """A state of which only constants may be read; see `require_constant_arguments`."""
@@ -117,12 +117,14 @@ class Actions:
                 )
 
     def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
-        outcomes = [self._outcome(label, state, each) for each in action.successors(state, given)]
+        outcomes = [
+            self._outcome(label, state, successor) for successor in action.successors(state, given)
+        ]
         return self._result(outcomes) if outcomes else NO_OUTCOMES
 
     def _ask_next(self, state: Any) -> int:
         steps = named_steps(self.variables.spec, state)
-        return self._result(self._outcome(label, state, each) for label, each in steps)
+        return self._result(self._outcome(label, state, successor) for label, successor in steps)
 
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
@@ -211,7 +213,7 @@ class ActionGroup:
         results = [table.look_up(rows).tolist() for table in self.tables]
         for table in self.tables:
             self._dense.reads |= table.reads
-        return np.array([self._actions.joint(each) for each in zip(*results, strict=True)])
+        return np.array([self._actions.joint(column) for column in zip(*results, strict=True)])
 
 
 class Successors:
@@ -326,7 +328,7 @@ class Successors:
                 source = np.repeat(source, many)
                 start = begin + np.arange(begin.size)
             found.append((source, start))
-        source, places = (np.concatenate(each) for each in zip(*found, strict=True))
+        source, places = (np.concatenate(column) for column in zip(*found, strict=True))
         new = np.empty((len(rows), source.size), np.uint64)
         stays = np.ones(source.size, bool)
         for word, old in enumerate(rows):
@@ -349,7 +351,7 @@ class Successors:
         inside = self._within.of(self.rows(moves.after)) == 1
         self._learn()
         self.beyond = np.flatnonzero(~inside)
-        return Moves(*(each.compress(inside, axis=-1) for each in moves))
+        return Moves(*(move.compress(inside, axis=-1) for move in moves))
 
     def check_overflow(self) -> None:
         """Raise ColumnOverflow if there are columns or values that do not fit."""
@@ -371,7 +373,7 @@ class Successors:
                 shift = fields.shift[column]
                 masks[word][number] |= ((1 << fields.bits[column]) - 1) << shift
                 masks[word + 1][number] |= value << shift
-        keep = [~np.array(each, np.uint64) if i % 2 == 0 else each for i, each in enumerate(masks)]
+        keep = [~np.array(mask, np.uint64) if i % 2 == 0 else mask for i, mask in enumerate(masks)]
         self._masks.add(keep)
         self._labels.add([actions.label_of[len(self._labels) :]])
         results = actions.results[len(self._results) :]

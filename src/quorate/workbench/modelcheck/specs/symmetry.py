@@ -133,7 +133,7 @@ class Canonicalizer:
         """
         size = columns[0].size
         places = np.linspace(0, size - 1, min(SAMPLE, size), dtype=np.int64)
-        sample = [each.take(places) for each in columns]
+        sample = [column.take(places) for column in columns]
         for some, permutations in ((columns, self._rotations), (sample, self._swaps.values())):
             expected = {table: table.of(self._packed(some)) for table in tables}
             for permutation in permutations if expected else ():
@@ -183,7 +183,9 @@ class Canonicalizer:
         cell = (*self._variables.places[column], value)
         anonymous = _pattern(cell, self._marks)
         patterns = (_pattern(cell, self._marks | {name: "<this>"}) for name in self._names)
-        return [0 if each == anonymous else zlib.crc32(each.encode()) >> 1 for each in patterns]
+        return [
+            0 if pattern == anonymous else zlib.crc32(pattern.encode()) >> 1 for pattern in patterns
+        ]
 
 
 def _validated_groups(sets: Sequence[Iterable[Hashable]]) -> list[tuple[str, ...]]:

@@ -179,7 +179,7 @@ def changes(before: Spec | None, after: Spec) -> Iterator[str]:
         elif type(was) is type(now) is frozenset:
             signs = (("+", now - was), ("−", was - now))
             yield f"{name} " + " ".join(
-                sign + each for sign, some in signs for each in sorted(map(brief, some))
+                sign + text for sign, some in signs for text in sorted(map(brief, some))
             )
         elif type(was) is type(now) is tuple and len(was) == len(now):
             for place, (old, new) in enumerate(zip(was, now, strict=True)):

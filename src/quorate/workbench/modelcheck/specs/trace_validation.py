@@ -241,5 +241,5 @@ def mismatches(name: str, said: Any, value: Any) -> Iterator[str]:
 def _entry(value: Any, key: str) -> Any:
     """A field, or an entry of a Map, whose keys may not be text; None if there is none."""
     if isinstance(value, Map | Mapping):
-        return next((item for each, item in value.items() if str(each) == key), None)
+        return next((item for candidate, item in value.items() if str(candidate) == key), None)
     return getattr(value, key, None)

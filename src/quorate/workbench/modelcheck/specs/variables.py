@@ -138,7 +138,7 @@ class Variables:
             self._sort_keys[known] = sort_key(key)
             # Entries are kept by ascending key, which is the order of a Map and of a SortedSet.
             entries = [*self.entries[name].items(), (key, known)]
-            self.entries[name] = dict(sorted(entries, key=lambda each: self._sort_keys[each[1]]))
+            self.entries[name] = dict(sorted(entries, key=lambda entry: self._sort_keys[entry[1]]))
         elif not _are_identical(self.places[known][1], key):
             # A column records only whether its key is present. If the keys 1 and True shared one,
             # the sets {1} and {True} would be the same state. As whole values they are twins.
@@ -353,8 +353,8 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
     __class__ = property(lambda self: frozenset)  # for isinstance
 
     @classmethod
-    def _from_iterable(cls, it: Iterable[Any]) -> Any:
-        return SortedSet(it)
+    def _from_iterable(cls, items: Iterable[Any]) -> Any:
+        return SortedSet(items)
 
     def __or__(self, other: Iterable[Any]) -> Any:
         return self._with(dict.fromkeys(other, True))

@@ -67,7 +67,7 @@ class Judge:
                 f"The bound `within` cut the search in {_count(self._search.cut, 'place')}. The "
                 "states just beyond it were judged, but not explored."
             )
-        if self._search.views.canonicalizer is not None:
+        if self._search.process_states.canonicalizer is not None:
             yield (
                 "Symmetry is assumed as declared. It was tested for the actions on a sample of "
                 "states, and for the properties on some permutations of every state."
@@ -91,7 +91,7 @@ class Judge:
             )
 
     def _assumed_fairness(self) -> str:
-        fair = fairness_of(self._search.views.spec)
+        fair = fairness_of(self._search.process_states.spec)
         parts = [
             f"{fairness} fairness of {', '.join(name for name in fair if fair[name] is fairness)}"
             for fairness in Fairness
@@ -107,7 +107,7 @@ class Judge:
             return self._with_images(replace(verdict, verdict=Status.VIOLATED, steps=steps))
         if prop.name in evaluator.witnesses:
             return replace(verdict, verdict=Status.HOLDS)
-        symmetry = self._search.views.canonicalizer is not None
+        symmetry = self._search.process_states.canonicalizer is not None
         if symmetry and prop.kind in (*STEP_KINDS, *LIVENESS_KINDS):
             what = "steps" if prop.kind in STEP_KINDS else "runs"
             return replace(
@@ -180,14 +180,14 @@ class Judge:
 
     def _steps(self, rows: list[Row]) -> tuple[Step, ...]:
         """The states of a run, each with the action that led to it."""
-        views = self._search.views
-        rows = views.run_through(rows)
+        process_states = self._search.process_states
+        rows = process_states.run_through(rows)
         names = ["", *(self._action_between(before, after) for before, after in pairwise(rows))]
-        states = [views.variables.state(views.spec, row) for row in rows]
+        states = [process_states.variables.state(process_states.spec, row) for row in rows]
         return tuple(map(Step, names, states))
 
     def _action_between(self, before: Row, after: Row) -> str:
-        for label, found in self._search.views.actions.after(before):
+        for label, found in self._search.process_states.actions.after(before):
             if trimmed(found) == trimmed(after):
                 return str(label.name)
         raise AssertionError("no transition leads from a state's parent to the state")

@@ -44,7 +44,9 @@ class Walks(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def violation(self) -> Verdict | None:
         """The verdict on the first violated property; None if there is none."""
-        return next((each for each in self.verdicts if each.verdict is Status.VIOLATED), None)
+        return next(
+            (verdict for verdict in self.verdicts if verdict.verdict is Status.VIOLATED), None
+        )
 
 
 def simulate_spec(

@@ -31,7 +31,7 @@ class Canonicalizer:
             if (group, block + 1) in symmetry.blocks
         }
         self._representatives = Representatives(
-            lambda table: weights.of(table, orbits.views.sizes()), neighbours
+            lambda table: weights.of(table, orbits.process_states.sizes()), neighbours
         )
 
     def canonical(self, columns: list[Numbers]) -> list[Numbers]:
@@ -39,9 +39,9 @@ class Canonicalizer:
         return self._representatives.of(table_of(columns, len(columns)))
 
     def _permutation(self, swap: Element) -> Callable[[Table], Table]:
-        views = self._orbits.views
+        process_states = self._orbits.process_states
         values = CellFunction(partial(self._orbits.value, swap))
         # A swap is its own inverse, so the target of a column is also its source.
         process = self._orbits.symmetry.at(swap).process
-        sources = [*process, *range(len(process), len(views.columns))]
-        return lambda table: values.of(table, views.sizes())[:, :, 0].take(sources, axis=1)
+        sources = [*process, *range(len(process), len(process_states.columns))]
+        return lambda table: values.of(table, process_states.sizes())[:, :, 0].take(sources, axis=1)

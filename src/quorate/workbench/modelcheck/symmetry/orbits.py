@@ -1,4 +1,5 @@
-"""Orbits of rows of views: the representative of each, and the permutations that lead there."""
+"""Orbits of rows of process states: the representative of each, and the permutations that lead
+there."""
 
 from __future__ import annotations
 
@@ -7,7 +8,7 @@ from itertools import pairwise
 from typing import Any
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.state_vector import ProcessStates, Row
 from quorate.workbench.modelcheck.symmetry.group import (
     ENVELOPE,
     OBSERVERS,
@@ -22,10 +23,10 @@ _MASK = (1 << 64) - 1
 
 
 class Orbits:
-    """A symmetry acting on rows of views."""
+    """A symmetry acting on rows of process states."""
 
-    def __init__(self, views: Views, symmetry: Symmetry) -> None:
-        self.views = views
+    def __init__(self, process_states: ProcessStates, symmetry: Symmetry) -> None:
+        self.process_states = process_states
         self.symmetry = symmetry
         self._images: dict[tuple[Element, int, int], int] = {}
         self._inboxes: dict[tuple[Element, Any], Any] = {}
@@ -58,7 +59,9 @@ class Orbits:
         # maps one to the other. Signatures only choose among the images. If two of them collide,
         # more permutations are tried, and no state is lost.
         signatures = added(self.weights(column, value) for column, value in enumerate(row))
-        elements = self.symmetry.sorting(signatures, lambda each: self.image(each, row) == row)
+        elements = self.symmetry.sorting(
+            signatures, lambda element: self.image(element, row) == row
+        )
         return min((self.image(element, row), element) for element in elements)
 
     def image(self, element: Element, row: Row) -> Row:
@@ -100,7 +103,7 @@ class Orbits:
 
     def _turn(self, before: Row, after: Row) -> Element:
         """The permutation from a successor of `before` to `after`, its orbit's representative."""
-        for _, successor in self.views.successors(before):
+        for _, successor in self.process_states.successors(before):
             found, element = self.fold(successor)
             if found == after:
                 return element
@@ -108,30 +111,32 @@ class Orbits:
 
     def _image_of(self, element: Element, column: int, number: int) -> int:
         permutation = self.symmetry.at(element)
-        views = self.views
-        value = views.columns[column].values[number]
-        if column == views.observers_at:
-            return views.columns[column].number(permutation.observers(value))
-        if column >= views.processes:
+        process_states = self.process_states
+        value = process_states.columns[column].values[number]
+        if column == process_states.observers_at:
+            return process_states.columns[column].number(permutation.observers(value))
+        if column >= process_states.processes:
             return number
         local, inbox = value
         renamed = self._inboxes.get((element, inbox))
         if renamed is None:
-            sent = tuple(map(permutation.envelope, views.inbox.in_flight(inbox)))
-            renamed = self._inboxes[element, inbox] = views.inbox.put(views.inbox.empty, sent)
-        target = views.columns[permutation.process[column]]
+            sent = tuple(map(permutation.envelope, process_states.inbox.in_flight(inbox)))
+            renamed = self._inboxes[element, inbox] = process_states.inbox.put(
+                process_states.inbox.empty, sent
+            )
+        target = process_states.columns[permutation.process[column]]
         return target.number((permutation.local(column, local), renamed))
 
     def _weigh(self, column: int, number: int) -> Weights:
-        value = self.views.columns[column].values[number]
-        if column == self.views.observers_at:
+        value = self.process_states.columns[column].values[number]
+        if column == self.process_states.observers_at:
             return self.symmetry.weights((OBSERVERS, value))
-        if column >= self.views.processes:
+        if column >= self.process_states.processes:
             return (0,) * len(self.symmetry.blocks)
         local, inbox = value
         known = self._inbox_weights.get(inbox)
         if known is None:
-            flight = self.views.inbox.in_flight(inbox)
+            flight = self.process_states.inbox.in_flight(inbox)
             parts = [self.symmetry.weights((ENVELOPE, envelope)) for envelope in flight]
             known = added([(0,) * len(self.symmetry.blocks), *parts])
             self._inbox_weights[inbox] = known
@@ -140,4 +145,4 @@ class Orbits:
 
 def added(weights: Iterable[Weights]) -> Weights:
     """The sums of weights, modulo 2**64."""
-    return tuple([sum(each) & _MASK for each in zip(*weights, strict=True)])
+    return tuple([sum(column) & _MASK for column in zip(*weights, strict=True)])

@@ -170,7 +170,7 @@ class ComparesNoDigest(Replica):
 
     def voters(self, votes: Votes, seq: int, vote: Vote) -> frozenset[NodeId]:
         cast = ((node, votes.get((seq, node))) for node in self.group.nodes)
-        return frozenset(node for node, each in cast if each and each.view == vote.view)
+        return frozenset(node for node, other in cast if other and other.view == vote.view)
 
 
 @mutant(breaks="replica agreement", nodes=5)
@@ -570,7 +570,7 @@ class ComparesNoStart(ViewChanges, frozen=True):
     starts."""
 
     def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
-        entered = frozenset(node for node, each in self.started.items() if each.view == m.view)
+        entered = frozenset(node for node, change in self.started.items() if change.view == m.view)
         return group.weak.won(entered)
 
 

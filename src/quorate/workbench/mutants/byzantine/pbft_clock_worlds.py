@@ -159,43 +159,46 @@ class FrozenBackup(Backup):
 
 no_early_expiry = always(
     "no lease ends early",
-    lambda view: all(ended.at_ms >= TTL_MS for _, ended in view.outputs(Expired)),
+    lambda state: all(ended.at_ms >= TTL_MS for _, ended in state.outputs(Expired)),
 )
-some_expiry = sometimes("a lease ends", lambda view: bool(view.outputs(Expired)))
+some_expiry = sometimes("a lease ends", lambda state: bool(state.outputs(Expired)))
 no_starvation = always(
     "no request starves",
-    lambda view: all(trusted.at_ms <= CLOCK.wait_limit_ms for _, trusted in view.outputs(Trusted)),
+    lambda state: all(
+        trusted.at_ms <= CLOCK.wait_limit_ms for _, trusted in state.outputs(Trusted)
+    ),
 )
-no_overtaking = always("no request is overtaken for long", lambda view: not view.outputs(Trusted))
+no_overtaking = always("no request is overtaken for long", lambda state: not state.outputs(Trusted))
 no_false_blame = at_rest(
     "no backup waits for a correct primary in vain",
-    lambda view: not any(replica.pending for replica in view.roles(Replica)),
+    lambda state: not any(replica.pending for replica in state.roles(Replica)),
     reads_actors=True,
 )
-some_progress = sometimes("another client is served", lambda view: bool(view.outputs(Trusted)))
+some_progress = sometimes("another client is served", lambda state: bool(state.outputs(Trusted)))
 time_passes = at_rest(
     "a primary that stops the time is suspected",
-    lambda view: {node for node, _ in view.outputs(Suspected)} == AHEAD_MS.keys(),
+    lambda state: {node for node, _ in state.outputs(Suspected)} == AHEAD_MS.keys(),
 )
-short_queue = always("no queue is endless", lambda view: not view.outputs(Trusted))
+short_queue = always("no queue is endless", lambda state: not state.outputs(Trusted))
 queue_tolerated = always(
     "serving a queue in order is progress",
-    lambda view: len(view.outputs(Committed)) == len(view.outputs(Trusted)),
+    lambda state: len(state.outputs(Committed)) == len(state.outputs(Trusted)),
 )
 ticks_first = always(
     "no tick queues behind requests",
-    lambda view: all(it.has_tick for _, it in view.outputs(Proposed)),
+    lambda state: all(proposed.has_tick for _, proposed in state.outputs(Proposed)),
 )
-some_proposal = sometimes("a batch is proposed", lambda view: bool(view.outputs(Proposed)))
+some_proposal = sometimes("a batch is proposed", lambda state: bool(state.outputs(Proposed)))
 no_blame_from_behind = always(
-    "a replica that is behind keeps its view", lambda view: not view.outputs(Suspected)
+    "a replica that is behind keeps its view", lambda state: not state.outputs(Suspected)
 )
 one_stamp = always(
-    "a batch has one time", lambda view: len({it.stamp for _, it in view.outputs(Dated)}) < 2
+    "a batch has one time",
+    lambda state: len({dated.stamp for _, dated in state.outputs(Dated)}) < 2,
 )
 true_settings = always(
     "a batch has the settings of the correct replicas",
-    lambda view: all(it.stamp.settings == CLOCK.settings for _, it in view.outputs(Dated)),
+    lambda state: all(dated.stamp.settings == CLOCK.settings for _, dated in state.outputs(Dated)),
 )
 
 

@@ -10,12 +10,12 @@ from msgspec.structs import replace
 from quorate.kernel import (
     Authenticated,
     Context,
+    GlobalState,
     Message,
     NodeId,
     Output,
     Signed,
     Stable,
-    View,
     World,
     always,
     sometimes,
@@ -138,22 +138,22 @@ class Target(Voter):
             Replica.on_commit(self, ctx, src, m)
 
 
-def _votes_truly(view: View) -> bool:
-    return all(it.digest == TRUE for _, it in view.outputs(Voted))
+def _votes_truly(state: GlobalState) -> bool:
+    return all(voted.digest == TRUE for _, voted in state.outputs(Voted))
 
 
-def _is_undeceived(view: View) -> bool:
-    believed = any(view.outputs(kind) for kind in (StateNeeded, Learned, Committed, Left))
-    return _votes_truly(view) and not believed
+def _is_undeceived(state: GlobalState) -> bool:
+    believed = any(state.outputs(kind) for kind in (StateNeeded, Learned, Committed, Left))
+    return _votes_truly(state) and not believed
 
 
 no_contradiction = always("no vote contradicts a committed batch", _votes_truly)
 no_return = always(
     "no vote in a view that was left",
-    lambda view: not any(it.has_left for _, it in view.outputs(Voted)),
+    lambda state: not any(voted.has_left for _, voted in state.outputs(Voted)),
 )
 no_deception = always("lies under an old key do not count", _is_undeceived)
-some_vote = sometimes("the replica votes", lambda view: bool(view.outputs(Voted)))
+some_vote = sometimes("the replica votes", lambda state: bool(state.outputs(Voted)))
 
 
 def missed_view() -> World:

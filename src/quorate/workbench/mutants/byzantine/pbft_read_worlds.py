@@ -12,10 +12,10 @@ from msgspec.structs import replace
 from quorate.kernel import (
     Actor,
     Context,
+    GlobalState,
     Message,
     NodeId,
     Signed,
-    View,
     World,
     always,
     sometimes,
@@ -107,7 +107,7 @@ def stale_reads() -> World:
 
 read_returns = sometimes(
     "a read returns without being ordered",
-    lambda view: any(accepted.timestamp == 2 for _, accepted in view.outputs(Accepted)),
+    lambda state: any(accepted.timestamp == 2 for _, accepted in state.outputs(Accepted)),
 )
 
 
@@ -119,12 +119,12 @@ def isolation() -> World:
         processes=(primary, *backups, Reader("c1", GROUP, 1)),
         properties=(replica_agreement, decision_learned, replica_progress),
         delivers=True,
-        bounded=lambda view: False,  # only r4 would suspect r1, and one is too few
+        bounded=lambda state: False,  # only r4 would suspect r1, and one is too few
         bounds=BOUNDS,
     )
 
 
-decision_learned = sometimes("a decision is forwarded", lambda view: bool(view.outputs(Learned)))
+decision_learned = sometimes("a decision is forwarded", lambda state: bool(state.outputs(Learned)))
 
 
 # The client's choice of a version. A key is absent, except at version 1.
@@ -168,17 +168,19 @@ def versions() -> World:
     )
 
 
-def _accepted(view: View) -> list[ReadAccepted]:
-    return [read for _, read in view.outputs(ReadAccepted)]
+def _accepted(state: GlobalState) -> list[ReadAccepted]:
+    return [read for _, read in state.outputs(ReadAccepted)]
 
 
 true_version = always(
     "a result holds at its version",
-    lambda view: all(
-        RESULTS[it.version : it.version + 1] == (it.result,) for it in _accepted(view)
+    lambda state: all(
+        RESULTS[accepted.version : accepted.version + 1] == (accepted.result,)
+        for accepted in _accepted(state)
     ),
 )
 fresh_version = always(
-    "a version is not stale", lambda view: all(it.version >= COMMITTED for it in _accepted(view))
+    "a version is not stale",
+    lambda state: all(accepted.version >= COMMITTED for accepted in _accepted(state)),
 )
-version_accepted = sometimes("a version is accepted", lambda view: bool(_accepted(view)))
+version_accepted = sometimes("a version is accepted", lambda state: bool(_accepted(state)))

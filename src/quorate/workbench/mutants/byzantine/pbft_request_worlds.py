@@ -62,22 +62,24 @@ class Repeater(Replica):
 
 no_dead_request = at_rest(
     "a correct primary takes no request that it cannot have executed",
-    lambda view: not any(replica.pending for replica in view.roles(Replica)),
+    lambda state: not any(replica.pending for replica in state.roles(Replica)),
     reads_actors=True,
 )
 right_address = always(
     "requests go to the primary",
-    lambda view: all(it.to == (GROUP.primary(0),) for _, it in view.outputs(Addressed)),
+    lambda state: all(
+        addressed.to == (GROUP.primary(0),) for _, addressed in state.outputs(Addressed)
+    ),
 )
 second_request = sometimes(
     "a second request is sent",
-    lambda view: any(it.timestamp == 2 for _, it in view.outputs(Addressed)),
+    lambda state: any(addressed.timestamp == 2 for _, addressed in state.outputs(Addressed)),
 )
 no_echo = always(
     "only its client has a result sent again",
-    lambda view: all(it.asker == "c1" for _, it in view.outputs(Repeated)),
+    lambda state: all(repeated.asker == "c1" for _, repeated in state.outputs(Repeated)),
 )
-some_repetition = sometimes("a result is sent again", lambda view: bool(view.outputs(Repeated)))
+some_repetition = sometimes("a result is sent again", lambda state: bool(state.outputs(Repeated)))
 
 
 def partial_mac() -> World:

@@ -111,34 +111,44 @@ class Hosted(Replica):
 
 true_states = always(
     "only true states are restored",
-    lambda view: all(TRUE_STATES[it.seq] == it.digest for _, it in view.outputs(StateNeeded)),
+    lambda state: all(
+        TRUE_STATES[needed.seq] == needed.digest for _, needed in state.outputs(StateNeeded)
+    ),
 )
 right_order = always(
     "each batch finds the state before it",
-    lambda view: all(TRUE_STATES[it.seq - 1] == it.store for _, it in view.outputs(Applied)),
+    lambda state: all(
+        TRUE_STATES[applied.seq - 1] == applied.store for _, applied in state.outputs(Applied)
+    ),
 )
 fresh_reads = always(
     "each read finds the state of the last batch",
-    lambda view: all(TRUE_STATES.get(it.seq, b"") == it.store for _, it in view.outputs(Consulted)),
+    lambda state: all(
+        TRUE_STATES.get(consulted.seq, b"") == consulted.store
+        for _, consulted in state.outputs(Consulted)
+    ),
 )
 late_read = sometimes(
-    "a restored state is read", lambda view: any(it.seq for _, it in view.outputs(Consulted))
+    "a restored state is read",
+    lambda state: any(consulted.seq for _, consulted in state.outputs(Consulted)),
 )
 safe_truncation = always(
     "f + 1 correct replicas have each stable checkpoint",
-    lambda view: all(it.holders > GROUP.strong.faults for _, it in view.outputs(Truncated)),
+    lambda state: all(
+        truncated.holders > GROUP.strong.faults for _, truncated in state.outputs(Truncated)
+    ),
 )
-some_truncation = sometimes("the window moves", lambda view: bool(view.outputs(Truncated)))
+some_truncation = sometimes("the window moves", lambda state: bool(state.outputs(Truncated)))
 no_blame = always(
     "a replica keeps its view while it restores",
-    lambda view: not any(it.restoring for _, it in view.outputs(Left)),
+    lambda state: not any(left.restoring for _, left in state.outputs(Left)),
 )
-caught_up = sometimes("a restored replica goes on", lambda view: bool(view.outputs(Applied)))
+caught_up = sometimes("a restored replica goes on", lambda state: bool(state.outputs(Applied)))
 few_responses = always(
     "resending is bounded",
-    lambda view: all(it.count <= RESPONSES_MAX for _, it in view.outputs(Answered)),
+    lambda state: all(answered.count <= RESPONSES_MAX for _, answered in state.outputs(Answered)),
 )
-some_response = sometimes("a status is answered", lambda view: bool(view.outputs(Answered)))
+some_response = sometimes("a status is answered", lambda state: bool(state.outputs(Answered)))
 
 
 def misled() -> World:

@@ -55,7 +55,9 @@ class CountsOnlyVoters(Transaction, frozen=True, cache_hash=True, gc=False):
     def verdict(self, votes: Values) -> Outcome | None:
         """The outcome for the participants that have voted."""
         known = dict(votes)
-        members = [known[each] for each in self.concerned(votes) if each in known]
+        members = [
+            known[participant] for participant in self.concerned(votes) if participant in known
+        ]
         if not members:
             return None
         return Outcome.ABORTED if "aborted" in members else Outcome.COMMITTED

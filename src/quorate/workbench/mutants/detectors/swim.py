@@ -57,4 +57,4 @@ class KeepsItToItself(Node):
     """Probes do not tell a node that it is suspected."""
 
     def news(self, to: NodeId) -> tuple[News, ...]:
-        return tuple(each for each in Node.news(self, to) if each.node != to)
+        return tuple(update for update in Node.news(self, to) if update.node != to)

@@ -21,7 +21,7 @@ from quorate.protocols.paxos import paxos
 from quorate.protocols.paxos.paxos import Accepted, Acceptor, Phase, Proposer, Vote
 from quorate.workbench import mutants
 
-decided_at_rest = at_rest("decided at rest", lambda view: any(view.outputs(Decided)))
+decided_at_rest = at_rest("decided at rest", lambda state: any(state.outputs(Decided)))
 """When nothing further can happen, some node has decided."""
 
 
@@ -50,14 +50,14 @@ class Asks(msgspec.Struct, frozen=True):
 
 def asking(asks: tuple[Asks, ...]) -> World:
     """Proposers that ask only the acceptors that matter for the mutant."""
-    acceptors = {node for each in asks for node in (*each.phase1, *each.phase2)}
+    acceptors = {node for ask in asks for node in (*ask.phase1, *ask.phase2)}
     base = paxos.small(len(asks), len(acceptors), learners=0)
     leads = [process for process in base.processes if isinstance(process, Proposer)]
-    for lead, each in zip(leads, asks, strict=True):
-        quorums = (Threshold(nodes, len(nodes)) for nodes in (each.phase1, each.phase2))
+    for lead, ask in zip(leads, asks, strict=True):
+        quorums = (Threshold(nodes, len(nodes)) for nodes in (ask.phase1, ask.phase2))
         lead.quorums = Flexible(*quorums)
-        lead.round = each.first - 1
-        lead.rounds_max = each.last
+        lead.round = ask.first - 1
+        lead.rounds_max = ask.last
     return _bounded(base)
 
 

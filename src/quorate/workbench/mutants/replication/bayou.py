@@ -164,7 +164,7 @@ class DoesItTwice(Log, frozen=True):
     @staticmethod
     def replay(base: Base, writes: Sequence[Write]) -> Base:
         for write in writes:
-            others = tuple(each for each in base.done if each[0] != write.request)
+            others = tuple(entry for entry in base.done if entry[0] != write.request)
             base = Log.replay(msgspec.structs.replace(base, done=others), (write,))
         return base
 

@@ -81,7 +81,9 @@ def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
                 else [simulate_store(store, plan, seed) for store in STORES]
             )
         by_store = zip(STORES, zip(*transcripts, strict=True), strict=True)
-        return CapFigures(plan, runs, live, [summed_up(store, each) for store, each in by_store])
+        return CapFigures(
+            plan, runs, live, [summed_up(store, results) for store, results in by_store]
+        )
 
 
 def show(figures: CapFigures) -> None:
@@ -126,7 +128,7 @@ def draw(figures: CapFigures, path: Path) -> None:
             for side, style in zip(SIDES, ("-", "--"), strict=True):
                 shares = row.series[side]
                 seconds = [number * plan.pace_ms / 1_000 for number in range(len(shares))]
-                axes.plot(seconds, [100 * each for each in shares], style, label=side)
+                axes.plot(seconds, [100 * share for share in shares], style, label=side)
             begin, end = (call * plan.pace_ms / 1_000 for call in (plan.cut, plan.mend))
             axes.axvspan(begin, end, color="grey", alpha=0.2, lw=0)
             axes.set_title(f"{row.kind}: {row.protocol}", loc="left", fontsize="medium")

@@ -110,7 +110,7 @@ def calls_of(transcript: Transcript) -> list[Call]:
 
     def end(client: NodeId, served: bool) -> None:
         phases = begun.pop(client), phase
-        met = next((each for each in phases if (each == DURING) != served), phase)
+        met = next((phase for phase in phases if (phase == DURING) != served), phase)
         calls.append(Call(client, made[client] - 1, met, served))
 
     for node, output in transcript:
@@ -189,7 +189,7 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
             key = called[node].key
             written = called[node].argument
             mine = saw.setdefault(node, set())
-            if written is None and any(each[0] == key for each in mine & lost):
+            if written is None and any(operation[0] == key for operation in mine & lost):
                 return False
             mine.add((key, output.result if written is None else written))
     return True
@@ -238,7 +238,7 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
     simulation.nemesis.set_cut(frozenset())
     simulation.monitor.output(NETWORK, Healed())
     until(plan.calls + 1)
-    (transcriber,) = simulation.monitor.view().roles(Transcriber)
+    (transcriber,) = simulation.monitor.global_state().roles(Transcriber)
     return transcriber.transcript
 
 
@@ -283,8 +283,11 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
         kind=store.kind,
         protocol=store.protocol,
         served={
-            side: {phase: _share(call for call in each if call.phase == phase) for phase in PHASES}
-            for side, each in by_side.items()
+            side: {
+                phase: _share(call for call in operations if call.phase == phase)
+                for phase in PHASES
+            }
+            for side, operations in by_side.items()
         },
         holds=counts["holds"],
         unknown=counts["unknown"],
@@ -292,10 +295,10 @@ def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
         lost=sum(one.lost for one in found),
         series={
             side: [
-                _share(call for call in each if call.number == number)
-                for number in range(max(call.number for call in each) + 1)
+                _share(call for call in operations if call.number == number)
+                for number in range(max(call.number for call in operations) + 1)
             ]
-            for side, each in by_side.items()
+            for side, operations in by_side.items()
         },
     )
 

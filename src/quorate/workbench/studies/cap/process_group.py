@@ -130,7 +130,7 @@ class ProcessGroup:
                 process.kill()
                 process.wait()
         await self.switch.stop()
-        self.emitted.sort(key=lambda each: each[0])
+        self.emitted.sort(key=lambda entry: entry[0])
         if kind is asyncio.CancelledError and self._ended is not None and self._user is not None:
             self._user.uncancel()
             raise StorageError(f"process of {self._ended} exited unexpectedly")

@@ -53,7 +53,7 @@ ACCURACY = {
     (False, False): eventual_weak_accuracy,
 }
 EVENTUAL = tuple(
-    each for each in (*COMPLETENESS.values(), *ACCURACY.values()) if each is not strong_accuracy
+    prop for prop in (*COMPLETENESS.values(), *ACCURACY.values()) if prop is not strong_accuracy
 )
 SEEDS = 10
 NAMES = tuple(f"n{i}" for i in range(1, NODES + 1))
@@ -208,7 +208,7 @@ SHORT = {
 
 def show_classes(found: Sequence[Membership]) -> None:
     """Print the classes of every detector, and the properties that keep it from stronger ones."""
-    _by_model("class", {(each.detector, each.model): each.reaches for each in found})
+    _by_model("class", {(result.detector, result.model): result.reaches for result in found})
     print()
     for model in MODELS:
         terminal.say(f"{model.name}: {model.means}.")
@@ -216,12 +216,12 @@ def show_classes(found: Sequence[Membership]) -> None:
     _by_model(
         "violated:by seed",
         {
-            (each.detector, each.model): " ".join(
-                f"{short}:{each.broken[name]}"
+            (result.detector, result.model): " ".join(
+                f"{short}:{result.broken[name]}"
                 for name, short in SHORT.items()
-                if name in each.broken
+                if name in result.broken
             )
-            for each in found
+            for result in found
         },
     )
     terminal.say(", ".join(f"{short}: {name}" for name, short in SHORT.items()) + ".")

@@ -63,14 +63,14 @@ def measure(seeds: int) -> DetectorFigures:
     """Run all detectors."""
     rows: list[Metric] = []
     graded = product(DETECTORS, FAULTS)
-    for detector, kind in terminal.progress(graded, lambda each: f"{each[0].name}: {each[1]}"):
+    for detector, kind in terminal.progress(graded, lambda pair: f"{pair[0].name}: {pair[1]}"):
         rows += grade(detector, kind, seeds)
     rows += map(first_ask, (4, 8, 16))
     classified = product(CLASSIFIED, MODELS)
     classes = [
         classify(detector, model, seeds)
         for detector, model in terminal.progress(
-            classified, lambda each: f"{each[0].name}: {each[1].name}"
+            classified, lambda pair: f"{pair[0].name}: {pair[1].name}"
         )
     ]
     return DetectorFigures(NODES, WATCHED_MS, seeds, rows, classes)

@@ -135,9 +135,9 @@ def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[floa
         simulation.run(end_us, STEPS_MAX)
         messages += simulation.deliveries + simulation.lost
         durations += [
-            ((each.until_us or end_us) - each.since_us) / 1000
-            for each in suspicions(recorder.outputs)
-            if each.since_us >= WARM_UP_MS * 1000
+            ((suspicion.until_us or end_us) - suspicion.since_us) / 1000
+            for suspicion in suspicions(recorder.outputs)
+            if suspicion.since_us >= WARM_UP_MS * 1000
         ]
     pairs = NODES * (NODES - 1)
     rate = len(durations) / seeds / pairs / (WATCHED_MS / 60_000)
@@ -157,9 +157,11 @@ def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[flo
         simulation.crash(failed)
         simulation.run(at_us + AFTER_MS * 1000, STEPS_MAX)
         times += [
-            max(each.since_us - at_us, 0) / 1000
-            for each in suspicions(recorder.outputs)
-            if each.node == failed.me and each.by != failed.me and each.until_us is None
+            max(suspicion.since_us - at_us, 0) / 1000
+            for suspicion in suspicions(recorder.outputs)
+            if suspicion.node == failed.me
+            and suspicion.by != failed.me
+            and suspicion.until_us is None
         ]
     if len(times) < seeds * (NODES - 1):  # the mean would leave out the slowest
         raise AssertionError(f"{detector.name} did not detect a crash within {AFTER_MS} ms")
@@ -241,12 +243,12 @@ def show_quality(metrics: Iterable[Metric]) -> None:
     """Print a table for each of FAULTS, and one for `first_ask`."""
     cells: dict[str, dict[str, dict[str, str]]] = {}
     asked = []
-    for each in metrics:
-        if each.unit == "periods":
-            asked.append((each.detector, f"{each.measured:.3f}", f"{each.bound:.3f}"))
+    for metric in metrics:
+        if metric.unit == "periods":
+            asked.append((metric.detector, f"{metric.measured:.3f}", f"{metric.bound:.3f}"))
         else:
-            rows = cells.setdefault(each.faults, {})
-            rows.setdefault(each.detector, {})[each.quantity] = _figure(each)
+            rows = cells.setdefault(metric.faults, {})
+            rows.setdefault(metric.detector, {})[metric.quantity] = _figure(metric)
     for faults, rows in cells.items():
         terminal.table(
             (faults, *COLUMNS.values()),

@@ -159,7 +159,9 @@ class _Adversary:
         known = self._reachable.get(state)
         if known is None:
             slow = (None, *range(len(state.locals)))
-            found = {self._run(state, each, heard) for each in slow for heard in (True, False)}
+            found = {
+                self._run(state, process, heard) for process in slow for heard in (True, False)
+            }
             known = frozenset(found - {None})
             self._reachable[state] = known
         return known
@@ -171,7 +173,7 @@ class _Adversary:
         """
         others = [process for process in range(len(state.locals)) if process != slow]
         if not heard:
-            kept = (each for each in state.flight if self.model.hosts[each[0]] != slow)
+            kept = (envelope for envelope in state.flight if self.model.hosts[envelope[0]] != slow)
             state = state._replace(flight=tuple(kept))
         for _ in range(RUN_MAX):
             if (value := self.decided(state)) is not None:

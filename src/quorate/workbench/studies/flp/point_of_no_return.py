@@ -20,7 +20,7 @@ import numpy.typing as npt
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Header, Network, Receive, Trace, TraceEvent, View, World, core
+from quorate.kernel import GlobalState, Header, Network, Receive, Trace, TraceEvent, World, core
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore
 from quorate.workbench.modelcheck.liveness.scc import Lasso
@@ -52,8 +52,8 @@ class PointsOfNoReturn(msgspec.Struct, frozen=True):
     def to_json(self) -> dict[str, Any]:
         """The result without its runs; `after` is the length of the path to each point."""
         points = [
-            {"decision": each.decision, "steps": each.steps, "after": len(each.trace.records)}
-            for each in self.points
+            {"decision": point.decision, "steps": point.steps, "after": len(point.trace.records)}
+            for point in self.points
         ]
         return {"states": self.states, "open": self.open, "points": points}
 
@@ -83,11 +83,11 @@ def points_of_no_return(
     where = graph.where
     decisions = set[Hashable]()
 
-    def decided(view: View) -> set[Hashable]:
-        return {value for _, output in view.emitted if (value := decision(output)) is not None}
+    def decided(state: GlobalState) -> set[Hashable]:
+        return {value for _, output in state.emitted if (value := decision(output)) is not None}
 
-    def note(view: View) -> bool:
-        decisions.update(decided(view))
+    def note(state: GlobalState) -> bool:
+        decisions.update(decided(state))
         return False
 
     where(note, False)
@@ -96,7 +96,7 @@ def points_of_no_return(
     source = graph.sources()
     order = sorted(decisions, key=str)
     reach = [
-        _before(where(lambda view, value=value: value in decided(view), False), source, target)
+        _before(where(lambda state, value=value: value in decided(state), False), source, target)
         for value in order
     ]
     several = np.sum(reach, axis=0) > 1
@@ -146,14 +146,14 @@ def _told(trace_events: tuple[TraceEvent, ...]) -> str:
 def show(found: PointsOfNoReturn) -> None:
     """Print the path to each point, and the kinds of step that settle the decision."""
     print(f"{found.states:,} states, {found.open:,} of them bivalent")
-    for each in found.points:
-        kinds = ", ".join(f"{kind} {count} times" for kind, count in each.steps.items())
+    for point in found.points:
+        kinds = ", ".join(f"{kind} {count} times" for kind, count in point.steps.items())
         print()
         terminal.say(
-            f"After the last of these steps, {each.decision} is the only decision that can be "
+            f"After the last of these steps, {point.decision} is the only decision that can be "
             f"reached. In the whole state space such a step is: {kinds}."
         )
         print()
-        display.print_steps(display.lines_of(each.trace), None, "", None)
+        display.print_steps(display.lines_of(point.trace), None, "", None)
     if not found.points:
         print("no step settles a decision before a limit of the world does")

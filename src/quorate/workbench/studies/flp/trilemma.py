@@ -18,7 +18,7 @@ import numpy as np
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Header, Kind, Network, NodeId, Output, Trace, View, World
+from quorate.kernel import Crash, GlobalState, Header, Kind, Network, NodeId, Output, Trace, World
 from quorate.properties import commit, consensus
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
@@ -79,7 +79,9 @@ class FlpResult(msgspec.Struct, frozen=True):
     @property
     def given_up(self) -> Violation | None:
         """The first violation that was found."""
-        return next((each for each in self.violations if each.result == "found"), None)
+        return next(
+            (violation for violation in self.violations if violation.result == "found"), None
+        )
 
     @property
     def bivalent(self) -> tuple[str, ...]:
@@ -90,7 +92,7 @@ class FlpResult(msgspec.Struct, frozen=True):
         """The result without its runs."""
         return {
             "gives_up": self.given_up.name if self.given_up else None,
-            "violations": {each.name: each.result for each in self.violations},
+            "violations": {violation.name: violation.result for violation in self.violations},
             "decisions": {one.name: one.decisions for one in self.initials},
             "bivalent": self.bivalent,
             "limits": self.limits,
@@ -136,8 +138,8 @@ def flp(
                 break
         initials.append(Initial(name, tuple(sorted(decisions, key=str)), complete))
     violations = (
-        found.get(each) or Violation(each, "not found" if limits else "excluded")
-        for each in VIOLATIONS
+        found.get(name) or Violation(name, "not found" if limits else "excluded")
+        for name in VIOLATIONS
     )
     return FlpResult(tuple(violations), tuple(initials), tuple(dict.fromkeys(limits)))
 
@@ -178,7 +180,7 @@ class _Search:
         self._deciders: set[NodeId] = set()
         where = runs.graph.where
         self._disagree = where(self._disagreeing, False)
-        self._undecided = where(lambda view: not self._decided(view), False)
+        self._undecided = where(lambda state: not self._decided(state), False)
         self._waiting = where(self._some_waits)
 
     @staticmethod
@@ -190,18 +192,18 @@ class _Search:
                     "calls ctx.choose"
                 )
 
-    def _decided(self, view: View) -> dict[NodeId, Hashable]:
-        pairs = ((node, self._decision(output)) for node, output in view.emitted)
+    def _decided(self, state: GlobalState) -> dict[NodeId, Hashable]:
+        pairs = ((node, self._decision(output)) for node, output in state.emitted)
         return {node: value for node, value in pairs if value is not None}
 
-    def _disagreeing(self, view: View) -> bool:
-        decided = self._decided(view)
+    def _disagreeing(self, state: GlobalState) -> bool:
+        decided = self._decided(state)
         self.decisions |= set(decided.values())
         self._deciders |= decided.keys()
         return len(set(decided.values())) > 1
 
-    def _some_waits(self, view: View) -> bool:
-        return bool((self._deciders & view.actors.keys()) - self._decided(view).keys())
+    def _some_waits(self, state: GlobalState) -> bool:
+        return bool((self._deciders & state.actors.keys()) - self._decided(state).keys())
 
     def violations(self, header: Header) -> Iterator[tuple[str, Trace]]:
         """Each of VIOLATIONS that occurs, with a run."""
@@ -221,12 +223,12 @@ class _Search:
     def _trace(self, lasso: Lasso, violation: str, header: Header) -> Trace:
         """A run; its header names the property of the world that it violates, if there is one."""
         graph = self._runs.graph
-        view = graph.view(lasso.at)
+        state = graph.global_state(lasso.at)
         kind = Kind.ALWAYS if violation == DISAGREES else Kind.EVENTUALLY
         broken = (
             prop.name
             for prop in graph.model.world.properties
-            if prop.kind is kind and prop.per is None and not prop.holds(view)
+            if prop.kind is kind and prop.per is None and not prop.holds(state)
         )
         named = msgspec.structs.replace(header, violated=next(broken, None))
         return self._runs.trace(lasso, named)
@@ -257,7 +259,10 @@ def show(result: FlpResult) -> None:
     """Print the violations and the initial configurations, and the run of the first violation."""
     terminal.table(
         ("what goes wrong", "result", "initial configuration"),
-        [(each.name, each.result, each.initial or "") for each in result.violations],
+        [
+            (violation.name, violation.result, violation.initial or "")
+            for violation in result.violations
+        ],
     )
     print()
     terminal.table(

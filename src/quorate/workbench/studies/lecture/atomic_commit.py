@@ -123,13 +123,14 @@ def _without_a_veto() -> Finding:
         assert isinstance(proposer, Proposer)
         proposer.value = vote
     veto = always(
-        UNANIMOUS, lambda view: all(each.value != "commit" for _, each in view.outputs(Decided))
+        UNANIMOUS,
+        lambda state: all(decided.value != "commit" for _, decided in state.outputs(Decided)),
     )
     result = check(msgspec.structs.replace(world, properties=(veto,)))
     return Finding(
         what=f"plain Paxos, in which one proposes commit and another abort: {UNANIMOUS}",
         expected="violated",
-        found=next(each.verdict for each in result.verdicts if each.name == UNANIMOUS),
+        found=next(verdict.verdict for verdict in result.verdicts if verdict.name == UNANIMOUS),
         detail="the first leader to control a majority dictates the value",
     )
 

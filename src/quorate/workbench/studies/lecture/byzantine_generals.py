@@ -61,8 +61,8 @@ def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
     }
     return Told(
         ", ".join(said),
-        {name: each.told for name, each in lieutenants.items()},
-        {name: each.verdict() for name, each in lieutenants.items()},
+        {name: lieutenant.told for name, lieutenant in lieutenants.items()},
+        {name: lieutenant.verdict() for name, lieutenant in lieutenants.items()},
         trace,
     )
 

@@ -74,7 +74,7 @@ def _left_alone(votes: int, expected: str) -> Finding:
     """Two of three replicas stop, and nothing else happens."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
     stop = [Crash(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
-    responses = run_scripted(world, stop, until_ms=10_000).monitor.view().outputs(Returned)
+    responses = run_scripted(world, stop, until_ms=10_000).monitor.global_state().outputs(Returned)
     return Finding(
         what=f"one replica of three is up, and a write needs {votes}: the write",
         expected=expected,

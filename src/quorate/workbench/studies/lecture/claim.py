@@ -73,7 +73,7 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
         found = list(self.show())
         if any(finding.trace for finding in found):
             return tuple(found)
-        offers = {index: each.example for index, each in enumerate(found) if each.example}
+        offers = {index: finding.example for index, finding in enumerate(found) if finding.example}
         violations = [index for index in offers if found[index].found == "violated"]
         for index in (violations or list(offers))[:EXAMPLES_MAX]:
             example = offers[index]()

@@ -43,7 +43,7 @@ def lecture_command(
         return cap(runs, live, plot, json)
     if live or runs or plot:
         raise UsageError("--live, --runs and --plot apply only to `quorate lecture cap`")
-    about = tuple(each for each in claims() if claim in (None, *each.protocols))
+    about = tuple(candidate for candidate in claims() if claim in (None, *candidate.protocols))
     chosen = about or (find_claim(claim or ""),)
     with terminal.ticker() as tick:
         rows = list(_run(chosen, bool(about), tick, json))
@@ -62,19 +62,19 @@ def _run(
 ) -> Iterator[dict[str, Any]]:
     """Check claims one after the other, and report each."""
     chapter = ""
-    for number, each in enumerate(chosen, start=1):
+    for number, claim in enumerate(chosen, start=1):
         if tick:
-            tick.show(f"{each.name}: {number} of {len(chosen)}")
-        found = each.findings()
+            tick.show(f"{claim.name}: {number} of {len(chosen)}")
+        found = claim.findings()
         if not quiet and in_short:
-            if chapter_of(each.section) != chapter:
-                chapter = chapter_of(each.section)
+            if chapter_of(claim.section) != chapter:
+                chapter = chapter_of(claim.section)
                 print(f"\n{chapter}")
-            _line(f"{_mark(verdict_of(found) == 'holds')} {each.name}", each)
+            _line(f"{_mark(verdict_of(found) == 'holds')} {claim.name}", claim)
             sys.stdout.flush()
         elif not quiet:
-            _show(each, found)
-        yield _data(each, found)
+            _show(claim, found)
+        yield _data(claim, found)
 
 
 def _list(json: bool) -> int:
@@ -84,11 +84,11 @@ def _list(json: bool) -> int:
         )
         return 0
     section = ""
-    for each in claims():
-        if each.section != section:
-            section = each.section
+    for claim in claims():
+        if claim.section != section:
+            section = claim.section
             print(f"\n{section}")
-        _line(each.name, each)
+        _line(claim.name, claim)
     return 0
 
 

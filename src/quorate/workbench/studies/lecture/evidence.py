@@ -52,7 +52,7 @@ def checked(
     built = build_world(protocol, header.world, header.settings, mutant)
     search = partial(check, crashes=crashes, network=network)
     result = search(_with_only(built, judged), header=header)
-    verdict = next(each for each in result.verdicts if each.name == judged)
+    verdict = next(verdict for verdict in result.verdicts if verdict.name == judged)
     found: str = verdict.verdict
     detail = f"{result.distinct:,} states"
     if verdict.trace is not None:
@@ -61,7 +61,9 @@ def checked(
         detail += f"; {', '.join(result.bounds)}"
     if found == "violated" and mutant and (control := _control(protocol, mutant, settings, built)):
         real = search(_with_only(control, judged), states_max=result.distinct + CONTROL_STATES)
-        if any(each.verdict == "violated" for each in real.verdicts if each.name == judged):
+        if any(
+            verdict.verdict == "violated" for verdict in real.verdicts if verdict.name == judged
+        ):
             found = "violated by the real protocol, too"
         else:
             extent = "the first" if real.stop_reason else "any of its"
@@ -112,7 +114,7 @@ def scripted(
     return Finding(
         what=what,
         expected=expected,
-        found=ending(ran.monitor.view()),
+        found=ending(ran.monitor.global_state()),
         trace=Trace(header, tuple(steps)) if shown else None,
         example=examples.recorded(Trace(header, tuple(steps)), "this run"),
     )

@@ -28,8 +28,8 @@ FLOODING = "flooding_consensus"
 
 def _classes() -> tuple[Finding, ...]:
     """The classes of some detectors if delays are bounded, eventually bounded, or unbounded."""
-    detectors = {each.name: each for each in CLASSIFIED}
-    models = {each.name: each for each in MODELS}
+    detectors = {detector.name: detector for detector in CLASSIFIED}
+    models = {model.name: model for model in MODELS}
     expected = (
         ("heartbeat, fixed", "synchronous", "P"),
         ("heartbeat, fixed", "partially synchronous", NONE),
@@ -62,7 +62,7 @@ def _retries() -> Finding:
     """Pings if one message in ten is lost: the detector is wrong if all tries of a probe fail."""
     loss = "loss 10 %"
     seeds = 2
-    pinging = next(each for each in GRADED if each.name == "ping, fixed")
+    pinging = next(detector for detector in GRADED if detector.name == "ping, fixed")
     rows = {row.quantity: row.measured for row in grade(pinging, loss, seeds)}
     rate = rows["mistake rate λ_M"]
     fails = 1 - 0.9**2  # the ping is lost, or the response

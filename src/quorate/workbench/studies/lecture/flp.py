@@ -75,9 +75,9 @@ def _looks_alike() -> Finding:
     cut = Partition(side=frozenset({"n1"}))
     failed, apart = (
         [
-            (each.at_us, each.event, each.digest)
-            for each in run_scripted(world, faults, until_ms=10_000).trace.records
-            if each.node == "n1"
+            (record.at_us, record.event, record.digest)
+            for record in run_scripted(world, faults, until_ms=10_000).trace.records
+            if record.node == "n1"
         ]
         for faults in (down, (cut,))
     )

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.kernel import Header, Trace, View, always, forces, sometimes
+from quorate.kernel import GlobalState, Header, Trace, always, forces, sometimes
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world, find
 from quorate.protocols.paxos.paxos import Acceptor
@@ -51,15 +51,15 @@ def _lacking(mutant: str, what: str, kills: str = "agreement") -> Finding:
     return checked(what, "paxos", kills, "violated", mutant=mutant)
 
 
-def _a_majority_voted(view: View) -> bool:
-    acceptors = list(view.roles(Acceptor))
+def _a_majority_voted(state: GlobalState) -> bool:
+    acceptors = list(state.roles(Acceptor))
     votes = [acceptor.vote for acceptor in acceptors if acceptor.vote is not None]
     return any(2 * votes.count(vote) > len(acceptors) for vote in votes)
 
 
 _UNHEARD = sometimes(
     "chosen, and nobody knows",
-    lambda view: _a_majority_voted(view) and not any(view.outputs(Decided)),
+    lambda state: _a_majority_voted(state) and not any(state.outputs(Decided)),
     reads_actors=True,
 )
 
@@ -67,9 +67,9 @@ _UNHEARD = sometimes(
 def _unheard_run() -> Example:
     """The shortest run to such a state, found as the counterexample to its negation."""
     header = Header(protocol="paxos", world="small", executor="check")
-    never = always("never unheard", lambda view: not _UNHEARD.holds(view), reads_actors=True)
+    never = always("never unheard", lambda state: not _UNHEARD.holds(state), reads_actors=True)
     world = msgspec.structs.replace(build_world("paxos", "small"), properties=(never,))
-    trace = next(each.trace for each in check(world, header=header).verdicts if each.trace)
+    trace = next(verdict.trace for verdict in check(world, header=header).verdicts if verdict.trace)
     return Example(Trace(header, trace.records), "the shortest such schedule")
 
 
@@ -163,7 +163,7 @@ def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
 def _each_loss() -> Finding:
     """Lose each message of a failure-free run, one at a time."""
     messages = run_scripted(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
-    lost = [msgspec.structs.replace(each, arrives_ms=()) for each in messages]
+    lost = [msgspec.structs.replace(message, arrives_ms=()) for message in messages]
     return _fared("any one message is lost", lost)
 
 

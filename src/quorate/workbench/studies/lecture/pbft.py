@@ -68,13 +68,13 @@ def _replaced() -> Finding:
     """The primary goes down for good as soon as it has the request."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 1})
     down = Crash(at=Moment(node="r1", event="Request"), before=True)
-    view = run_scripted(world, (down,), until_ms=5_000).monitor.view()
-    views = {output.view for _, output in view.outputs(Committed)}
+    state = run_scripted(world, (down,), until_ms=5_000).monitor.global_state()
+    views = {output.view for _, output in state.outputs(Committed)}
     return Finding(
         what="the primary stops: the view in which the request is committed",
         expected="1, and the client has its result",
         found=", ".join(map(str, sorted(views)))
-        + (", and the client has its result" if view.outputs(Accepted) else ""),
+        + (", and the client has its result" if state.outputs(Accepted) else ""),
         detail="views begin at 0",
     )
 
@@ -83,11 +83,11 @@ def _served(what: str, delay: Fault, expected: int) -> Finding:
     """How many of six requests are served within a minute, if messages are delayed."""
     settings = {"clients": 1, "operations": 6}
     world = build_world(PBFT, settings=settings)
-    view = run_scripted(world, (delay,), until_ms=60_000).monitor.view()
+    state = run_scripted(world, (delay,), until_ms=60_000).monitor.global_state()
     return Finding(
         what=f"{what}: requests served within a minute, of 6",
         expected=str(expected),
-        found=str(len(view.outputs(Accepted))),
+        found=str(len(state.outputs(Accepted))),
         example=examples.with_faults(PBFT, (delay,), settings, 60_000),
     )
 
@@ -105,10 +105,10 @@ def _among_three(world: World, quorum: int) -> World:
     """A world of four replicas without r4. PBFT itself rejects so small a group."""
     names = ("r1", "r2", "r3")
     quorums = {"strong": _AtLeast(names, 0, votes=quorum), "weak": Threshold(names, 2)}
-    members = [each for each in world.processes if each.me != "r4"]
-    for each in members:
-        assert isinstance(each, Replica | Client)
-        each.group = msgspec.structs.replace(each.group, **quorums)
+    members = [process for process in world.processes if process.me != "r4"]
+    for member in members:
+        assert isinstance(member, Replica | Client)
+        member.group = msgspec.structs.replace(member.group, **quorums)
     lies = {
         traitor: tuple((to, message) for to, message in said if to != "r4")
         for traitor, said in world.byzantine.items()
@@ -121,12 +121,12 @@ def _among_three(world: World, quorum: int) -> World:
 def _waiting_for_two() -> Finding:
     """Three replicas that sign their messages. The primary tells the others different things."""
     world = _among_three(build_world(PBFT, "small"), quorum=2)
-    agreement = tuple(each for each in world.properties if each.name == AGREEMENT)
+    agreement = tuple(prop for prop in world.properties if prop.name == AGREEMENT)
     result = check(msgspec.structs.replace(world, properties=agreement))
     return Finding(
         what=f"three replicas that sign and wait for two; one is a traitor: {AGREEMENT}",
         expected="violated",
-        found=next(each.verdict for each in result.verdicts if each.name == AGREEMENT),
+        found=next(verdict.verdict for verdict in result.verdicts if verdict.name == AGREEMENT),
         detail="two quorums may share only the traitor",
     )
 
@@ -134,11 +134,13 @@ def _waiting_for_two() -> Finding:
 def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
     """Three replicas that sign their messages, and act only on the votes of all."""
     four = build_world(PBFT, settings={"signed": True, "clients": 1, "operations": 1})
-    view = run_scripted(_among_three(four, quorum=3), faults, until_ms=10_000).monitor.view()
+    state = run_scripted(
+        _among_three(four, quorum=3), faults, until_ms=10_000
+    ).monitor.global_state()
     return Finding(
         what=f"three that sign and wait for all; {what}: requests served, of 1",
         expected=str(expected),
-        found=str(len(view.outputs(Accepted))),
+        found=str(len(state.outputs(Accepted))),
     )
 
 

@@ -43,7 +43,7 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
         role.me for process in world.processes if process.me == node for role in roles_of(process)
     }
     sent = Counter(
-        each.message for each in run_scripted(world, until_ms=until_ms).messages if each.src in mine
+        sent.message for sent in run_scripted(world, until_ms=until_ms).messages if sent.src in mine
     )
     saved: frozenset[str] = frozenset()
     for kind, _ in sent.most_common():
@@ -98,11 +98,11 @@ def _served(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int
         swarm=False,
     )
     ran = run_scripted(task.build(), until_ms=UNTIL_MS, header=task.header())
-    view = ran.monitor.view()
+    state = ran.monitor.global_state()
     return Finding(
         what=f"{what}: requests served, of {REQUESTS}",
         expected=str(expected),
-        found=str(len(view.outputs(Accepted))),
+        found=str(len(state.outputs(Accepted))),
         command=task.command(0),
         example=examples.recorded(ran.trace, "this run"),
     )

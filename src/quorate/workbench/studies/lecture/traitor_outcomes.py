@@ -56,7 +56,7 @@ def _obtained(
                 for heard in _heard(other in traitors, others, own.get(other, RETREAT))
             )
         )
-        more = [tuple(int(dict(each).get(name) == ATTACK) for name in own) for each in said]
+        more = [tuple(int(dict(orders).get(name) == ATTACK) for name in own) for orders in said]
         votes = {tuple(x + y for x, y in zip(a, b, strict=True)) for a in votes for b in more}
     heard_of = len(rest)  # itself, and all others that are not on the path
     return frozenset(
@@ -73,8 +73,8 @@ def withstands(generals: int, faults: int) -> bool:
     generals are traitors."""
     for traitors in (names(generals, faults)[:faults], names(generals, faults)[1 : faults + 1]):
         for order in (ATTACK, RETREAT):
-            for each in outcomes(generals, faults, frozenset(traitors), order):
-                obeyed = {obeys for _, obeys in each}
+            for outcome in outcomes(generals, faults, frozenset(traitors), order):
+                obeyed = {obeys for _, obeys in outcome}
                 if len(obeyed) > 1 or (traitors[0] != "p1" and obeyed != {order}):
                     return False
     return True

@@ -214,15 +214,19 @@ def _split_brain(scenario: Scenario, protocol: str, world: World) -> Scenario:
 
 def find_scenario(name: str, protocol: str, world: World) -> Scenario:
     """The scenario of that name for a protocol. Raises UsageError for names that do not fit it."""
-    fit = {each.name: each for each in scenarios_of(protocol, world)}
+    fit = {scenario.name: scenario for scenario in scenarios_of(protocol, world)}
     if name not in fit:
-        why = " for this protocol" if any(each.name == name for each in BUILTINS) else ""
+        why = " for this protocol" if any(scenario.name == name for scenario in BUILTINS) else ""
         raise UsageError(f"unknown scenario {name!r}{why}. Choose from: {', '.join(fit)}")
     return fit[name].make(Scenario(name=name, shows=fit[name].shows), protocol, world)
 
 
 def scenarios_of(protocol: str, world: World) -> tuple[Builtin, ...]:
     """The scenarios that fit a protocol and its world."""
-    fit = (each for each in BUILTINS if not each.protocols or protocol in each.protocols)
+    fit = (
+        scenario
+        for scenario in BUILTINS
+        if not scenario.protocols or protocol in scenario.protocols
+    )
     assumes_delivery = world.synchronous or has_reliable_links(world)
-    return tuple(each for each in fit if not (each.loses and assumes_delivery))
+    return tuple(scenario for scenario in fit if not (scenario.loses and assumes_delivery))

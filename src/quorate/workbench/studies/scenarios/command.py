@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Trace, World, brief
 from quorate.protocols import build_world
 from quorate.workbench import display
-from quorate.workbench.sim import Faults, Run, Task, simulate
+from quorate.workbench.sim import Faults, SimulationResult, Task, simulate
 from quorate.workbench.sim.fault_schedule import Scenario, read_scenario
 from quorate.workbench.studies.scenarios.builtin import find_scenario, scenarios_of
 from quorate.workbench.trace_world import world_of
@@ -31,10 +31,12 @@ def list_scenarios(protocol: str, json: bool) -> int:
     """Print the scenarios that fit a protocol."""
     found = scenarios_of(protocol, build_world(protocol))
     if json:
-        terminal.print_json([{"name": each.name, "shows": each.shows} for each in found])
+        terminal.print_json(
+            [{"name": scenario.name, "shows": scenario.shows} for scenario in found]
+        )
         return 0
-    for each in found:
-        terminal.entry(each.name, each.shows, max(len(each.name) for each in found))
+    for scenario in found:
+        terminal.entry(scenario.name, scenario.shows, max(len(listed.name) for listed in found))
     return 0
 
 
@@ -61,13 +63,13 @@ def play(task: Task, name: str, seed: int | None, path: Path | None, json: bool)
     return 0 if contrast is None or contrast.violated is None else 1
 
 
-def _played(task: Task, world: World, scenario: Scenario, seed: int | None) -> Run:
+def _played(task: Task, world: World, scenario: Scenario, seed: int | None) -> SimulationResult:
     """One run. If the scenario is meant to violate something, it is that of the first seed that
     does."""
     if seed is not None or not scenario.violates:
         return _run(task, world, scenario, seed or 0, {})
-    for each in range(SEEDS):
-        run = _run(task, world, scenario, each, {})
+    for candidate in range(SEEDS):
+        run = _run(task, world, scenario, candidate, {})
         if run.violated is not None:
             return run
     return run
@@ -75,7 +77,7 @@ def _played(task: Task, world: World, scenario: Scenario, seed: int | None) -> R
 
 def _run(
     task: Task, world: World, scenario: Scenario, seed: int, more: Mapping[str, Any] = {}
-) -> Run:
+) -> SimulationResult:
     mine = set(Faults.__struct_fields__)
     unknown = sorted(set(scenario.settings) - mine)
     if unknown:
@@ -85,11 +87,19 @@ def _run(
     return simulate(world, seed=seed, faults=faults, header=task.header(), acts=scenario.acts)
 
 
-def _contrast(task: Task, world: World, scenario: Scenario, run: Run) -> Run:
+def _contrast(
+    task: Task, world: World, scenario: Scenario, run: SimulationResult
+) -> SimulationResult:
     return _run(task, world, scenario, run.seed, scenario.instead)
 
 
-def _tell(scenario: Scenario, run: Run, shown: bool, contrast: Run | None, trace: Trace) -> None:
+def _tell(
+    scenario: Scenario,
+    run: SimulationResult,
+    shown: bool,
+    contrast: SimulationResult | None,
+    trace: Trace,
+) -> None:
     terminal.say(f"{scenario.name}: {scenario.shows}")
     print()
     for at_us, text in _story(trace):
@@ -120,7 +130,7 @@ def _draw(trace: Trace) -> None:
     times = [record.at_us for record in trace.records]
     ends = [bisect_right(times, note.at_us) for note in trace.notes]
     end = min(ends, default=0) + STEPS_AFTER
-    end = max([end, *(each + STEPS_AFTER for each in ends if each < 2 * end)])
+    end = max([end, *(step + STEPS_AFTER for step in ends if step < 2 * end)])
     shown = Trace(trace.header, trace.records[:end], trace.notes)
     display.print_diagram(shown, LINES_DRAWN)
     if end < len(times):
@@ -149,7 +159,9 @@ def _story(trace: Trace) -> list[tuple[int, str]]:
     return story
 
 
-def _data(scenario: Scenario, run: Run, shown: bool, contrast: Run | None) -> dict[str, Any]:
+def _data(
+    scenario: Scenario, run: SimulationResult, shown: bool, contrast: SimulationResult | None
+) -> dict[str, Any]:
     assert run.trace is not None
     return {
         "scenario": scenario.name,

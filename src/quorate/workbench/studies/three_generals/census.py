@@ -59,7 +59,7 @@ def obeys(protocol: ShortProtocol) -> bool:
 
 def census() -> Census:
     """Check all protocols of two rounds."""
-    found = [(agrees(each), obeys(each)) for each in protocols()]
+    found = [(agrees(protocol), obeys(protocol)) for protocol in protocols()]
     return Census(
         protocols=len(found),
         survive=found.count((True, True)),

@@ -57,7 +57,7 @@ def impossible_command(
             show_census(found)
         return 0 if found.survive == 0 else 1
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)
-    one, two = (build_world(each.protocol, each.world, each.settings) for each in headers)
+    one, two = (build_world(header.protocol, header.world, header.settings) for header in headers)
     scenes = hexagon((one, two), headers)
     broken = refuted(scenes)
     if broken is not None and broken.staged is not None and trace is not None:

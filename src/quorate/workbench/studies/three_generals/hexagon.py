@@ -46,7 +46,7 @@ def hexagon(worlds: tuple[World, World], headers: tuple[Header, Header]) -> tupl
     def route(seat: int, to: NodeId) -> int | None:
         process = hosts[to]
         near = (seat, (seat - 1) % len(seats), (seat + 1) % len(seats))
-        return next(each for each in near if each % SIZE == process)
+        return next(neighbour for neighbour in near if neighbour % SIZE == process)
 
     return tuple(_scenes(worlds, headers, Lockstep(seats, route)))
 
@@ -86,4 +86,4 @@ def _world_of(worlds: tuple[World, World], left: int, right: int) -> int | None:
 
 def refuted(scenes: tuple[Scene, ...]) -> Scene | None:
     """The first scene that violates a property."""
-    return next((each for each in scenes if each.staged and each.staged.violated), None)
+    return next((scene for scene in scenes if scene.staged and scene.staged.violated), None)

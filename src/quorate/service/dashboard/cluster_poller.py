@@ -23,7 +23,7 @@ STATUS_INTERVAL_S = 5.0
 """How long the status of a database is reused. Each query opens a connection."""
 
 
-class ClusterView:
+class ClusterPoller:
     """Polls all replicas for their status, and remembers the names of unresponsive ones."""
 
     def __init__(self, where: Where, client: AsyncClient) -> None:
