@@ -9,10 +9,11 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.kernel import Receive, World
-from quorate.workbench.sim import Faults, Sandbox
+from quorate.workbench.sim import Faults
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import WhenFull
 from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.sim.partitions import split
 from quorate.workbench.sim.topology import GRAPHS, is_topology, neighbours, routes
 from support.workbench.sim.toys import Counter, Got, Sender, pings, records, run, world
 
@@ -192,10 +193,11 @@ def test_links_that_drop_messages_never_deadlock() -> None:
 
 def test_any_number_of_messages_may_be_lost_one_after_the_other() -> None:
     of = world(Sender("s", ("c",), count=1_000), Counter("c"))
-    box = Sandbox(of, faults=Faults(topology="line", link_buffer=1_000))
-    box.partition("s", "c")
-    box.run(for_ms=100)
-    assert len(box.outputs(Got)) == 1  # which was in transit
+    simulation = Simulation(of, 0, Faults(topology="line", link_buffer=1_000))
+    simulation.start()
+    simulation.nemesis.set_cut(split([0], [1]))
+    simulation.run(100_000, 100_000)
+    assert len(simulation.monitor.global_state().outputs(Got)) == 1  # which was in transit
 
 
 def test_two_nodes_that_send_before_they_receive_deadlock() -> None:

@@ -4,7 +4,6 @@ from quorate.workbench.sim.campaigns import Campaign, Task, campaign
 from quorate.workbench.sim.fault_options import Timing, WhenFull
 from quorate.workbench.sim.fault_summary import faults_in
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.manual_run import Sandbox
 from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.replayer import Replay, replay
@@ -15,7 +14,6 @@ __all__ = [
     "Campaign",
     "Faults",
     "Replay",
-    "Sandbox",
     "Shape",
     "Shrunk",
     "SimulationResult",

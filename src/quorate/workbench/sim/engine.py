@@ -53,7 +53,6 @@ from quorate.workbench.sim.event_queue import (
     Entry,
     EventQueue,
 )
-from quorate.workbench.sim.fast_path import calm_steps
 from quorate.workbench.sim.fault_budget import FaultBudget
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.monitor import Monitor
@@ -102,7 +101,6 @@ class Simulation:
         self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
         # Without crashes or slow disks, a step needs no record of what it wrote.
         self._plain = not (faults.disk_us or self._crashes)
-        self._simple = self._plain and all(n.simple for n in self.nodes)
         for node in self.nodes:
             if self._plain:
                 node.log_nothing()
@@ -158,11 +156,10 @@ class Simulation:
         """Run until a virtual time, a number of steps, or a violation."""
         more = True
         while more and self.monitor.violated is None and self.steps < steps_max:
-            run_steps = calm_steps if self.calm else Simulation._general_steps
-            more = run_steps(self, until_us, min(steps_max, self.steps + CHECK_EVERY))
+            more = self._run_steps(until_us, min(steps_max, self.steps + CHECK_EVERY))
             self.monitor.check_state()
 
-    def _general_steps(self, until_us: int, steps_max: int) -> bool:
+    def _run_steps(self, until_us: int, steps_max: int) -> bool:
         """Run some steps. Returns False if nothing is left to do until `until_us`."""
         queue = self.queue
         heap = queue.heap
@@ -174,12 +171,6 @@ class Simulation:
             queue.now_us = entry[0]
             self.dispatch(entry)
         return bool(heap)
-
-    @property
-    def calm(self) -> bool:
-        """Whether messages are only delayed, so that `calm_steps` can handle everything."""
-        free = self._simple and not self.monitor.reads_states
-        return free and not self.cut and self.links.open
 
     def dispatch(self, entry: Entry) -> None:
         """Handle one entry of the heap. While a node is paused, its entries wait."""

@@ -71,11 +71,6 @@ class SimNode(NodeState):
         self.disk_error = False  # its next forced write fails
         self.incarnation = 0
 
-    @property
-    def simple(self) -> bool:
-        """Whether events need no wrapping."""
-        return self.plain and not self.timed
-
     def log_nothing(self) -> None:
         """Do not work out what each step must write, because this node will never crash."""
         plan = plan_of(type(self.initial))

@@ -24,7 +24,6 @@ from quorate.workbench import (
 )
 from quorate.workbench.history import Recorder, Register, check_history
 from quorate.workbench.modelcheck import Verdict
-from quorate.workbench.sim import Sandbox
 
 NODES = ("a", "b", "c")
 
@@ -93,7 +92,6 @@ def main() -> None:
     assert_type(check(world, depth_max=10).violation, Verdict | None)
     assert_type(check_spec(assert_type(Clock().replace(hour=3), Clock)).distinct, int)
     assert_type(simulate(world, seed=0, faults=Faults(drop=0.1)).violated, str | None)
-    assert_type(Sandbox(world).outputs(Elected), list[tuple[NodeId, Elected]])
     assert_type(check_history(Recorder().operations(), Register()).operations, int)
 
 

@@ -1,4 +1,4 @@
-"""The fast path gives the same results as the general one, which a traced run takes."""
+"""A run without a trace skips bookkeeping, and gives the same results as a traced one."""
 
 from __future__ import annotations
 
@@ -28,15 +28,13 @@ CONDITIONS: dict[str, dict[str, Any]] = {
 
 @pytest.mark.parametrize("conditions", CONDITIONS)
 @pytest.mark.parametrize("name", WORLDS)
-def test_the_fast_path_gives_the_same_result(name: str, conditions: str) -> None:
+def test_an_untraced_run_gives_the_same_result(name: str, conditions: str) -> None:
     def end(tracing: bool) -> tuple[Any, ...]:
         faults = Faults(unsafe_ms=1_500, **CONDITIONS[conditions])
         simulation = Simulation(WORLDS[name], 7, faults, tracing)
-        assert simulation.calm == (not tracing and faults.drop == 0)
         simulation.start()
         simulation.run(1_500_000, 100_000)
         simulation.heal()
-        assert simulation.calm == (not tracing)
         simulation.run(3_000_000, 100_000)
         state = simulation.monitor.global_state()
         return simulation.steps, simulation.deliveries, simulation.lost, state.emitted, state.actors
@@ -48,7 +46,7 @@ def stopped(of: World) -> str | None:
     return simulate(of, seed=0, faults=Faults()).violated
 
 
-def test_the_fast_path_finds_errors_and_endless_loops() -> None:
+def test_an_untraced_run_finds_errors_and_endless_loops() -> None:
     assert stopped(world(Sender("s", ("c",)), Clumsy("c"))) == "no step fails (c: KeyError: 1)"
     endless = "no step fails (b: ProtocolBug: it sends to itself without end)"
     assert stopped(world(Sender("s", ("b",)), Babbler("b"))) == endless
