@@ -43,8 +43,8 @@ class Held(Output, frozen=True):
 
 
 class State(msgspec.Struct, frozen=True, cache_hash=True):
-    """The same with the omitted writes: `order` has all writes in order, and `writes` is their
-    set."""
+    """What a replica holds, omitted writes included: `order` has all writes in order, and `writes`
+    is their set."""
 
     replica: NodeId
     order: tuple[Dot, ...]

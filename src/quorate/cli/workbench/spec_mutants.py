@@ -23,7 +23,7 @@ def check_spec_mutants(target: SpecTarget, options: Mapping[str, Any], json: boo
 
 
 def simulate_spec_mutants(target: SpecTarget, seeds: range, steps_max: int, json: bool) -> int:
-    """The same with random walks."""
+    """Try to catch each mutant of a specification by random walks."""
     return _catch_all(target, partial(_by_walks, seeds, steps_max), json)
 
 

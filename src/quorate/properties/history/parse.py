@@ -131,7 +131,7 @@ _LOGGED = re.compile(r"\s*(\d{4}-\d\d-\d\d.*?\s)?(TRACE|DEBUG|INFO|WARN|ERROR|FA
 _KINDS = ":(invoke|ok|fail|info)"
 _OPERATION = re.compile(rf"(?<!\S)(\S+)\t{_KINDS}\t(\S+)(?:\t(.*))?", re.DOTALL)
 _PASTED = re.compile(rf"\s*(\S+)\s+{_KINDS}\s+(\S+)(?:\s+(.*))?", re.DOTALL)
-"""The same with spaces for tabs, as after copy and paste."""
+"""An operation with spaces for tabs, as after copy and paste."""
 
 
 def _entries(path: Path | str, text: str) -> Iterator[Entry]:

@@ -204,7 +204,7 @@ def world(generals: int = 4, faults: int = 1, order: str = ATTACK, traitors: str
 
 
 def small(generals: int = 4, faults: int = 1, order: str = ATTACK, traitors: str = "p1") -> World:
-    """The same with the commander as the traitor."""
+    """The main world with the commander as the traitor."""
     return world(generals, faults, order, traitors)
 
 

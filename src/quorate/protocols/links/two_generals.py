@@ -83,7 +83,7 @@ def world(letters: int = 4, ordered: bool = True) -> World:
 
 
 def small(letters: int = 4) -> World:
-    """The same: it has few states."""
+    """The main world, which has few states."""
     return world(letters)
 
 

@@ -21,7 +21,7 @@ log = logging.getLogger("quorate")
 REMINDER_S = 60.0
 """The interval at which an error that persists is logged again."""
 WARNING_REMINDER_S = 3600.0
-"""The same for a warning. A job may be paused for weeks."""
+"""The interval at which a warning is logged again. A job may be paused for weeks."""
 RECURRENCE_S = 10.0
 """The minimum interval between the log messages of a problem that comes and goes."""
 STALL_S = 10.0

@@ -130,7 +130,7 @@ def _places(value: Any, mine: tuple[str, ...]) -> Iterator[Any]:
 
 @functools.lru_cache(maxsize=1_000)
 def _values(msg: Message, mine: tuple[str, ...]) -> tuple[Any, ...]:
-    """The same for a message, cached."""
+    """The result of `_places` for a message, cached."""
     return tuple(_places(msg, mine))
 
 

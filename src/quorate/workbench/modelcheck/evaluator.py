@@ -83,7 +83,7 @@ class _Predicate:
         self._results: dict[tuple[int, ...], bool] = {}
 
     def holds(self, outputs: Locals, locals: Locals) -> bool:
-        """Whether it holds for these outputs, given by number, in these local states."""
+        """Whether the property holds for these outputs, given by number, in these local states."""
         key = self._key(outputs, locals)
         known = self._results.get(key)
         if known is None:

@@ -146,7 +146,7 @@ class RowSet:
         return found, np.concatenate(added)
 
     def add_columns(self, columns: list[Numbers]) -> tuple[Numbers, Numbers]:
-        """The same for rows given as columns. Columns get more bits if they need them."""
+        """Add rows that are given as columns. Columns get more bits if they need them."""
         sizes = [int(column.max()) + 1 for column in columns]
         if not self.fields.fits(sizes):
             held = (1 << bits for bits in self.fields.bits)

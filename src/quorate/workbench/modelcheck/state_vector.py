@@ -92,7 +92,7 @@ class Column:
         return -1 if value is None else self.number(value)
 
     def after(self, action: int, number: int) -> int:
-        """The same, cached."""
+        """The number of the value that an action leads to: `act`, cached."""
         known = self._after.get((action, number))
         if known is None:
             known = self._after[action, number] = self.act(action, number)

@@ -263,7 +263,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def interrupted(self) -> bool:
-        """Whether it ended before all seeds were run."""
+        """Whether the campaign ended before all seeds were run."""
         return self.seeds < self.asked
 
 

@@ -115,7 +115,7 @@ def shrink_in(
     progress: Progress | None = None,
     steps_max: int = 0,
 ) -> Shrunk:
-    """The same for any world: `build` makes it, given new values for some of its `numbers`.
+    """Shrink a trace of the world that `build` makes from new values for some of its `numbers`.
 
     `numbers`: the settings with which the trace was made.
     """

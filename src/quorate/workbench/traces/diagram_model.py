@@ -139,7 +139,7 @@ class Sent(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def local(self) -> bool:
-        """Whether it never left its node; then it does not count as a message."""
+        """Whether the message never left its node, and so is not counted."""
         return self.source == self.target
 
 

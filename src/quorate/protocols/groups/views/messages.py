@@ -68,7 +68,7 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
         return self.base + len(self.messages)
 
     def without(self, count: int) -> Held[P]:
-        """The same without the first `count` multicasts."""
+        """The held multicasts without the sender's first `count`."""
         return Held(count, self.messages[count - self.base :]) if count > self.base else self
 
     def union(self, other: Held[P]) -> Held[P]:

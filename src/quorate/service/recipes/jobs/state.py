@@ -39,7 +39,7 @@ BACKOFF_MAX_S = 60.0
 FUTURE_MAX_S = DAY_S
 """A cursor further in the future than this is rewound: a clock was wrong, or is wrong now."""
 LEAP_MAX_S = 60.0
-"""The same limit if the cursor jumped there over missed times, which suggests a clock jump."""
+"""Replaces FUTURE_MAX_S if the cursor jumped over missed times, which suggests a clock jump."""
 JITTER_MAX_S = DAY_S
 REASON_MAX = 500
 

@@ -18,7 +18,8 @@ AGREEMENT_TTL_S = 3600.0
 """How long a comparison is reused if all clocks agreed. A clock that is not synchronized drifts by
 up to about 100 ppm, which is 0.4 s in that time."""
 DISAGREEMENT_TTL_S = 60.0
-"""The same if a clock was wrong. NTP may be slewing that clock, so a correction is soon stale."""
+"""How long a comparison is reused if a clock was wrong. NTP may be slewing that clock, so a
+correction is soon stale."""
 
 
 class WallClock:

@@ -39,7 +39,7 @@ LONG_LIVED_MAX = 12_000
 """A new watch stream, or a call that waits for a lock, is rejected beyond this many long-lived
 calls on its connection."""
 LONG_LIVED_WITH_RENEWALS_MAX = 15_000
-"""The same for a new stream of lease renewals."""
+"""A new stream of lease renewals is rejected beyond this many long-lived calls."""
 UNAUTHENTICATED_CALLS_MAX = 1024
 """The maximum number of open calls on a connection that has not presented valid credentials."""
 HEADER_BYTES_MAX = 16 << 10

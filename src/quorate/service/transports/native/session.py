@@ -41,7 +41,8 @@ WINDOW_BYTES = 2 << 20
 """The maximum number of bytes that await a response. With more, a lease renewal could be queued
 behind them until the lease has expired."""
 WINDOW_COMMANDS = 8_192
-"""The same limit for the number of commands. The store keeps twice as many results per session."""
+"""The maximum number of commands that await a response. The store keeps twice as many results per
+session."""
 SLOW_BYTES_PER_S = 1 << 19
 """The slowest upload rate that is tolerated. No responses arrive during a long upload."""
 

@@ -48,7 +48,7 @@ class BallotFolding:
         return known[0]
 
     def _fold(self, row: Row) -> tuple[Row | None, int]:
-        """The same, with the number that was added to every round."""
+        """The folded row, and the number that was added to every round."""
         model = self._model
         process_states = self._process_states
         values = [process_states.columns[p].values[row[p]] for p in range(process_states.processes)]

@@ -235,7 +235,7 @@ class MemoTable:
 
     @property
     def was_called(self) -> bool:
-        """Whether it was called for any state."""
+        """Whether the search has asked for the function's result in any state."""
         return self.budget.served > 0
 
     @property
@@ -262,7 +262,8 @@ class MemoTable:
         return results
 
     def look_up(self, rows: Rows) -> Numbers:
-        """The same from the table alone; the caller records it in `budget`. Raises Unprofitable."""
+        """The function's results for rows, from the table alone. The caller records the look-up in
+        `budget`. Raises Unprofitable."""
         while not self.budget.is_suspended:
             try:
                 return self._look_up(rows)
