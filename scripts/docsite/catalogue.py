@@ -9,18 +9,43 @@ from docsite.lecture import link_to
 from docsite.markup import block, escape, figure, fill, table
 from docsite.playground import play_link
 from quorate.kernel.cost import sentence
-from quorate.protocols import Protocol, all_protocols, paragraphs, settings_of
+from quorate.protocols import Protocol, all_protocols, chapters, paragraphs, settings_of
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture import claims
+
+CHAPTER_TITLES = {
+    "links": "Nodes, messages and networks",
+    "detectors": "Failure detectors",
+    "consensus": "Consensus",
+    "commit": "Atomic commit",
+    "paxos": "Paxos",
+    "leases": "Mutual exclusion and leases",
+    "byzantine": "Byzantine faults",
+    "groups": "Group communication",
+    "replication": "Replicated data",
+}
+"""The heading for each folder of the catalogue, in the order of the lecture."""
 
 
 def pages() -> dict[str, str]:
     """The index and the pages of all protocols, by their paths in the site."""
     protocols = sorted(all_protocols(), key=lambda protocol: protocol.title.lower())
-    rows = [(f"[{each.title}]({each.name}.md)", escape(each.summary)) for each in protocols]
-    index = fill("protocols/index.md", count=len(rows), table=table(("Protocol", "Summary"), rows))
+    by_chapter: dict[str, list[Protocol]] = {chapter: [] for chapter in CHAPTER_TITLES}
+    chapter_of = chapters()
+    for protocol in protocols:
+        by_chapter[chapter_of[protocol.name]].append(protocol)
+    sections = [_chapter(chapter, members) for chapter, members in by_chapter.items()]
+    index = fill("protocols/index.md", count=len(protocols), chapters="\n".join(sections))
     return {"protocols/index.md": index} | {f"protocols/{p.name}.md": _page(p) for p in protocols}
+
+
+def _chapter(folder: str, protocols: list[Protocol]) -> str:
+    rows: list[tuple[str, ...]] = [
+        (f"[{protocol.title}]({protocol.name}.md)", escape(protocol.summary))
+        for protocol in protocols
+    ]
+    return _section(CHAPTER_TITLES[folder], ("Protocol", "Summary"), rows)
 
 
 def _page(protocol: Protocol) -> str:
