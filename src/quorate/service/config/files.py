@@ -48,7 +48,7 @@ import hashlib
 import os
 import re
 import tomllib
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any, Literal, TypeVar
 
@@ -443,7 +443,7 @@ def save_config(members: Members, path: Path) -> None:
     """Write a configuration as `write_file` does. Only its owner can read it. Raises OSError."""
     fields = without_defaults(members) | {"protocol": members.protocol}
     fields["replicas"] = dict(sorted(fields.pop("replicas").items()))  # last, being the longest
-    write_file(path, "".join(f"{line}\n" for line in _toml(fields, ())).encode())
+    write_file(path, msgspec.toml.encode(fields))
 
 
 def without_defaults(value: Any) -> Any:
@@ -457,19 +457,3 @@ def without_defaults(value: Any) -> Any:
         for field in msgspec.structs.fields(value)
         if (setting := getattr(value, field.name)) != field.default and setting is not None
     }
-
-
-def _toml(table: dict[str, Any], path: tuple[str, ...]) -> Iterator[str]:
-    """Yield the lines of a table. JSON writes strings, numbers and lists as TOML does."""
-    values = {name: value for name, value in table.items() if not isinstance(value, dict)}
-    if path and (values or not table):
-        yield f"\n[{'.'.join(map(_toml_key, path))}]"
-    for name, value in values.items():
-        yield f"{_toml_key(name)} = {msgspec.json.encode(value).decode()}"
-    for name, value in table.items():
-        if name not in values:
-            yield from _toml(value, (*path, name))
-
-
-def _toml_key(name: str) -> str:
-    return name if re.fullmatch(r"[\w-]+", name, re.ASCII) else msgspec.json.encode(name).decode()
