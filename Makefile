@@ -2,12 +2,13 @@
 BIN := .venv/bin
 CODE := src tests scripts examples benchmarks noxfile.py
 GATE := -m pytest -n auto --dist worksteal
-INSTALLER := requirements-installer.lock pyproject.toml scripts/setup
+INSTALLER := requirements-installer.lock pyproject.toml scripts/setup $(wildcard uv.lock)
 # The tests start hundreds of processes, which are much faster with bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 .PHONY: setup run test lint check fmt docs nightly bench coverage lock
 
 setup: .venv/.ready
+	@PYTHONPATH=tests $(BIN)/python scripts/install_programs.py
 .venv/.run: requirements-run.lock $(INSTALLER)
 	bash scripts/setup run && touch $@
 .venv/.ready: requirements.lock $(INSTALLER) scripts/fetch_pyodide.py

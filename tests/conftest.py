@@ -6,7 +6,6 @@ import contextlib
 import gc
 import os
 import re
-import shutil
 import signal
 from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
@@ -20,7 +19,9 @@ from quorate.protocols import names
 from quorate.service.admin import local_cluster_configs, supervisor
 from quorate.service.config.files import ETCD_PORT_OFFSET
 from support.changes import ChangedTests, changed_files
-from support.servers.ports import own_block
+from support.left_out import LeftOutTests
+from support.prerequisites import program
+from support.servers.ports import WORKERS_MAX, own_block
 from support.waiting import HANG_S
 
 if TYPE_CHECKING:
@@ -48,6 +49,7 @@ def pytest_configure(config: pytest.Config) -> None:
             config.pluginmanager.register(ChangedTests(changed_files()))
         except LookupError as error:
             raise pytest.UsageError(error) from error
+    config.pluginmanager.register(LeftOutTests())
     # Hypothesis looks for a reference to its own random generator. On newer Pythons, `gc.freeze`
     # below hides that reference, and the false warning would fail the first test with `@given`.
     config.addinivalue_line("filterwarnings", "ignore:It looks like `register_random`")
@@ -70,6 +72,13 @@ def _time_for_an_election() -> Iterator[None]:
     """On a busy machine, the replicas of a `LocalCluster` can take long to start."""
     with mock.patch.object(supervisor, "LEADER_TIMEOUT_S", HANG_S):
         yield
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
+    """One worker for each core. `-n auto` adds one, because some tests wait for other processes."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min((cores or 1) + (config.option.numprocesses == "auto"), WORKERS_MAX)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -145,10 +154,9 @@ def browser() -> Iterator[Browser]:
     from playwright.sync_api import expect, sync_playwright
 
     expect.set_options(timeout=60_000)  # the machine may be overloaded
-    program = shutil.which("chromium")
-    assert program, "Chromium is missing: sudo apt-get install chromium"
+    chromium = program("chromium")
     with sync_playwright() as playwright:
-        opened = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        opened = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
         yield opened
         opened.close()
 
@@ -212,10 +220,3 @@ def mariadb(mariadb_server: Server) -> Database:
 def mysql(mysql_server: Server) -> Database:
     """An empty MySQL database."""
     return mysql_server.create_database()
-
-
-def pytest_sessionfinish(session: pytest.Session) -> None:
-    """A skipped test fails the run: nobody reads the number of skipped tests."""
-    reporter = session.config.pluginmanager.get_plugin("terminalreporter")
-    if reporter and reporter.stats.get("skipped") and not session.exitstatus:
-        session.exitstatus = pytest.ExitCode.TESTS_FAILED

@@ -27,6 +27,7 @@ from quorate.service.server.conditions import REPLICA_CONDITIONS, STATUS_CONDITI
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus
 from support.meta.source import ROOT
+from support.prerequisites import program
 from support.service.monitored import monitored_replica
 from support.service.store.machines import run
 
@@ -89,7 +90,9 @@ def test_each_condition_reaches_the_doctor_the_metrics_and_an_alert(tmp_path: Pa
     file = tmp_path / "test.yml"
     rules = [str(ROOT / "deploy/monitoring/alerts.yml")]
     file.write_text(json.dumps({"rule_files": rules, "tests": tests}))
-    done = subprocess.run(["promtool", "test", "rules", file], capture_output=True, text=True)
+    done = subprocess.run(
+        [program("promtool"), "test", "rules", file], capture_output=True, text=True
+    )
     assert done.returncode == 0, done.stdout + done.stderr
 
 

@@ -17,6 +17,7 @@ import pytest
 from quorate import LocalCluster
 from quorate.service.admin.local_cluster_configs import prepare
 from support.meta.source import ROOT
+from support.prerequisites import program
 from support.servers.ports import free_port
 from support.servers.process import Process
 from support.service.monitored import fetch, monitored_replica
@@ -30,7 +31,9 @@ METRIC = re.compile(r"\b(?:quorate|process)_\w+")
 
 
 def promtool(*arguments: str | Path, text: str = "") -> None:
-    done = subprocess.run(["promtool", *arguments], input=text, capture_output=True, text=True)
+    done = subprocess.run(
+        [program("promtool"), *arguments], input=text, capture_output=True, text=True
+    )
     assert done.returncode == 0, done.stdout + done.stderr
 
 
@@ -85,7 +88,7 @@ def prometheus(directory: Path, targets: list[str], rules: str) -> Iterator[Prom
     (directory / "alerts.yml").write_text(rules)
     port = free_port(1)
     command = [
-        "prometheus",
+        program("prometheus"),
         "--config.file=prometheus.yml",
         "--storage.tsdb.path=tsdb",
         f"--web.listen-address=127.0.0.1:{port}",

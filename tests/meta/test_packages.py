@@ -31,6 +31,7 @@ from quorate.cli.commands import EXTRAS
 from release import Release
 from support.meta.source import PACKAGE, ROOT, tracked
 from support.paths import SUPPORT
+from support.prerequisites import program
 from support.servers.etcd import Etcd
 from support.servers.ports import free_port
 from support.servers.postgres import Postgres, role_url
@@ -255,7 +256,8 @@ def test_each_extra_works_alone(
             first = free_port(3)
             use(python, tmp_path, extra, *map(str, range(first, first + 3)))
         case "etcd":
-            with Etcd() as etcd:
+            with Etcd() as etcd, pytest.MonkeyPatch.context() as patch:
+                patch.setenv("PATH", os.path.dirname(program("etcdctl")), prepend=os.pathsep)
                 use(python, tmp_path, extra, etcd.url)
         case "postgres":
             with Postgres() as server:

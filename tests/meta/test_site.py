@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import importlib
 import re
-import shutil
 import threading
 from collections.abc import Iterator
 from functools import cache, partial
@@ -20,6 +19,7 @@ from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
+from support.prerequisites import program
 from support.workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
@@ -82,15 +82,14 @@ def undocumented(site: Path) -> Iterator[str]:
 @pytest.fixture
 def page(site: Path) -> Iterator[Page]:
     """The home page in Chromium. A script error or a request to another host fails the test."""
-    program = shutil.which("chromium")
-    assert program, "Chromium is missing: apt install chromium"
+    chromium = program("chromium")
     handler = partial(SimpleHTTPRequestHandler, directory=site)
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server, sync_playwright() as playwright:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         home = f"http://127.0.0.1:{server.server_port}/"
         errors: list[Exception] = []
         requested: list[str] = []
-        browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        browser = playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
         page = browser.new_page(base_url=home, reduced_motion="reduce")
         page.set_default_timeout(TIMEOUT_MS)
         page.on("pageerror", lambda error: errors.append(error))

@@ -20,6 +20,7 @@ from quorate.service.api.auth_tokens import hash_token
 from quorate.service.replication import audit_log
 from quorate.service.replication.audit_log import AuditLog, LoginPort, Origin
 from quorate.testing import World, run_seed
+from support.prerequisites import require_linux
 from support.service.audit_events import AuditEvents
 from support.service.secured import ROOT, SecuredReplica
 from support.waiting import HANG_S, wait_until
@@ -97,6 +98,7 @@ def test_each_change_is_written_once_with_its_origin(tmp_path: Path, protocol: A
 
 @pytest.mark.slow
 def test_every_port_and_a_proxied_call_name_the_client(tmp_path: Path) -> None:
+    require_linux()
     source = "127.0.0.9"
     with LocalCluster(tmp_path / "c", 2, 0, secure=True, etcd=True) as cluster:
         leader = cluster.leader()

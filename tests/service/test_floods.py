@@ -21,6 +21,7 @@ from quorate.service.api import messages
 from quorate.service.config.addresses import address
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.server.connection_limits import UNAUTHENTICATED_MAX
+from support.prerequisites import require_linux
 
 pytestmark = pytest.mark.slow
 MIB = 1 << 20
@@ -81,6 +82,7 @@ def cluster(tmp_path: Path) -> Iterator[LocalCluster]:
 
 def peak_mib(cluster: LocalCluster) -> list[int]:
     """The most memory that each replica has used so far."""
+    require_linux()
     reports = (Path(f"/proc/{it.pid}/status").read_text() for it in cluster.processes.values())
     return [int(re.findall(r"VmHWM:\s*(\d+)", report)[0]) >> 10 for report in reports]
 

@@ -13,14 +13,17 @@ from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.config.files import Tls, load_config
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate
+from support.prerequisites import program
 
 HOSTS = ["n1", "n2", "n3"]
 
 
 def openssl_request(directory: Path, name: str, options: str) -> None:
     key = f"-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout {name}.key"
-    command = f"openssl req -x509 {key} -subj /CN={name} -out {name}.crt {options}"
-    subprocess.run(command.split(), cwd=directory, check=True, capture_output=True)
+    request = f"req -x509 {key} -subj /CN={name} -out {name}.crt {options}"
+    subprocess.run(
+        [program("openssl"), *request.split()], cwd=directory, check=True, capture_output=True
+    )
 
 
 @pytest.mark.slow

@@ -47,6 +47,7 @@ from quorate.service.api import messages
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.credentials import client_name, node_credentials
 from quorate.service.config.addresses import address
+from support.prerequisites import require_linux
 from support.waiting import HANG_S, wait_until
 
 SOURCE = "127.0.0.2"
@@ -312,6 +313,7 @@ class Attacker:
 @contextlib.contextmanager
 def attacked_cluster(directory: Path, protocol: Any, *, dashboard: bool) -> Iterator[Attacker]:
     """Run a secure cluster with all its ports, and perhaps a dashboard."""
+    require_linux()
     etcd = protocol != "pbft"
     prepare(directory, 0, 0, protocol, signed=False, secure=True, etcd=etcd, http=True)
     (directory / "pauses").mkdir()

@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from unittest import mock
 
+import psutil
 import pytest
 
 from quorate._platform import watchdog
@@ -21,6 +22,7 @@ from quorate.cli import run
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.service.client.blocking.client import Client
 from support.cli.service.processes import Spawn, first_line
+from support.servers.process import is_alive
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.usefixtures("endpoints")
@@ -168,7 +170,8 @@ def test_all_holders_of_a_semaphore_are_listed(client: Client) -> None:
 def test_the_command_is_stopped_when_the_lock_is_lost_while_its_parent_is_paused(
     client: Client, spawn: Spawn, trap: str
 ) -> None:
-    script = f"{trap} cut -d ' ' -f 5 /proc/$$/stat; while :; do sleep 0.05; done"
+    print_group = f"'{sys.executable}' -Sc 'import os; print(os.getpgrp())'"
+    script = f"{trap} {print_group}; while :; do sleep 0.05; done"
     for ttl in ("0.5", "5", "50"):  # a short lease may end before the command has started
         process = spawn("lock", "backup", "--ttl", ttl, "--grace", "0.2", "--", "sh", "-c", script)
         if line := first_line(process):
@@ -191,12 +194,12 @@ def test_the_command_is_stopped_when_its_parent_is_killed(spawn: Spawn) -> None:
 
 def await_end_of_group(number: int) -> None:
     """Wait until no process in a group is running."""
-    wait_until(lambda: not any(group == number and state != "Z" for state, group in processes()))
+    wait_until(lambda: number not in running_groups())
 
 
-def processes() -> Iterator[tuple[str, int]]:
-    """The state and the group of every process."""
-    for path in Path("/proc").glob("[0-9]*/stat"):
-        with contextlib.suppress(OSError):  # the process has ended meanwhile
-            state, _, group, *_ = path.read_text().rpartition(")")[2].split()
-            yield state, int(group)
+def running_groups() -> Iterator[int]:
+    """The group of every process that has not ended."""
+    for pid in psutil.pids():
+        with contextlib.suppress(OSError, psutil.AccessDenied):  # ended, or of another user
+            if is_alive(pid):
+                yield os.getpgid(pid)

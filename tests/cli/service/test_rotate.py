@@ -23,6 +23,7 @@ from quorate.cli import run
 from quorate.service.api import messages
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.transports.native.admin import send_request, status
+from support.prerequisites import program
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -98,7 +99,7 @@ def test_rotation_and_revocation_under_paxos(
         assert run(["cert", "issue", "root", str(pem), *where]) == 0
         by_certificate = capsys.readouterr().out.strip()
         follower = cluster.etcd_endpoints[list(cluster.addresses).index(node)]
-        etcdctl = ["etcdctl", f"--endpoints={follower}", f"--command-timeout={HANG_S}s"]
+        etcdctl = [program("etcdctl"), f"--endpoints={follower}", f"--command-timeout={HANG_S}s"]
         etcdctl += [f"--cacert={cluster.directory / 'ca.pem'}", f"--cert={pem}", f"--key={pem}"]
         subprocess.run([*etcdctl, "put", "etcd", "with the old CA"], check=True)
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 import shlex
-import shutil
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import sync_playwright
 
 from support.cli.runner import Quorate
+from support.prerequisites import program
 
 JUG = '''
 from quorate.workbench.spec import Spec, action, always, eventually, mutant
@@ -141,8 +141,10 @@ def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> 
     path = Path(jug).with_name("run.html")
     quorate("check", jug, "--set", "size=5", "--trace", str(path))
     with sync_playwright() as playwright:
-        program = shutil.which("chromium")
-        page = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"]).new_page()
+        chromium = program("chromium")
+        page = playwright.chromium.launch(
+            executable_path=chromium, args=["--no-sandbox"]
+        ).new_page()
         page.goto(path.as_uri())
         assert page.inner_text("#ending") == "never four is violated at step 4."
         page.click("#next")

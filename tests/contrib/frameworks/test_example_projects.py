@@ -17,6 +17,7 @@ import pytest
 from support.frameworks.processes import Project, request
 from support.meta.source import BLOCK, ROOT
 from support.paths import SUPPORT
+from support.prerequisites import program
 from support.servers.hosts import run_in_namespaces
 from support.servers.ports import free_port
 from support.waiting import wait_until
@@ -107,8 +108,9 @@ def test_under_gunicorn_queries_work_beside_locks_and_jobs(project: Project, opt
 @pytest.mark.nightly("unplug")
 @pytest.mark.parametrize("fault", ["stop", "unplug"])
 def test_the_shop_runs_on_two_hosts_with_nothing_but_postgresql(fault: str, tmp_path: Path) -> None:
-    program = SUPPORT / "frameworks/shop_on_two_hosts.py"
-    seen = json.loads(run_in_namespaces(tmp_path, program, SHOP, fault))
+    program("postgres")  # the script needs it
+    script = SUPPORT / "frameworks/shop_on_two_hosts.py"
+    seen = json.loads(run_in_namespaces(tmp_path, script, SHOP, fault))
     assert sorted(seen["holders"]) == ["host1", "host2"]
     assert seen["numbers"] == [1, 2, 3, 4, 5]
     assert seen["exported"] == 5

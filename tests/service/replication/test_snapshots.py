@@ -6,7 +6,6 @@ import asyncio
 import errno
 import itertools
 import os
-import sys
 import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
@@ -32,6 +31,7 @@ from quorate.service.replication.snapshots import (
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import Header, StateMachine, encode
 from quorate.testing import World, run_seed
+from support.prerequisites import require_linux
 from support.runtime.fixtures import Box, FakeDisk
 from support.service.replication.stores import ITEMS, change, saved, store_at
 from support.service.store.machines import encoded, store_of
@@ -138,8 +138,8 @@ def test_a_snapshot_that_cannot_be_written_leaves_the_previous_one(
 
 
 @pytest.mark.usefixtures("small_chunks")
-@pytest.mark.skipif(sys.platform != "linux", reason="looks at /proc")
 def test_the_space_of_earlier_snapshots_is_freed(tmp_path: Path) -> None:
+    require_linux()
     snapshots = saved(tmp_path, 1, 2)
     assert held(tmp_path) == ["000000000002.state"]
     assert snapshots.serve(FetchRecord(0, 0)).slot == 2
@@ -152,10 +152,10 @@ def held(directory: Path) -> list[str]:
 
 
 @pytest.mark.usefixtures("small_chunks")
-@pytest.mark.skipif(sys.platform != "linux", reason="looks at /proc")
 @pytest.mark.parametrize("whole", [True, False])
 def test_the_space_of_a_fetched_snapshot_is_freed(whole: bool, tmp_path: Path) -> None:
     """Otherwise, the next snapshot may not fit, and the log would no longer be truncated."""
+    require_linux()
     snapshots = saved(tmp_path, 1)
     record = snapshots.serve(FetchRecord(0, 0))
     while whole and record.body:

@@ -29,7 +29,8 @@ from quorate.service.api.folder_layout import LOCK_FILE, SOCKET
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.transports.native import folder_launcher
-from support.servers.process import ProcessFault
+from support.prerequisites import require_linux
+from support.servers.process import ProcessFault, is_alive
 from support.waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -64,8 +65,8 @@ def die_with_a_lock(folder: Path, ttl_s: float) -> None:
         os._exit(0)
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has a boot id")
 def test_a_lock_expires_while_no_process_serves_the_folder(folder: Path) -> None:
+    require_linux()
     ttl_s = 3.0
     holder = multiprocessing.get_context("spawn").Process(
         target=die_with_a_lock, args=(folder, ttl_s)
@@ -279,7 +280,7 @@ def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
         shutil.rmtree(folder)
         with contextlib.suppress(OutcomeUnknown):  # the former server cannot store it any more
             client.put("colour", "red")
-        wait_until(lambda: not Path(f"/proc/{server}/cwd").exists())
+        wait_until(lambda: not is_alive(server))
         assert client.get("colour") is None
 
 

@@ -18,6 +18,7 @@ from quorate._util.scheduling import Meter
 from quorate.service.api.messages import EventKind
 from quorate.service.server import monitoring
 from quorate.service.server.monitoring import CONNECTIONS_MAX, serving
+from support.prerequisites import require_linux
 from support.service.monitored import monitored_replica
 from support.waiting import HANG_S
 
@@ -101,6 +102,8 @@ def test_unauthenticated_connections_can_fill_neither_the_log_nor_the_table_of_f
 
 
 def test_a_flood_of_connections_does_not_evict_the_probe_of_another_host(tmp_path: Path) -> None:
+    require_linux()
+
     async def body() -> None:
         async with monitored_replica(tmp_path) as replica, asyncio.timeout(HANG_S):
             address = replica.server.config.http_listener()

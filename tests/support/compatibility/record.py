@@ -71,7 +71,8 @@ from support.compatibility.stores import (
     has_users,
 )
 from support.compatibility.versions import RECORDINGS, meaning
-from support.servers.postgres import Postgres, program
+from support.prerequisites import program
+from support.servers.postgres import Postgres
 
 DAY_S = 86_400
 WRITES_PER_SNAPSHOT = 50

@@ -19,8 +19,8 @@ from typing import Any
 import psycopg
 
 from quorate import Client
+from support.prerequisites import program
 from support.servers.hosts import create_hosts, shell
-from support.servers.postgres import program
 from support.waiting import HANG_S, wait_until
 
 WEB_HOSTS = "host1", "host2"

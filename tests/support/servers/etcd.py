@@ -12,18 +12,12 @@ from pathlib import Path
 from typing import Self
 
 from quorate.service.admin.certificates import Authority
+from support.prerequisites import program
 from support.servers.ports import HOST, free_port
 from support.servers.process import Process
 from support.waiting import StillFalse, wait_until
 
 ROOT_PASSWORD = "root-secret"
-
-
-def program() -> str:
-    """The path of etcd: $QUORATE_TEST_ETCD, or else the `etcd` on the path."""
-    path = shutil.which(os.environ.get("QUORATE_TEST_ETCD", "etcd"))
-    assert path, "etcd is missing: sudo apt-get install etcd-server etcd-client"
-    return path
 
 
 class Member(Process):
@@ -43,8 +37,6 @@ class Etcd:
         with Etcd(3) as etcd, quorate.Client(etcd.url) as client:
             etcd.leader().pause()
 
-    The program is $QUORATE_TEST_ETCD, or else the `etcd` on the path.
-
     Args:
         size: The number of members.
         tls: Whether clients need TLS and a certificate.
@@ -55,6 +47,7 @@ class Etcd:
     def __init__(
         self, size: int = 1, *, tls: bool = False, auth: bool = False, **flags: object
     ) -> None:
+        self._etcdctl = program("etcdctl")
         self._size = size
         self._tls = tls
         self._auth = auth
@@ -136,7 +129,12 @@ class Etcd:
     def ctl(self, *arguments: str, member: Member | None = None, input: str = "") -> str:
         """Run etcdctl as root, and return its output. Raises CalledProcessError."""
         members = [member] if member else [each for each in self.members if each.is_running]
-        command = ["etcdctl", "--endpoints", ",".join(map(self._client_url, members)), *self._login]
+        command = [
+            self._etcdctl,
+            "--endpoints",
+            ",".join(map(self._client_url, members)),
+            *self._login,
+        ]
         if self._tls:
             pem = str(self._client_certificate)
             command += ["--cacert", str(self.ca), "--cert", pem, "--key", pem]
@@ -181,4 +179,4 @@ class Etcd:
             flags |= {"cert_file": "server.pem", "key_file": "server.pem"}
             flags |= {"trusted_ca_file": self.ca, "client_cert_auth": "true"}
         options = (f"--{name.replace('_', '-')}={value}" for name, value in flags.items())
-        return [program(), *options]
+        return [program("etcd"), *options]

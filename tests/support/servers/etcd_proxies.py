@@ -7,11 +7,11 @@ import socket
 from collections.abc import Sequence
 from pathlib import Path
 
-from support.servers.etcd import Etcd, program
+from support.prerequisites import program
+from support.servers.etcd import Etcd
 from support.servers.ports import HOST, free_port
 from support.servers.process import Process
 
-NGINX = Path("/usr/sbin/nginx")
 GUIDE = Path(__file__).parents[3] / "docs/guides/run-on-etcd.md"
 
 
@@ -42,14 +42,13 @@ class GrpcProxy(EtcdProxy):
         super().__init__(etcd)
         members = ",".join(endpoints or [member.endpoint for member in etcd.members])
         options = ["--endpoints", members, "--listen-addr", self.endpoint]
-        self.command = [program(), "grpc-proxy", "start", *options]
+        self.command = [program("etcd"), "grpc-proxy", "start", *options]
 
 
 class Nginx(EtcdProxy):
     """nginx with the configuration in the guide. Keyword arguments add or replace directives."""
 
     def __init__(self, etcd: Etcd, **directives: object) -> None:
-        assert NGINX.exists(), "nginx is missing: sudo apt-get install nginx"
         super().__init__(etcd)
         (site,) = re.findall(r"```nginx etcd.conf\n(.*?)```", GUIDE.read_text(), re.DOTALL)
         for name in directives:
@@ -66,4 +65,12 @@ class Nginx(EtcdProxy):
             "events { worker_connections 4096; }\n"
             f"http {{\naccess_log off;\n{paths}{site}}}\n"
         )
-        self.command = [str(NGINX), "-p", str(self.directory), "-c", "nginx.conf", "-e", "stderr"]
+        self.command = [
+            program("nginx"),
+            "-p",
+            str(self.directory),
+            "-c",
+            "nginx.conf",
+            "-e",
+            "stderr",
+        ]

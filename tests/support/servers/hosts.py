@@ -7,25 +7,29 @@ import subprocess
 import sys
 from pathlib import Path
 
+from support.prerequisites import NAMESPACES, path_with, program, require_namespaces
+
 HOSTS = {"host1": "10.7.0.1", "host2": "10.7.0.2", "host3": "10.7.0.3"}
-NAMESPACES = "--user --map-root-user --net --mount --pid --fork --kill-child"
 
 
-def run_in_namespaces(directory: Path, program: Path, *arguments: object) -> str:
+def run_in_namespaces(directory: Path, script: Path, *arguments: object) -> str:
     """Run a program as root in new namespaces, which nothing outlives. Return what it printed."""
-    path = [str(Path(sys.executable).parent), os.environ["PATH"], "/usr/sbin"]
-    environment = {name: it for name, it in os.environ.items() if not name.startswith("QUORATE")}
+    require_namespaces()
+    environment = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith("QUORATE") or name == "QUORATE_TEST_POSTGRES"
+    }
     done = subprocess.run(
-        ["unshare", *NAMESPACES.split(), sys.executable, "-P", program, *map(str, arguments)],
+        [program("unshare"), *NAMESPACES, sys.executable, "-P", script, *map(str, arguments)],
         cwd=directory,
         env=environment
-        | {"PATH": os.pathsep.join(path), "PYTHONPATH": str(Path(__file__).parents[2])},
+        | {"PATH": path_with("ip", "unshare"), "PYTHONPATH": str(Path(__file__).parents[2])},
         capture_output=True,
         text=True,
         timeout=300,
         check=False,
     )
-    assert not done.stderr.startswith("unshare:"), f"user namespaces are needed: {done.stderr}"
     assert done.returncode == 0, done.stderr
     return done.stdout
 

@@ -8,10 +8,9 @@ from typing import Any, ClassVar
 
 import pymysql
 
+from support.prerequisites import program
 from support.servers.ports import HOST
 from support.servers.server import Server
-
-PROGRAM = Path("/usr/sbin/mariadbd")
 
 
 class MariaDB(Server):
@@ -37,14 +36,13 @@ class MariaDB(Server):
         )
 
     def _initialize(self) -> None:
-        assert PROGRAM.exists(), "MariaDB is missing: sudo apt-get install mariadb-server-core"
         # InnoDB cannot recover from a crash until it has written its new files, as at a shutdown.
         self.run([*self._command(), "--bootstrap"])
 
     def _command(self) -> list[str]:
-        return self._command_of(PROGRAM, self.directory)
+        return self._command_of(program("mariadbd"), self.directory)
 
-    def _command_of(self, program: Path, data: Path) -> list[str]:
+    def _command_of(self, server: str, data: Path) -> list[str]:
         settings = {
             "datadir": data,
             "tmpdir": self.directory,
@@ -54,7 +52,7 @@ class MariaDB(Server):
             **self.settings,
         }
         options = [f"--{name}={value}" for name, value in settings.items()]
-        return [str(program), "--no-defaults", *options]
+        return [server, "--no-defaults", *options]
 
     def is_ready(self) -> bool:
         try:

@@ -4,29 +4,21 @@ from __future__ import annotations
 
 import functools
 import os
-import shutil
 import subprocess
-from pathlib import Path
 from typing import ClassVar
 
+from support.prerequisites import MYSQL, Missing, program
 from support.servers.mariadb import MariaDB
 from support.servers.server import Database
 
-INSTALLED = Path(__file__).parents[3] / "build/mysql/bin/mysqld"
-
 
 @functools.cache
-def program() -> Path:
-    """`QUORATE_TEST_MYSQL`, or else what `scripts/mysql` has installed, or else the PATH's."""
-    found = (
-        os.environ.get("QUORATE_TEST_MYSQL") or shutil.which(INSTALLED) or shutil.which("mysqld")
-    )
-    # MariaDB also installs a program named mysqld.
-    if not found or b"MariaDB" in subprocess.check_output([found, "--version"]):
-        raise AssertionError(
-            "MySQL is missing: run `bash scripts/mysql`, or set QUORATE_TEST_MYSQL"
-        )
-    return Path(found).resolve()
+def mysqld() -> str:
+    """The path of MySQL's server. MariaDB installs a program of the same name."""
+    found = program("mysqld")
+    if b"MariaDB" in subprocess.check_output([found, "--version"]):
+        raise Missing(f"{found} is not MySQL\n{MYSQL.advice}")
+    return os.path.realpath(found)
 
 
 class MySQL(MariaDB):
@@ -46,7 +38,7 @@ class MySQL(MariaDB):
         self.run([*self._command(), "--initialize-insecure", "--innodb_flush_method=nosync"])
 
     def _command(self) -> list[str]:
-        return self._command_of(program(), self.directory / "data")
+        return self._command_of(mysqld(), self.directory / "data")
 
 
 def with_password(database: Database, *privileges: str) -> str:

@@ -13,8 +13,9 @@ from subprocess import TimeoutExpired
 import psutil
 from psycopg import OperationalError
 
+from support.prerequisites import program
 from support.servers.ports import HOST, free_port
-from support.servers.postgres import Postgres, program
+from support.servers.postgres import Postgres
 
 SCOPE = "shop"
 LEADER_KEY = f"/service/{SCOPE}/leader"

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import socket
-from pathlib import Path
 
+from support.prerequisites import program
 from support.servers.ports import HOST, free_port
 from support.servers.postgres import PASSWORD, ROLE, Postgres
 from support.servers.process import Process
 from support.servers.server import ACCOUNT
 
-PROGRAM = Path("/usr/sbin/pgbouncer")
 SETTINGS = {
     "listen_addr": HOST,
     "unix_socket_dir": "",
@@ -35,7 +34,6 @@ class PgBouncer(Process):
     """
 
     def __init__(self, server: Postgres, **settings: object) -> None:
-        assert PROGRAM.exists(), "PgBouncer is missing: sudo apt-get install pgbouncer"
         self.port = free_port(1)
         stem = server.directory / f"pgbouncer-{self.port}"
         users, config = stem.with_suffix(".users"), stem.with_suffix(".ini")
@@ -45,7 +43,9 @@ class PgBouncer(Process):
         config.write_text(f"[databases]\n* = host={HOST} port={server.port}\n[pgbouncer]\n{lines}")
         for file in (users, config):
             file.chmod(0o644)
-        super().__init__([str(PROGRAM), str(config)], stem.with_suffix(".log"), user=ACCOUNT)
+        super().__init__(
+            [program("pgbouncer"), str(config)], stem.with_suffix(".log"), user=ACCOUNT
+        )
 
     def is_ready(self) -> bool:
         with socket.socket() as probe:

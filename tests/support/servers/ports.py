@@ -14,9 +14,13 @@ import socket
 from functools import cache
 
 HOST = "127.0.0.1"
-PORTS = range(10_000, 32_500)
-BLOCK_SIZE = 1_500
-CLUSTER_SHARE = 700
+PORTS = range(10_000, 32_000)
+BLOCK_SIZE = 1_000
+BLOCKS = PORTS[::BLOCK_SIZE][::-1]
+"""The first port of each block. The highest come first, because few other programs use them."""
+WORKERS_MAX = len(BLOCKS) - 4
+"""The most workers of `pytest -n auto`. The other blocks are for the children of tests."""
+CLUSTER_SHARE = 500
 """How many ports of a block are for clusters with `port=0`."""
 OFFSETS = (0, 100, 200)
 """The distances between the client port, the peer port and the HTTP port of a replica."""
@@ -40,7 +44,7 @@ class PortBlock:
 
     def __init__(self) -> None:
         self._reservation = socket.socket()
-        first = next((port for port in PORTS[::BLOCK_SIZE] if _bind(self._reservation, port)), None)
+        first = next((port for port in BLOCKS if _bind(self._reservation, port)), None)
         if first is None:
             self.close()
             raise RuntimeError(f"other runs of the tests have reserved all ports in {PORTS}")

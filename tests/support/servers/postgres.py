@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import os
 import shutil
 import signal
 from pathlib import Path
@@ -11,6 +10,7 @@ from typing import Any, ClassVar, Self
 
 import psycopg
 
+from support.prerequisites import Missing, program
 from support.servers.ports import HOST
 from support.servers.server import Database, Server
 from support.servers.wire import Wire
@@ -50,6 +50,15 @@ class Postgres(Server):
         name = database or "postgres"
         return psycopg.connect(host=HOST, port=self.port, user=self.user, dbname=name, **options)
 
+    def start(self) -> None:
+        try:
+            super().start()
+        except RuntimeError as error:
+            if 'could not access file "pg_stat_statements"' not in str(error):
+                raise
+            advice = "on Fedora: sudo dnf install postgresql-contrib"
+            raise Missing(f"PostgreSQL lacks pg_stat_statements\n{advice}") from error
+
     def create_role_database(self) -> Database:
         """A new, empty database in which `ROLE` may create schemas and tables. See `role_url`."""
         database = self.create_database()
@@ -63,7 +72,7 @@ class Postgres(Server):
         key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
         names = ["-subj", f"/CN={HOST}", "-addext", f"subjectAltName=IP:{HOST}"]
         files = ["-keyout", "data/server.key", "-out", "data/server.crt"]
-        self.run(["openssl", "req", "-x509", *key, *names, *files])
+        self.run([program("openssl"), "req", "-x509", *key, *names, *files])
         self._write_access(f"hostnossl all {ROLE} all reject{ACCESS}")
         self.settings["ssl"] = "on"
         self.stop(signal.SIGINT)
@@ -217,13 +226,3 @@ def restore(file: Path, database: Database) -> None:
         return True
 
     wait_until(is_restored)
-
-
-def program(name: str) -> str:
-    """The path of one of PostgreSQL's programs: in the folder $QUORATE_TEST_POSTGRES, or else of
-    the newest version from Debian."""
-    if folder := os.environ.get("QUORATE_TEST_POSTGRES"):
-        return str(Path(folder, name))
-    path = max(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), default=None)
-    assert path, "PostgreSQL is missing: sudo apt-get install postgresql"
-    return str(path)

@@ -14,6 +14,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Self
 
+import psutil
+
 from support.waiting import HANG_S, seconds_until, wait_until
 
 
@@ -87,7 +89,7 @@ class Process:
         pids = self._signal(signal.SIGKILL)
         self._process.wait()
         self._is_paused = False
-        wait_until(lambda: not any(map(_is_alive, pids)))  # they would keep it from starting again
+        wait_until(lambda: not any(map(is_alive, pids)))  # they would keep it from starting again
 
     def restart(self) -> None:
         """Kill it, and let it recover."""
@@ -114,8 +116,7 @@ class Process:
         if self._process.poll() is not None:
             return []
         os.kill(main, signal.SIGSTOP)  # so that it forks no more
-        children = Path(f"/proc/{main}/task/{main}/children").read_text().split()
-        pids = [*map(int, children), main]
+        pids = [*(child.pid for child in psutil.Process(main).children()), main]
         for pid in pids:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(pid, number)
@@ -148,9 +149,9 @@ class ProcessFault(enum.StrEnum):
                 os.kill(pid, signal.SIGCONT)
 
 
-def _is_alive(pid: int) -> bool:
+def is_alive(pid: int) -> bool:
+    """Whether a process exists and has not ended."""
     try:
-        status = Path(f"/proc/{pid}/status").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+        return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
         return False
-    return "(zombie)" not in status

@@ -8,7 +8,7 @@ import sys
 from quorate.service.admin import local_cluster_configs
 from quorate.service.config.files import ETCD_PORT_OFFSET
 from support.paths import TESTS
-from support.servers.ports import OFFSETS, STRIDE, free_port, own_block
+from support.servers.ports import OFFSETS, STRIDE, WORKERS_MAX, free_port, own_block
 
 
 def test_another_process_chooses_outside_the_block_of_this_one() -> None:
@@ -16,6 +16,10 @@ def test_another_process_chooses_outside_the_block_of_this_one() -> None:
     other = int(subprocess.check_output([sys.executable, "-c", program], cwd=TESTS))
     assert other not in own_block().for_servers
     assert other not in own_block().for_clusters
+
+
+def test_there_are_ports_for_the_workers_of_sixteen_cores() -> None:
+    assert WORKERS_MAX > 16
 
 
 def test_all_chosen_ports_lie_in_the_block_of_this_process() -> None:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import os
 import statistics
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
+
+import psutil
 
 from quorate import LocalCluster
 from support.service.workload.setting import Violated
@@ -26,14 +27,13 @@ class Footprint(NamedTuple):
 
     @staticmethod
     def of(pid: int, directory: Path) -> Footprint:
-        """Measure a process and its data. This needs Linux."""
-        pages = int(Path(f"/proc/{pid}/statm").read_text().split()[1])
+        """Measure a process and its data."""
+        process = psutil.Process(pid)
         disk_bytes = 0
         for file in directory.rglob("*"):
             with contextlib.suppress(FileNotFoundError):  # a snapshot has just replaced it
                 disk_bytes += file.stat().st_size
-        descriptors = len(os.listdir(f"/proc/{pid}/fd"))
-        return Footprint(pages * os.sysconf("SC_PAGE_SIZE"), disk_bytes, descriptors)
+        return Footprint(process.memory_info().rss, disk_bytes, process.num_fds())
 
 
 GROWTH_MAX = Footprint(memory_bytes=8 << 20, disk_bytes=4 << 20, descriptors=20)

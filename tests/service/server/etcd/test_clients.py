@@ -24,6 +24,7 @@ import pytest
 
 import quorate
 from quorate.service.admin.certificates import CA_FILE, Authority
+from support.prerequisites import program
 
 pytestmark = pytest.mark.slow
 
@@ -108,7 +109,7 @@ class Etcdctl:
 
     def __init__(self, url: str, *options: str) -> None:
         timeouts = "--dial-timeout=60s", "--command-timeout=60s", "--keepalive-timeout=60s"
-        self._command = ["etcdctl", f"--endpoints={url}", *timeouts, *options]
+        self._command = [program("etcdctl"), f"--endpoints={url}", *timeouts, *options]
 
     def __call__(self, *arguments: str, stdin: str = "") -> list[str]:
         """The lines that a command prints. Raises AssertionError with its message if it fails."""

@@ -8,13 +8,13 @@ import os
 import re
 import sqlite3
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 import quorate
 from support.meta.source import ROOT
+from support.prerequisites import path_with
 
 
 def check_fence(script: str, held: dict[str, object], later: quorate.Lock) -> None:
@@ -40,7 +40,7 @@ def test_the_guide_works_through_a_follower(tmp_path: Path) -> None:
     def shell(script: str, **variables: str) -> subprocess.CompletedProcess[str]:
         environment = {
             **os.environ,
-            "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}",
+            "PATH": path_with("etcdctl"),
             "QUORATE": cluster.connection_string,
             "ETCDCTL_ENDPOINTS": follower,
             "ETCDCTL_CACERT": "cluster/ca.pem",

@@ -26,6 +26,7 @@ from quorate.service.server.etcd import api
 from quorate.service.server.metrics import registry_of
 from quorate.service.server.replica import Server, load_tls
 from quorate.testing import World
+from support.prerequisites import program
 from support.service.etcd_wire import GrpcClient, ScriptedApi, post, read_response
 from support.service.simulated import ETCD_PORT, NAMES, beside_replicas
 
@@ -134,7 +135,15 @@ def test_over_tls_both_protocols_name_the_certificate_and_are_counted(
 def test_etcdctl_reaches_a_local_cluster(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, port=0, etcd=True) as cluster:
         (endpoint,) = cluster.etcd_endpoints
-        command = ["etcdctl", "--endpoints", endpoint, "--command-timeout", "60s", "user", "list"]
+        command = [
+            program("etcdctl"),
+            "--endpoints",
+            endpoint,
+            "--command-timeout",
+            "60s",
+            "user",
+            "list",
+        ]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert "Quorate does not implement /etcdserverpb.Auth/UserList" in done.stderr
 

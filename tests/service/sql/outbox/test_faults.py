@@ -18,6 +18,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+import psutil
 import pytest
 
 from quorate.service.sql.connection import adapt
@@ -75,7 +76,7 @@ class Trial:
             with self._sending():
                 for fault in faults:
                     relay = relays.enter_context(self._relay(*fault))
-                    wait_until(lambda relay=relay: state(relay) in "TZ")
+                    wait_until(lambda relay=relay: is_paused_or_ended(relay))
                     finish(paused)  # only now, when its successor has been at work
                     paused = relay
             relays.enter_context(self._relay(ProcessFault.KILL, Step.NEVER))
@@ -179,9 +180,8 @@ def committed_rows(database: Any, query: str) -> list[Any]:
     return fetch(database, query)
 
 
-def state(process: subprocess.Popen[bytes]) -> str:
-    """T if a process is paused, and Z if it has ended."""
-    return Path(f"/proc/{process.pid}/stat").read_text().rpartition(") ")[2][0]
+def is_paused_or_ended(process: subprocess.Popen[bytes]) -> bool:
+    return psutil.Process(process.pid).status() in (psutil.STATUS_STOPPED, psutil.STATUS_ZOMBIE)
 
 
 def finish(relay: subprocess.Popen[bytes] | None) -> None:

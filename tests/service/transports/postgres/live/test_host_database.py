@@ -21,9 +21,10 @@ from quorate.service.transports.postgres import connection, schema, snapshots, s
 from quorate.service.transports.postgres.abandoned_sessions import SESSIONS_MAX
 from quorate.service.transports.postgres.sql_table import open_table
 from quorate.service.transports.postgres.url import PostgresUrl
+from support.prerequisites import program
 from support.servers.footprint import bounded_footprint
 from support.servers.pgbouncer import PgBouncer
-from support.servers.postgres import ROLE, Postgres, Standby, program, role_url
+from support.servers.postgres import ROLE, Postgres, Standby, role_url
 from support.servers.server import Database
 from support.waiting import HANG_S, eventually, wait_until
 
