@@ -6,7 +6,7 @@ import contextlib
 import socket
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
 from functools import partial
 from pathlib import Path
@@ -146,10 +146,10 @@ def quorate(directory: Path) -> Iterator[Service]:
 
 
 @contextlib.contextmanager
-def secure_cluster(environment: Mapping[str, str]) -> Iterator[str]:
-    """The connection string of three replicas with TLS, of the version in an environment."""
+def secure_cluster() -> Iterator[str]:
+    """The connection string of three replicas with TLS."""
     command, pipe = [sys.executable, "-c", SECURE_CLUSTER], subprocess.PIPE
-    with subprocess.Popen(command, env=environment, stdin=pipe, stdout=pipe, text=True) as process:
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True) as process:
         assert process.stdout is not None
         connection_string = process.stdout.readline().strip()
         assert connection_string, "the cluster did not start"

@@ -35,16 +35,12 @@ sys.path.append(str(ROOT / "benchmarks" / "peers" / "python"))
 
 from lock_services import SERVICES, Service, secure_cluster  # noqa: E402
 
-from benchmarks import baseline  # noqa: E402
-
 TTL_S = 2.0
 HOLD_S = 2.5 * TTL_S
 PAUSE_S = 3 * TTL_S
 AFTER_S = 2.0
 SPEED_S = 4.0
 CONTENDERS = 64
-BEFORE = "_before"
-"""The suffix of a system that runs the earlier version; see baseline.py."""
 SLOW_FLUSH = {"commit_delay": 2000, "commit_siblings": 0}
 """Settings with which each flush of PostgreSQL takes 2 ms more, as on a network disk."""
 
@@ -376,28 +372,21 @@ def service_of(system: str, **settings: int) -> Iterator[Service]:
     """Run the service of a system in a temporary directory."""
     with (
         tempfile.TemporaryDirectory() as directory,
-        SERVICES[system.removesuffix(BEFORE)](Path(directory), **settings) as service,
+        SERVICES[system](Path(directory), **settings) as service,
     ):
         yield service
 
 
 def costs(systems: list[str]) -> Iterator[dict[str, Any]]:
-    """What the locks of these systems cost in blocking programs.
-
-    The earlier version takes part, too: on a folder, on PostgreSQL and on a cluster with TLS.
-    """
+    """What the locks of these systems cost in blocking programs."""
     import lock_costs
-
-    baseline.source()  # once, and not in each forked process
-    systems = systems + [each + BEFORE for each in systems if each.startswith("quorate_")]
 
     def locks(stack: contextlib.ExitStack, among: list[str], **settings: int) -> dict[str, Any]:
         places = {it: stack.enter_context(service_of(it, **settings)).places[0] for it in among}
         return {it: partial(connect, it, place, bool(settings)) for it, place in places.items()}
 
     def connect(system: str, place: str, has_own_lock: bool, number: int) -> Callable[[], Any]:
-        choose_checkout(system)
-        return BLOCKING[system.removesuffix(BEFORE)](place, *[str(number)] * has_own_lock)
+        return BLOCKING[system](place, *[str(number)] * has_own_lock)
 
     with contextlib.ExitStack() as stack:
         rows = lock_costs.of_locks(locks(stack, systems))
@@ -408,20 +397,17 @@ def costs(systems: list[str]) -> Iterator[dict[str, Any]]:
     for system in systems:
         if system.startswith("quorate") and "pgbouncer" not in system:
             with service_of(system) as service:
-                rows[system] |= lock_costs.of_held_locks(
-                    partial(async_client, system, service.places[0])
-                )
+                rows[system] |= lock_costs.of_held_locks(partial(async_client, service.places[0]))
         yield {"system": system, **rows[system]}
     if "quorate" in systems:
-        yield from secure_calls()
+        yield secure_calls()
 
 
-def secure_calls() -> Iterator[dict[str, Any]]:
+def secure_calls() -> dict[str, Any]:
     """The times of a put, a get and a lock of one caller, on three replicas with TLS."""
     import lock_costs
 
-    def connect(system: str, place: str, call: str, _: int) -> Callable[[], Any]:
-        choose_checkout(system)
+    def connect(place: str, call: str, _: int) -> Callable[[], Any]:
         from quorate import Client
 
         client = Client(place, timeout=60)
@@ -431,30 +417,19 @@ def secure_calls() -> Iterator[dict[str, Any]]:
             "lock": lambda: client.lock("ledger"),
         }[call]
 
-    with secure_cluster(os.environ) as new, secure_cluster(baseline.environment()) as old:
-        places = {"quorate_tls": new, "quorate_tls" + BEFORE: old}
-        times = {
-            f"{call}_ms": lock_costs.of_spaced_calls(
-                {system: partial(connect, system, place, call) for system, place in places.items()}
-            )
-            for call in ("put", "get", "lock")
-        }
-    for system in places:
-        yield {"system": system, **{key: each[system] for key, each in times.items()}}
+    with secure_cluster() as place:
+        callers = {f"{call}_ms": partial(connect, place, call) for call in ("put", "get", "lock")}
+        row: dict[str, Any] = {"system": "quorate_tls"}
+        for key, caller in callers.items():
+            row |= lock_costs.of_spaced_calls({key: caller})
+    return row
 
 
-def async_client(system: str, place: str) -> Any:
-    """In a forked process: an asyncio client from the checkout of a system."""
-    choose_checkout(system)
+def async_client(place: str) -> Any:
+    """In a forked process: an asyncio client."""
     from quorate import AsyncClient
 
     return AsyncClient(place, timeout=60)
-
-
-def choose_checkout(system: str) -> None:
-    """In a forked process: import the earlier version from now on, if the system needs that."""
-    if system.endswith(BEFORE):
-        baseline.activate()
 
 
 def calls(system: str) -> dict[str, Any]:

@@ -4,8 +4,6 @@
 
 Each worker is a process. The idle fleet has jobs that are never due and, with Quorate, a singleton
 for every ten of them. The busy fleet has jobs that do nothing, about twice a second in all.
-
-With the argument `before`, one fleet on PostgreSQL is compared with that of an earlier version.
 """
 
 from __future__ import annotations
@@ -18,7 +16,6 @@ import importlib
 import json
 import multiprocessing
 import os
-import subprocess
 import sys
 import tempfile
 import time
@@ -31,7 +28,6 @@ from typing import Any, NamedTuple
 import psutil
 
 import quorate
-from benchmarks import baseline
 from benchmarks.machine import describe_machine
 from quorate.service.api.messages import KeepAlive
 from quorate.service.recipes.core import ClientCore
@@ -53,7 +49,6 @@ class Plan(NamedTuple):
     jobs: int
     is_idle: bool
     log: Path
-    has_jitter: bool
 
     @property
     def period_s(self) -> int:
@@ -83,9 +78,8 @@ def quorate_worker(plan: Plan) -> None:
     async def serve() -> None:
         client = quorate.AsyncClient(plan.store, timeout=60)
         period_s = 10**9 if plan.is_idle else plan.period_s
-        options: dict[str, Any] = {"jitter": plan.period_s} if plan.has_jitter else {}
         for number in range(plan.jobs):
-            client.every(period_s, name=f"job-{number}", **options)(job)
+            client.every(period_s, name=f"job-{number}", jitter=plan.period_s)(job)
         for number in range(plan.jobs // 10 * plan.is_idle):
             client.singleton(f"singleton-{number}")(singleton)
         began = time.monotonic()
@@ -213,7 +207,7 @@ def new_store(kind: str) -> Iterator[tuple[str, Callable[[], int] | None]]:
             yield database.url(), transactions if kind == "DBOS" else None
 
 
-def measure(kind: str, workers: int, jobs: int, *, has_jitter: bool = True) -> dict[str, Any]:
+def measure(kind: str, workers: int, jobs: int) -> dict[str, Any]:
     worker = dbos_worker if kind == "DBOS" else quorate_worker
     sys.path.append(str(Path(__file__).parent / "peers" / "dbos"))
     importlib.import_module("dbos" if kind == "DBOS" else "quorate.service.recipes.jobs.singleton")
@@ -221,7 +215,7 @@ def measure(kind: str, workers: int, jobs: int, *, has_jitter: bool = True) -> d
     windows = []
     for is_idle in True, False:
         with new_store(kind) as (store, transactions), tempfile.NamedTemporaryFile() as log:
-            plan = Plan(store, jobs, is_idle, Path(log.name), has_jitter)
+            plan = Plan(store, jobs, is_idle, Path(log.name))
             if kind == "DBOS":  # a worker finds the schedules that exist when it starts
                 with fleet(worker, plan, 1):
                     pass
@@ -250,26 +244,10 @@ def measure(kind: str, workers: int, jobs: int, *, has_jitter: bool = True) -> d
     return row
 
 
-def compare() -> list[dict[str, Any]]:
-    """Measure the same fleet with both versions. The earlier one has no jitter."""
-    program = (
-        "from benchmarks.workers import json, measure\n"
-        "print(json.dumps(measure('PostgreSQL', 30, 20, has_jitter=False)))"
-    )
-    return [
-        json.loads(subprocess.check_output([sys.executable, "-c", program], env=environment))
-        | {"store": f"PostgreSQL, {version}"}
-        for version, environment in (("before", baseline.environment()), ("after", None))
-    ]
-
-
 def main() -> None:
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1)  # so that a folder's server is a descendant
     kinds = sys.argv[1:] or ["folder", "PostgreSQL", "cluster", "DBOS"]
-    if kinds == ["before"]:
-        rows = compare()
-    else:
-        rows = [measure(kind, workers, jobs) for kind in kinds for workers, jobs in FLEETS]
+    rows = [measure(kind, workers, jobs) for kind in kinds for workers, jobs in FLEETS]
     print(json.dumps({"machine": describe_machine(), "rows": rows}, indent=1))
 
 

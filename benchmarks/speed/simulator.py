@@ -1,4 +1,4 @@
-"""How fast is the simulator, on one core and on all, compared with SimPy and simloop?
+"""How fast is the simulator, on one core and on all, compared with SimPy?
 
 Rates on one core are those of the fastest of many equal rounds, in processor time, since other load
 only slows a round down. The speed-up by all cores is measured in real time.
@@ -9,14 +9,10 @@ from __future__ import annotations
 
 import os
 import random
-import subprocess
 import time
 from collections.abc import Callable, Generator
 from concurrent.futures import ProcessPoolExecutor
-from pathlib import Path
 from typing import Annotated, Any
-
-import msgspec
 
 from benchmarks.machine import describe_machine
 from quorate._util import terminal
@@ -32,7 +28,7 @@ ROUND = 25  # seeds
 BUSY_STEPS = 20_000
 BUSY = {"nodes": NODES, "clients": 16, "values": 1_000_000, "truncate": 100}
 NO_FAULTS = Faults(unsafe_ms=3_600_000, heal_ms=0)
-CHAOS = Faults(  # as in the campaign of simloop's Raft example
+CHAOS = Faults(
     drop=0.02,
     duplicate=0.02,
     delay_us=(10_000, 50_000),
@@ -44,7 +40,7 @@ CHAOS = Faults(  # as in the campaign of simloop's Raft example
     unsafe_ms=3_600_000,
     heal_ms=0,
 )
-PROFILES = {"calm": "no faults", "chaos": "simloop's faults", "swarm": "random faults"}
+PROFILES = {"calm": "no faults", "chaos": "fixed fault rates", "swarm": "random faults"}
 """Fault profiles, with their names in the table."""
 SIMPY_ROUND = 500_000
 SIMPY_PROCESSES = 60  # about the number of messages in transit in a busy run
@@ -130,33 +126,13 @@ def _simpy(seconds: float) -> float:
     return count / took
 
 
-def _simloop(checkout: Path, python: str, script: Path, seconds: float) -> Any:
-    if not (checkout / "src" / "simloop").is_dir():
-        raise UsageError(f"{checkout} is no checkout of simloop: git clone dhruvl/simloop")
-    command = [python, str(script), str(checkout), str(seconds)]
-    try:
-        ran = subprocess.run(command, capture_output=True, text=True, check=False)
-    except OSError as error:
-        raise UsageError(f"cannot run {python}: {error.strerror}") from error
-    if ran.returncode:
-        last = (ran.stderr.strip().splitlines() or ["no output"])[-1]
-        raise UsageError(f"simloop did not run under {python}: {last}")
-    return msgspec.json.decode(ran.stdout.splitlines()[-1])
-
-
-def measure(
-    seconds: float, simloop: Path | None = None, python: str = "python3", script: Path | None = None
-) -> dict[str, Any]:
-    """Measure one core, the speed-up by all cores, and peers.
-
-    These are SimPy, and simloop if its checkout and the script that loads it are given.
-    """
-    peer = _simloop(simloop, python, script, seconds) if simloop and script else None
+def measure(seconds: float) -> dict[str, Any]:
+    """Measure one core, the speed-up by all cores, and SimPy."""
     deliveries = _busy(seconds)
     seeds = {profile: _seeds(profile, seconds) for profile in PROFILES}
     simpy = _simpy(seconds)
     cores = os.cpu_count() or 1
-    data: dict[str, Any] = {
+    return {
         "protocol": "multi_paxos",
         "nodes": NODES,
         "deliveries_per_second": deliveries,
@@ -167,30 +143,14 @@ def measure(
         "scaling": _together(seconds, cores) / _together(seconds, 1),
         "simpy_events_per_second": simpy,
     }
-    if peer is not None:
-        data["simloop"] = peer
-        data["ratio_to_simloop"] = {
-            "calm": deliveries / peer["calm"]["deliveries_per_second"],
-            "chaos": seeds["chaos"]["deliveries_per_second"]
-            / peer["chaos"]["deliveries_per_second"],
-        }
-    return data
 
 
 def simulate_command(
     seconds: Annotated[float, Option(min=0.5, help="How long each part lasts.")] = 5.0,
-    simloop: Annotated[
-        Path | None,
-        Option(metavar="DIR", help="Also load simloop, of which this is a checkout."),
-    ] = None,
-    simloop_python: Annotated[
-        str, Option(metavar="PYTHON", help="3.12 or newer, with pytest: simloop needs it.")
-    ] = "python3",
     json: terminal.Json = False,
 ) -> int:
     """Measure deliveries and seeds a second of the simulator, on Multi-Paxos with five replicas."""
-    script = Path(__file__).parents[1] / "peers" / "simloop" / "load.py"
-    data = {"machine": describe_machine()} | measure(seconds, simloop, simloop_python, script)
+    data = {"machine": describe_machine()} | measure(seconds)
     if json:
         terminal.print_json(data)
     else:
@@ -212,11 +172,6 @@ def show(data: dict[str, Any]) -> None:
             rate = figures["deliveries_per_second"]
             cells.append(("quorate", f"deliveries, {PROFILES[profile]}", f"{rate:,.0f}"))
     cells.append(("SimPy", "events", f"{data['simpy_events_per_second']:,.0f}"))
-    for profile in ("calm", "chaos") if "simloop" in data else ():
-        rate = data["simloop"][profile]["deliveries_per_second"]
-        cells.append(("simloop", f"deliveries, {PROFILES[profile]}", f"{rate:,.0f}"))
     terminal.table(("system", "on one core", "per second"), cells)
     print(f"{data['cores']} cores: {data['scaling']:.2f} times the seeds of one")
-    for profile, ratio in data.get("ratio_to_simloop", {}).items():
-        print(f"deliveries, {PROFILES[profile]}: {ratio:.0f} times simloop")
     print(data["machine"])

@@ -52,7 +52,7 @@ def pages() -> dict[str, str]:
     )
     parts = {
         "speed": _speed() | _sections(sizing=_sizing(), etcd=_etcd_api()),
-        "locks": _locks() | _lock_costs() | _lock_changes() | _sections(hand_over=_hand_over()),
+        "locks": _locks() | _lock_costs() | _lock_table() | _sections(hand_over=_hand_over()),
         "service-under-faults": _faults() | _sections(floods=_floods()),
         "databases": _atomic_commit() | _sections(outbox=_outbox()),
         "byzantine": byzantine | _sections(catch_up=catch_up),
@@ -298,7 +298,6 @@ def _locks() -> Parts:
     }
     return {
         "fleets": _table_of(fleets, columns),
-        "fleets_before": _table_of(load_result("workers-before")["rows"], columns),
         "website": website,
         "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
         "ledger": table(("", *kinds), fences),
@@ -339,7 +338,7 @@ def _lock_costs() -> Parts:
     rows = {row["system"]: row for row in found["rows"]}
     for row in load_result("lock-calls")["rows"]:
         rows[row["system"]] |= row
-    ours, cluster = rows["quorate_postgres"], rows["quorate"]
+    ours = rows["quorate_postgres"]
 
     def of_systems(columns: dict[str, str]) -> str:
         cells = [
@@ -363,79 +362,30 @@ def _lock_costs() -> Parts:
         f"new process, {ours['keys']:,} keys: memory (MB)": "memory_mb",
         "first read (ms)": "first_read_ms",
     }
-    kept = ours["hand_overs_per_s_16"] / ours["hand_overs_per_s_4"]
-    idle, workers = ours["idle_database_percent"], ours["idle_workers"]
-    added_mb = ours["memory_mb"] - cluster["memory_mb"]
-    aims = [
-        ("hand-overs with 16 processes, relative to 4", "at least 0.5", kept, kept >= 0.5),
-        (
-            f"{workers} idle workers, % of a core of the database",
-            "under 5 for each 100",
-            idle,
-            idle < 5 * workers / 100,
-        ),
-        ("memory beyond that of a cluster's client, MB", "at most 30", added_mb, added_mb <= 30),
-    ]
-    verdicts = [(*text, f"{it:.3g}", "yes" if is_met else "**no**") for *text, it, is_met in aims]
     return _blocking_calls(rows) | {
         "lock_speed": of_systems(speed),
         "postgres_load": of_systems(load),
-        "postgres_aims": table(("", "aim", "measured", "met"), verdicts),
         "costs_machine": found["machine"],
     }
 
 
-def _lock_changes() -> Parts:
-    """The aims for locks, beside the earlier version that has taken part in the same run."""
+def _lock_table() -> Parts:
+    """Our locks beside a lock table that has taken part in the same run."""
     rows = {row["system"]: row for row in load_result("lock-costs")["rows"]}
-    peer = rows["lock_table"]
-
-    def aim(title: str, store: str, key: str, limit: float, unit: float = 1.0) -> tuple[str, ...]:
-        old, new = (rows[f"quorate_{store}{suffix}"][key] / unit for suffix in ("_before", ""))
-        is_rate = "per_s" in key
-        is_met = new >= limit if is_rate else new <= limit
-        figures = (
-            f"{it:,.0f}" if is_rate else f"{it:.2f}" if it < 4 else f"{it:.1f}" for it in (old, new)
-        )
-        bound = f"at {'least' if is_rate else 'most'} {limit:,g}"
-        return (
-            f"{title}, {LOCK_STORES[f'quorate_{store}']}",
-            *figures,
-            bound,
-            "yes" if is_met else "**no**",
-        )
-
-    free = {"back to back": "free_ms", "4 ms apart": "spaced_ms"}
-    hand_overs = "hand_overs_per_s_16"
-    aims = [
-        *(
-            aim(f"a free lock ÷ the lock table, {when}", store, key, limit, peer[key])
-            for store, limit in (("folder", 1.2), ("postgres", 2))
-            for when, key in free.items()
-        ),
-        aim("locks/s with a slow flush", "postgres", "slow_flush_per_s", 600),
-        *(
-            aim(
-                "hand-overs/s among 16",
-                it,
-                hand_overs,
-                2 * rows[f"quorate_{it}_before"][hand_overs],
-            )
-            for it in ("folder", "postgres", "pgbouncer")
-        ),
-        *(
-            aim("% of a core to keep 10,000 locks", it, "held_percent", 10)
-            for it in ("folder", "postgres")
-        ),
+    columns = {
+        "free lock (ms): back to back": "free_ms",
+        "4 ms apart": "spaced_ms",
+        "locks/s with a slow flush": "slow_flush_per_s",
+        "% of a core to keep 10,000 locks": "held_percent",
+    }
+    costs = [
+        (LOCK_SYSTEMS[system], *(rows[system].get(key, "–") for key in columns.values()))
+        for system in ("lock_table", "quorate_folder", "quorate_postgres")
     ]
-    calls = [
-        (call, rows["quorate_tls_before"][f"{call}_ms"], rows["quorate_tls"][f"{call}_ms"])
-        for call in ("put", "get", "lock")
-    ]
+    calls = [(call, rows["quorate_tls"][f"{call}_ms"]) for call in ("put", "get", "lock")]
     return {
-        "secure_calls": table(("ms", "before", "after"), calls),
-        "lock_aims": table(("", "before", "after", "aim", "met"), aims),
-        "changes": rows,
+        "secure_calls": table(("call", "ms"), calls),
+        "beside_lock_table": table(("", *columns), costs),
     }
 
 
@@ -506,10 +456,6 @@ def _hand_over() -> Parts:
 
 def _atomic_commit() -> Parts:
     speed = load_result("commit")
-    before = {
-        (row["method"], row["threads"]): f"{row['ratio']:.2f}"
-        for row in load_result("commit-before")["rows"]
-    }
     profile = [
         (row["method"], *(f"{ms:.2f}" for ms in row["cpu_ms_of"].values()))
         for row in speed["rows"]
@@ -521,7 +467,6 @@ def _atomic_commit() -> Parts:
             row["threads"],
             row["per_s"],
             f"{row['ratio']:.2f} ({row['ratio_min']:.2f}–{row['ratio_max']:.2f})",
-            before[row["method"], row["threads"]],
             f"{row['cpu_ms']:.2f}",
         )
         for row in speed["rows"]
@@ -531,9 +476,7 @@ def _atomic_commit() -> Parts:
         "steps": _for_each_server("steps", _commit_steps),
         "transfers": _for_each_server("transfers", _commit_transfers),
         "guards": _commit_guards(),
-        "speed": table(
-            ("", "threads", "transfers/s", "× two plain commits", "before", "CPU ms"), speeds
-        ),
+        "speed": table(("", "threads", "transfers/s", "× two plain commits", "CPU ms"), speeds),
         "profile": table(("", *speed["rows"][0]["cpu_ms_of"]), profile),
     }
 
