@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from quorate.service.admin.local_cluster import LocalCluster as LocalCluster
     from quorate.service.api.errors import Code as Code
     from quorate.service.api.errors import Compacted as Compacted
+    from quorate.service.api.errors import Diverged as Diverged
     from quorate.service.api.errors import Fenced as Fenced
     from quorate.service.api.errors import ForeignToken as ForeignToken
     from quorate.service.api.errors import IncompatibleVersion as IncompatibleVersion
@@ -61,12 +62,14 @@ if TYPE_CHECKING:
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.async_jobs import AsyncJobs as AsyncJobs
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
+    from quorate.service.client.async_replicated import AsyncReplicated as AsyncReplicated
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
     from quorate.service.client.blocking.client import Client as Client
     from quorate.service.client.blocking.jobs import Jobs as Jobs
     from quorate.service.client.blocking.lease import Lease as Lease
     from quorate.service.client.blocking.lock import Lock as Lock
+    from quorate.service.client.blocking.replicated import Replicated as Replicated
     from quorate.service.client.blocking.transaction import Transaction as Transaction
     from quorate.service.client.blocking.users import Users as Users
     from quorate.service.client.blocking.watch import ChangeStream as ChangeStream
@@ -91,6 +94,9 @@ if TYPE_CHECKING:
     from quorate.service.recipes.locks.lock_queue import Holder as Holder
     from quorate.service.recipes.locks.lock_queue import QueueEntry as QueueEntry
     from quorate.service.recipes.mirror import Mirror as Mirror
+    from quorate.service.recipes.replicated.commands import command as command
+    from quorate.service.recipes.replicated.commands import command_random as command_random
+    from quorate.service.recipes.replicated.commands import command_time as command_time
     from quorate.service.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.sql.fence import create_fence as create_fence
     from quorate.service.sql.fence import fence as fence
@@ -98,6 +104,9 @@ if TYPE_CHECKING:
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
+    "quorate.service.client.async_replicated": ("AsyncReplicated",),
+    "quorate.service.client.blocking.replicated": ("Replicated",),
+    "quorate.service.recipes.replicated.commands": ("command", "command_random", "command_time"),
     "quorate.service.sql.fence": ("create_fence", "fence"),
     "quorate.service.recipes.fencing.files": ("fence_file",),
     "quorate.service.recipes.fencing.middleware": ("FenceMiddleware",),
@@ -129,6 +138,7 @@ _EXPORTS = {
     "quorate.service.api.errors": (
         "Code",
         "Compacted",
+        "Diverged",
         "Fenced",
         "ForeignToken",
         "IncompatibleVersion",

@@ -60,7 +60,7 @@ def test_the_first_screen_is_short_and_names_each_command_or_group_once(quorate:
     assert sorted(described + named) == sorted({name.split()[0] for name in all_commands()})
 
 
-def test_the_help_begins_with_the_ten_commands_for_an_application(quorate: Quorate) -> None:
+def test_the_help_begins_with_the_commands_for_an_application(quorate: Quorate) -> None:
     first_list = quorate("--help")[1].split("\n\n")[2]
     described = re.findall(r"^  (\S+)", first_list, re.MULTILINE)
-    assert " ".join(described) == "worker jobs lock locks outbox health doctor ui get put"
+    assert " ".join(described) == "objects worker jobs lock locks outbox health doctor ui get put"

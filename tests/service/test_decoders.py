@@ -13,6 +13,7 @@ import ssl
 import tempfile
 from collections.abc import Callable
 from datetime import UTC, datetime
+from decimal import Decimal
 from pathlib import Path
 from typing import Any, NamedTuple
 from unittest import mock
@@ -37,6 +38,7 @@ from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.api import messages, store_format, values
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
@@ -44,10 +46,12 @@ from quorate.service.api.users import Role, User
 from quorate.service.config.connection_string import ConnectionString
 from quorate.service.config.files import Members, Tls, load_config
 from quorate.service.etcd import grpc, schema
+from quorate.service.recipes.codec import Codec, describe, tokens_in
 from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder, holder_in
+from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.execution import Executor, _decode_requests
 from quorate.service.replication.pbft.reads import FastReads
@@ -69,6 +73,7 @@ from support.meta.source import ROOT
 from support.service.etcd_wire import Front, grpc_headers, post
 from support.service.fakes import config_of, first_write
 from support.service.fuzzing import damaged
+from support.service.recipes.bank import Bank
 from support.service.secured import SecuredReplica
 
 pack = msgspec.msgpack.encode
@@ -499,6 +504,29 @@ def record_of_a_job_or_lock(data: bytes, _: Path) -> None:
     for kind in (*map(type, RECORDS), Any):
         with contextlib.suppress(BadMessage):
             decode_json(data, kind)
+
+
+STATE = Codec(list[Bank | set[int] | Decimal], "state")
+
+
+@fuzzed(
+    "service/recipes/codec.py",
+    lambda _: [STATE.encode([Bank({"a": 1}), {2}, Decimal(3)])],
+    BadMessage,
+)
+def state_of_an_object(data: bytes, _: Path) -> None:
+    STATE.decode(data)
+    describe(tokens_in(data), {})
+
+
+@fuzzed(
+    "service/recipes/replicated/log.py",
+    lambda _: [definition_of(Bank).commands["deposit"].encode(("ada", 5), {})],
+    BadMessage,
+    IncompatibleVersion,
+)
+def call_of_an_object(data: bytes, _: Path) -> None:
+    definition_of(Bank).prepare(data)
 
 
 @fuzzed("service/api/values.py", lambda _: [b'{"a":[1]}'], msgspec.ValidationError)

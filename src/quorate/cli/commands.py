@@ -38,6 +38,26 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Check the workers of this container, as a probe.",
             ["quorate health", "quorate health --live", "quorate health --dir /run/app --json"],
         ),
+        "objects": Command(
+            f"{SERVICE}.objects:objects_command",
+            "List, show and delete replicated objects.",
+            ["quorate objects", "quorate objects show bank"],
+        ),
+        "objects show": Command(
+            f"{SERVICE}.objects:show_command",
+            "Show an object's commands, latest calls or state.",
+            ["quorate objects show bank", "quorate objects show bank --state"],
+        ),
+        "objects skip": Command(
+            f"{SERVICE}.objects:skip_command",
+            "Get past a call that hangs or kills processes.",
+            ["quorate objects skip bank 5f0c2a91d3b7e644.0"],
+        ),
+        "objects delete": Command(
+            f"{SERVICE}.objects:delete_command",
+            "Delete an object and its state.",
+            ["quorate objects delete bank --yes"],
+        ),
         "jobs": Command(
             f"{SERVICE}.jobs:jobs_command",
             "List, trigger and pause singletons and scheduled jobs.",
@@ -516,7 +536,19 @@ GROUPS = {
 }
 """The summary of each word that has subcommands, and is not a command itself."""
 
-COMMON = ("worker", "jobs", "lock", "locks", "outbox", "health", "doctor", "ui", "get", "put")
+COMMON = (
+    "objects",
+    "worker",
+    "jobs",
+    "lock",
+    "locks",
+    "outbox",
+    "health",
+    "doctor",
+    "ui",
+    "get",
+    "put",
+)
 """What an application's developer needs. `quorate --help` describes these, and names the others."""
 
 HELP_FLAGS = ("-h", "--help")

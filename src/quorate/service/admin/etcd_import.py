@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections import defaultdict
 from collections.abc import AsyncIterator
 
 import msgspec
@@ -10,10 +11,13 @@ import msgspec
 from quorate._util.progress import OnProgress, no_progress
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, InvalidArgument
+from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
+from quorate.service.recipes.lease import key_prefix, name_in
+from quorate.service.recipes.replicated.log import ObjectLog
 from quorate.service.transports.etcd import translation
 from quorate.service.transports.etcd.channel import Channel
 from quorate.service.transports.etcd.url import EtcdUrl
@@ -65,6 +69,7 @@ class EtcdImport:
         self._target = target
         self._overwrite = overwrite
         self._timeout_s = timeout_s
+        self._objects = defaultdict[str, list[Item]](list)
 
     async def run(self, prefix: bytes, on_progress: OnProgress = no_progress) -> None:
         """Copy the keys with a prefix. Raises ServiceError."""
@@ -78,6 +83,8 @@ class EtcdImport:
                     if outcome is not None:
                         raise outcome
                 done += len(page.kvs)
+            for name, items in self._objects.items():
+                await self._copy_object(name, items)
         except Compacted:
             raise Compacted(
                 f"etcd compacted revision {self.report.revision} during the import"
@@ -103,7 +110,9 @@ class EtcdImport:
 
     async def _copy(self, kv: schema.KeyValue) -> None:
         report = self.report
-        if kv.key.startswith(messages.RESERVED_PREFIX):
+        if kv.key.startswith(messages.OBJECTS_PREFIX):  # these must keep their order
+            self._objects[name_in(kv.key)].append(translation.item(kv))
+        elif messages.is_coordination_key(kv.key):
             report.reserved += 1
         elif kv.lease:
             report.leased += 1
@@ -114,6 +123,19 @@ class EtcdImport:
                 if error.code is not Code.INVALID_ARGUMENT:
                     raise
                 report.too_large.append(kv.key)
+
+    async def _copy_object(self, name: str, items: list[Item]) -> None:
+        log = ObjectLog(core_of(self._target), name, None)
+        if self._overwrite:
+            await log.delete()
+        if await log.restore(items):
+            self.report.copied += len(items)
+            return
+        existing = await self._target.range(prefix=key_prefix(messages.OBJECTS_PREFIX, name))
+        if {item[:2] for item in existing} == {item[:2] for item in items}:
+            self.report.unchanged += len(items)
+        else:
+            self.report.conflicts.append(log.head_key)
 
     async def _write(self, key: bytes, value: bytes) -> None:
         while not await self._target.compare_and_set(key, None, value):

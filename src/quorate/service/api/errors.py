@@ -17,6 +17,7 @@ ServiceError
         Unauthenticated
         PermissionDenied
         TlsError
+        Diverged
     ResultTruncated         the write was applied
     OutcomeUnknown          the write may have been applied
     LockLost
@@ -74,6 +75,7 @@ class Code(enum.IntEnum):
         WRITES_LOST: A failover or a restore of the database has lost writes that the client saw.
         QUOTA_EXCEEDED: The user's keys, leases, sessions or watches have reached its quota.
         LAST_ADMINISTRATOR: The command would leave no administrator who can log in.
+        DIVERGED: This copy of a replicated object differs from another.
     """
 
     NOT_LEADER = 1
@@ -109,6 +111,7 @@ class Code(enum.IntEnum):
     WRITES_LOST = 31
     QUOTA_EXCEEDED = 40
     LAST_ADMINISTRATOR = 41
+    DIVERGED = 42
 
 
 class ServiceError(QuorateError):
@@ -260,6 +263,16 @@ class TlsError(RequestFailed):
     code = Code.TLS_FAILED
 
 
+class Diverged(RequestFailed):
+    """This copy of a replicated object differs from another, and has stopped serving.
+
+    A command is not deterministic, or a read has changed the state. Correct that, and open the
+    object again: the new copy starts from the snapshot that the other copy has stored.
+    """
+
+    code = Code.DIVERGED
+
+
 class ResultTruncated(ServiceError):
     """The write was applied, but items are missing from its result. Do not retry the write.
 
@@ -362,6 +375,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         Unauthenticated,
         PermissionDenied,
         TlsError,
+        Diverged,
     )
 }
 _MESSAGES = {

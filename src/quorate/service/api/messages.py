@@ -66,8 +66,7 @@ LENGTH_BYTES = 4
 """The size of the length that precedes each frame."""
 
 RESERVED_PREFIX = b"quorate/"
-"""The prefix of the service's own keys. They can be written even if the store is full: a program
-that deletes keys to make room may need a lock for that."""
+"""The prefix of the service's own keys."""
 GROUPS_PREFIX = b"quorate/groups/"
 JOBS_PREFIX = b"quorate/jobs/"
 RUNS_PREFIX = b"quorate/runs/"
@@ -82,10 +81,30 @@ STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
 DECISION_LOG_PREFIX = b"quorate/decisions/"
 """The prefix of the decision log of two-phase commit."""
-NAMED_PREFIXES = *LEASED_PREFIXES, JOBS_PREFIX, RUNS_PREFIX, STATUS_PREFIX, DECISION_LOG_PREFIX
-"""The prefixes that are followed by the quoted name of a lock, group or job."""
+OBJECTS_PREFIX = b"quorate/objects/"
+PROPOSALS_PREFIX = b"quorate/proposals/"
+DATA_PREFIXES = OBJECTS_PREFIX, PROPOSALS_PREFIX
+"""The prefixes of reserved keys that hold a program's own data."""
+NAMED_PREFIXES = (
+    *LEASED_PREFIXES,
+    *DATA_PREFIXES,
+    JOBS_PREFIX,
+    RUNS_PREFIX,
+    STATUS_PREFIX,
+    DECISION_LOG_PREFIX,
+)
+"""The prefixes that are followed by the quoted name of a lock, group, job or object."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""
+
+
+def is_coordination_key(key: bytes) -> bool:
+    """Whether a key belongs to a lock, a job or the like, as opposed to a program's data.
+
+    These keys can be written even if the store is full: a program that deletes keys to make room
+    may need a lock for that. A growing object would use up that reserve, and stop all locks.
+    """
+    return key.startswith(RESERVED_PREFIX) and not key.startswith(DATA_PREFIXES)
 
 
 def lock_permission_prefixes(name_prefix: str) -> list[bytes]:

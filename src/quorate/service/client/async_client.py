@@ -37,6 +37,7 @@ from quorate.service.api.values import (
 )
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
+from quorate.service.client.async_replicated import AsyncReplicated
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.operations import (
     NUMBER_MAX,
@@ -902,6 +903,79 @@ class AsyncClient:
         """
         raw_prefix = as_bytes(prefix, "prefix")
         return await open_mirror(self._core, raw_prefix, kind, optional_seconds(timeout))
+
+    # Replicated objects and consensus.
+
+    def replicated(
+        self, name: str, kind: type[T], *, timeout: Duration | None = None
+    ) -> AsyncReplicated[T]:
+        """Replicate an instance of your own class among all processes that open it by this name.
+
+        Each process has a copy. The store puts all calls into one order and keeps them, so the
+        object outlives its processes. Open it once in each process. This API is provisional.
+
+        Args:
+            name: The name of the object. If it does not exist, it is created as `kind()`.
+            kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
+                change it are marked with `quorate.command`.
+            timeout: Seconds to wait for each call or read. None uses the client's timeout.
+
+        Returns:
+            The object, which is loaded in an `async with` block or on first use.
+
+        Raises:
+            UsageError: If a field or an argument has a type that cannot be stored, or a command
+                reads a clock or random numbers.
+
+        Example:
+            >>> import dataclasses, quorate
+            >>> @dataclasses.dataclass
+            ... class Bank:
+            ...     balances: dict[str, int] = dataclasses.field(default_factory=dict)
+            ...
+            ...     @quorate.command
+            ...     def deposit(self, account: str, amount: int) -> int:
+            ...         self.balances[account] = self.balance(account) + amount
+            ...         return self.balances[account]
+            ...
+            ...     def balance(self, account: str) -> int:
+            ...         return self.balances.get(account, 0)
+            >>> async with client.replicated("bank", Bank) as bank:
+            ...     balance = await bank.call(Bank.deposit, "ada", 5)
+            ...     print(await bank.read(Bank.balance, "ada"))
+            5
+        """
+        return AsyncReplicated(self._core, name, kind, optional_seconds(timeout))
+
+    async def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
+        """Propose a value, and return the one value that is decided for this name.
+
+        This is consensus: all callers get the same value, and one of them has proposed it. The
+        decision stays in the store. After any error, it is safe to propose again. This API is
+        provisional.
+
+        Args:
+            name: What is being decided.
+            value: Built-in data, an enum, or an instance of a dataclass.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Returns:
+            The first value that the store has received.
+
+        Raises:
+            InvalidType: If the value cannot be stored, or one of another class was decided.
+            Unavailable: If no leader responded in time.
+            OutcomeUnknown: If the proposal was sent, but no response arrived in time.
+
+        Example:
+            >>> await client.propose("winner of auction 7", "ada")
+            'ada'
+            >>> await client.propose("winner of auction 7", "grace")
+            'ada'
+        """
+        from quorate.service.recipes.consensus import propose  # most programs never load the codec
+
+        return await propose(self._core, name, value, optional_seconds(timeout))
 
     # Locks and groups.
 

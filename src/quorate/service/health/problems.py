@@ -34,6 +34,7 @@ class HealthReason(enum.StrEnum):
         MISSING_TABLE: One of Quorate's tables has not been created in a database.
         SINGLETON_FAILING: A singleton or an outbox relay raised an exception in this process.
         RECOVERY_FAILING: A coordinator cannot finish or clean up the transactions in a database.
+        OBJECT_STOPPED: The copy of a replicated object has diverged, or cannot follow its log.
         STALLED: An event loop is blocked or has ended, or a database does not respond.
         PROCESS_DIED: A worker process has died. Only `quorate health` reports this.
         HEARTBEAT_FAILED: The file for `quorate health` cannot be written.
@@ -66,6 +67,7 @@ class HealthReason(enum.StrEnum):
     MISSING_TABLE = enum.auto()
     SINGLETON_FAILING = enum.auto()
     RECOVERY_FAILING = enum.auto()
+    OBJECT_STOPPED = enum.auto()
     STALLED = enum.auto()
     PROCESS_DIED = enum.auto()
     HEARTBEAT_FAILED = enum.auto()

@@ -1,4 +1,4 @@
-"""Locks, jobs, group membership, mirrors and optimistic transactions.
+"""Replicated objects, locks, jobs, group membership, mirrors and optimistic transactions.
 
 A recipe runs entirely in the client. Recipes use only the keys, transactions, leases and watches of
 `ClientCore`, so the same code works on every kind of store.
@@ -7,6 +7,9 @@ A recipe runs entirely in the client. Recipes use only the keys, transactions, l
 | --- | --- |
 | `core` | the interface to the store, which hides its kind |
 | `lease` | renews a lease in the background, and decides until when the client may rely on it |
+| `replicated` | state-machine replication of a user's class |
+| `consensus` | `propose`: one decision for each name |
+| `codec` | encodes a program's values by their annotations |
 | `locks` | locks and semaphores |
 | `jobs` | singletons and scheduled jobs |
 | `fencing` | lets a resource reject a former holder of a lock |

@@ -178,7 +178,7 @@ class Permissions:
         else:
             what = f"keys from {_shown(key)} to {_shown(end) if end else 'the end'}"
         if key.startswith(NAMED_PREFIXES):
-            what += ": locks, groups and jobs require the lock permission for their names"
+            what += ": locks, groups, jobs and objects require the lock permission for their names"
         return self._denied(f"{verb} {what}")
 
     def _denied(self, action: str) -> PermissionDenied:

@@ -155,7 +155,7 @@ class TxnExecution:
 
     def _plan_put(self, put: Put) -> None:
         self._spend(1)
-        reserved = put.key.startswith(messages.RESERVED_PREFIX)
+        reserved = messages.is_coordination_key(put.key)
         if (code := self._machine.check_room(reserved=reserved)) is not None:
             raise error_for(code)
         if put.lease:

@@ -25,6 +25,7 @@ from quorate.service.client.blocking.jobs import Jobs
 from quorate.service.client.blocking.lease import Lease
 from quorate.service.client.blocking.lock import Lock
 from quorate.service.client.blocking.loop_thread import LoopThread
+from quorate.service.client.blocking.replicated import Replicated
 from quorate.service.client.blocking.transaction import (
     Transaction,
     call_atomically,
@@ -923,6 +924,75 @@ class Client:
         raw_prefix = as_bytes(prefix, "prefix")
         timeout_s = optional_seconds(timeout)
         return call(open_mirror(core_of(self._async), raw_prefix, kind, timeout_s, call))
+
+    def replicated(
+        self, name: str, kind: type[T], *, timeout: Duration | None = None
+    ) -> Replicated[T]:
+        """Replicate an instance of your own class among all processes that open it by this name.
+
+        Each process has a copy. The store puts all calls into one order and keeps them, so the
+        object outlives its processes. Open it once in each process. This API is provisional.
+
+        Args:
+            name: The name of the object. If it does not exist, it is created as `kind()`.
+            kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
+                change it are marked with `quorate.command`.
+            timeout: Seconds to wait for each call or read. None uses the client's timeout.
+
+        Returns:
+            The object, which is loaded in a `with` block or on first use.
+
+        Raises:
+            UsageError: If a field or an argument has a type that cannot be stored, or a command
+                reads a clock or random numbers.
+
+        Example:
+            >>> import dataclasses, quorate
+            >>> @dataclasses.dataclass
+            ... class Bank:
+            ...     balances: dict[str, int] = dataclasses.field(default_factory=dict)
+            ...
+            ...     @quorate.command
+            ...     def deposit(self, account: str, amount: int) -> int:
+            ...         self.balances[account] = self.balance(account) + amount
+            ...         return self.balances[account]
+            ...
+            ...     def balance(self, account: str) -> int:
+            ...         return self.balances.get(account, 0)
+            >>> with client.replicated("bank", Bank) as bank:
+            ...     balance = bank.call(Bank.deposit, "ada", 5)
+            ...     print(bank.read(Bank.balance, "ada"))
+            5
+        """
+        return Replicated(self._loop, self._async.replicated(name, kind, timeout=timeout))
+
+    def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
+        """Propose a value, and return the one value that is decided for this name.
+
+        This is consensus: all callers get the same value, and one of them has proposed it. The
+        decision stays in the store. After any error, it is safe to propose again. This API is
+        provisional.
+
+        Args:
+            name: What is being decided.
+            value: Built-in data, an enum, or an instance of a dataclass.
+            timeout: Seconds to wait for each response. None uses the client's timeout.
+
+        Returns:
+            The first value that the store has received.
+
+        Raises:
+            InvalidType: If the value cannot be stored, or one of another class was decided.
+            Unavailable: If no leader responded in time.
+            OutcomeUnknown: If the proposal was sent, but no response arrived in time.
+
+        Example:
+            >>> client.propose("winner of auction 7", "ada")
+            'ada'
+            >>> client.propose("winner of auction 7", "grace")
+            'ada'
+        """
+        return self._loop.call(self._async.propose(name, value, timeout=timeout))
 
     def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in a `with` block.

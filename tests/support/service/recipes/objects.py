@@ -1,0 +1,66 @@
+"""Runs a test of replicated objects on simulated hosts."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import pytest
+
+from quorate import AsyncClient, AsyncReplicated
+from quorate.service.client.async_client import core_of
+from quorate.service.recipes.replicated.log import ObjectLog
+from quorate.testing import World, simulate, start_service
+from support.service.recipes.bank import Bank
+
+
+class Site:
+    """One replica "n1", and any number of clients on the host "app"."""
+
+    def __init__(self, world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+        self.world = world
+        self.patch = monkeypatch.setattr
+        self.stack = contextlib.AsyncExitStack()
+        self.client = self.new_client()
+        self.log = ObjectLog(core_of(self.client), "bank", None)
+
+    def new_client(self, **options: Any) -> AsyncClient:
+        client = AsyncClient(**options)
+        self.stack.push_async_callback(client.close)
+        return client
+
+    async def open(self, kind: type = Bank, client: AsyncClient | None = None) -> AsyncReplicated:
+        """Load a copy. Closing its client stores no snapshot, like killing its process."""
+        return await (client or self.new_client()).replicated("bank", kind).__aenter__()
+
+    async def count(self, part: str = "") -> int:
+        return await self.client.count(prefix=f"quorate/objects/bank/{part}")
+
+    def intercept_once(self, owner: type, name: str, around: Callable[..., Awaitable[Any]]) -> None:
+        """Pass the next call of a method to `around`, as a function without arguments."""
+        real = getattr(owner, name)
+
+        def intercepted(*args: Any) -> Awaitable[Any]:
+            self.patch(owner, name, real)
+            return around(lambda: real(*args))
+
+        self.patch(owner, name, intercepted)
+
+
+def on_site(work: Callable[[Site], Awaitable[None]]) -> Callable[[pytest.MonkeyPatch], None]:
+    """Turn a coroutine function into a test."""
+
+    def test(monkeypatch: pytest.MonkeyPatch) -> None:
+        async def program(world: World) -> None:
+            site = Site(world, monkeypatch)
+            async with site.stack:
+                await work(site)
+
+        async def scenario(world: World) -> None:
+            start_service(world, ["n1"])
+            await world.host("app").run(program, world)
+
+        simulate(scenario, seeds=1)
+
+    return test
