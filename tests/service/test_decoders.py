@@ -38,7 +38,6 @@ from quorate.service.admin.certificates import Authority
 from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.api import messages, store_format, values
-from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.pbft import signed_config
 from quorate.service.api.pbft.signatures import public_key
 from quorate.service.api.pbft.watch_messages import Push
