@@ -6,9 +6,9 @@ from collections.abc import Iterable
 
 import msgspec
 import pytest
-from protocols.pbft.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
-from protocols.pbft.test_pbft_view_change import changed, leaving
 
+from protocols.byzantine.pbft.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
+from protocols.byzantine.pbft.test_pbft_view_change import changed, leaving
 from quorate.kernel import (
     Actor,
     Authenticated,

@@ -10,9 +10,19 @@ from collections.abc import Callable
 
 import msgspec
 import pytest
-from protocols.pbft.test_pbft import NODES, PA, A, B, cast, client, prepared, sealed, sends
-from protocols.pbft.test_pbft_view_change import changed
 
+from protocols.byzantine.pbft.test_pbft import (
+    NODES,
+    PA,
+    A,
+    B,
+    cast,
+    client,
+    prepared,
+    sealed,
+    sends,
+)
+from protocols.byzantine.pbft.test_pbft_view_change import changed
 from quorate.kernel import Context, Emit, Event, Ignore, NodeId, Send, Timeout, World
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find

@@ -7,8 +7,18 @@ from typing import Any
 
 import msgspec
 import pytest
-from protocols.pbft.test_pbft import NODES, PA, A, B, cast, committed, ordered, prepared, sends
 
+from protocols.byzantine.pbft.test_pbft import (
+    NODES,
+    PA,
+    A,
+    B,
+    cast,
+    committed,
+    ordered,
+    prepared,
+    sends,
+)
 from quorate.kernel import Authenticated, Ignore, NodeId, Send, Signed
 from quorate.properties.replication import Committed, Performed
 from quorate.protocols.byzantine.pbft.messages import (
