@@ -202,7 +202,7 @@ LOST: dict[str, Any] = {
 
 GUARDS = {
     "messages and answers wait until what they promise is forced to disk": by_seed(
-        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=7
+        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=32
     ),
     "the disk is told to write": by_seed(
         (disk.Disk, "sync", nothing), OUTAGES

@@ -81,6 +81,7 @@ class Plan:
         backup_s: The mean pause between two backups.
         sizes: The sizes of values in bytes, from which one is drawn for each write.
         history_bytes: The limit of the history, so that it is compacted, and backups stay small.
+        lasts_s: The durations, from which one is drawn for each fault.
     """
 
     survivors: tuple[str, ...]
@@ -89,6 +90,7 @@ class Plan:
     backup_s: float
     sizes: tuple[int, ...]
     history_bytes: int = 8 << 20
+    lasts_s: tuple[float, ...] = LASTS_S
 
 
 HARSH = Plan(survivors=(), pause_s=1.0, think_s=0.07, backup_s=10.0, sizes=SIZES)
@@ -132,7 +134,7 @@ class Nemesis:
                     logging.getLogger(__name__).warning("%s (%s)", kind.__name__, node)
                     setting.counts[kind.__name__.replace("_", " ")] += 1
                     await stack.enter_async_context(kind(node))
-                await asyncio.sleep(self._draw.choice(LASTS_S))
+                await asyncio.sleep(self._draw.choice(self._plan.lasts_s))
             if not kinds:
                 kinds = self._shuffled()
                 is_first_round = False

@@ -144,7 +144,8 @@ def name_of(node: ast.stmt) -> str:
 def forget(folder: Path) -> None:
     """Forget the modules of this folder, so that they are imported again."""
     for name, module in list(sys.modules.items()):
-        if Path(getattr(module, "__file__", None) or "/").parent == folder:
+        file = str(getattr(module, "__file__", ""))
+        if file.startswith(str(folder)) and Path(file).parent == folder:  # a Path is slow to make
             del sys.modules[name]
 
 

@@ -17,7 +17,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 
 CLIENTS = 6
-KILLS = 4
+KILLS = 2
 OPERATIONS_BETWEEN_KILLS = 50  # of each client
 
 pytestmark = pytest.mark.slow

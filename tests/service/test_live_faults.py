@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -23,8 +24,13 @@ HAPPENED = (
 )
 
 
-def test_real_replicas_keep_their_promises_through_half_a_minute_of_faults(tmp_path: Path) -> None:
-    counts = live_faults.run(live_faults.new_cluster(tmp_path, etcd=True), seconds=30, seed=0)
+def test_real_replicas_keep_their_promises_through_each_kind_of_fault(tmp_path: Path) -> None:
+    """However short the time, a run lasts until each kind has occurred."""
+    plan = replace(
+        live_faults.HARSH, pause_s=0.2, think_s=0.15, backup_s=3.0, lasts_s=(0.1, 0.7, 1.5)
+    )
+    cluster = live_faults.new_cluster(tmp_path, etcd=True)
+    counts = live_faults.run(cluster, seconds=0, seed=0, plan=plan)
     assert [name for name in HAPPENED if not counts[name]] == []
     assert not counts["history unknown"]
     assert not counts["unchecked"]

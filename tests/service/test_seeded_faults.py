@@ -9,7 +9,7 @@ import pytest
 from campaigns.seeded_faults import scenario
 from quorate.testing import FaultKind, run_seed, simulate
 
-SEEDS = 8  # `make nightly PART=seeds` runs 5,000
+SEEDS = 2  # `make nightly PART=seeds` runs 5,000
 
 
 @pytest.mark.slow

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -11,14 +10,19 @@ from campaigns import live_jobs
 from campaigns.seeded_jobs import scenario
 from quorate.testing import simulate
 
-SEEDS = 24  # `make nightly PART=client-seeds` runs 1,000
+SEEDS = range(24)
+"""The test stops once each outcome has occurred. `make nightly PART=client-seeds` runs 1,000."""
 
 
 @pytest.mark.slow
 def test_each_scheduled_time_gets_exactly_one_outcome() -> None:
-    counts = sum((run.counts for run in simulate(scenario, seeds=SEEDS)), Counter[str]())
-    seen = ("done", "failed", "skipped", "call interrupted", "rollback", "job paused", "crash")
-    assert [what for what in seen if not counts[what]] == []
+    missing = {"done", "failed", "skipped", "call interrupted", "rollback", "job paused", "crash"}
+    for seed in SEEDS:
+        (run,) = simulate(scenario, seeds=[seed])
+        missing = {outcome for outcome in missing if not run.counts[outcome]}
+        if not missing:
+            break
+    assert not missing
 
 
 @pytest.mark.slow

@@ -1,12 +1,14 @@
-"""A pytest plugin that lists the tests above their budget of processor time.
+"""A pytest plugin that lowers the fixed costs of tests, and lists those above their budget.
 
-The time depends on the machine, so it never fails a test. It includes fixtures and child processes,
-but not daemons that have left their parent. The first user of a shared server pays for its start.
+Processor time depends on the machine, so it never fails a test. It includes fixtures and child
+processes, but not daemons that have left their parent. The first user of a shared server pays for
+its start.
 """
 
 from __future__ import annotations
 
 import contextlib
+import gc
 import os
 import sys
 from collections.abc import Generator
@@ -28,6 +30,17 @@ sys.dont_write_bytecode = False
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(ProcessorTimes())
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Nearly all that is imported stays alive, so searching it for garbage wastes seconds."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 class ProcessorTimes:

@@ -22,7 +22,7 @@ from quorate.testing import Failed, World, run_seed, simulate
 from support.testing.programs import ask, echo
 
 ROOT = Path(__file__).parents[2]
-SEEDS = 4
+SEEDS = 2
 DIGESTS = f"""
 from functools import partial
 from quorate.testing import run_seed

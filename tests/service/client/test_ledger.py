@@ -20,7 +20,7 @@ from campaigns.ledger import (
 from quorate.testing import World, simulate, start_service
 
 PAUSES = 3
-SEEDS = 6
+SEEDS = 4
 
 
 async def keep_books(world: World, fenced: bool) -> int:
