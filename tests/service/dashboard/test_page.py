@@ -17,6 +17,7 @@ from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
 from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
 from support.servers.postgres import PASSWORD, Postgres, role_url
+from support.service.recipes.bank import Bank
 from support.waiting import HANG_S
 
 pytestmark = pytest.mark.slow
@@ -130,12 +131,15 @@ def test_hostile_names_are_shown_as_text(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
     root.put(f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}")
+    with root.replicated(HOSTILE, Bank) as bank:
+        bank.call(Bank.deposit, "ada", 5)
     with root.lock(HOSTILE, ttl=HANG_S), dashboard(browser, cluster.connection_string) as page:
         page.get_by_role("button", name="hostile/").click()
         expect(page.locator("#keys td code")).to_have_text(
             [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
         )
         expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holding"])
+        expect(page.locator("[data-object] td")).to_contain_text([HOSTILE, "1 call", "deposit"])
         assert page.locator("main img, main script").count() == 0
         with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
             page.evaluate("document.body.innerHTML = '<b>'")

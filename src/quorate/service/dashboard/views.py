@@ -18,6 +18,7 @@ from quorate.service.client.async_client import AsyncClient, core_of
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.recipes.jobs.control import JobControl
 from quorate.service.recipes.locks.lock_queue import QueueEntry
+from quorate.service.recipes.replicated.control import ObjectSummary, list_objects
 from quorate.service.sql.status import Status, read_statuses
 
 RUNS_SHOWN = 20
@@ -60,6 +61,11 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     return [_lock(name, list(entries)) for name, entries in queues]
 
 
+async def objects(client: AsyncClient, query: Query) -> list[ObjectSummary]:
+    """The replicated objects, as of their latest snapshots."""
+    return await list_objects(core_of(client))
+
+
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
     """The latest reports of outboxes, and of databases that take part in two-phase commits."""
     return await read_statuses(core_of(client))
@@ -91,6 +97,7 @@ VIEWS: dict[str, View] = {
     "user": user,
     "jobs": jobs,
     "locks": locks,
+    "objects": objects,
     "transactions": transactions,
     "keys": keys,
 }

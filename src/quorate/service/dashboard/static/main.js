@@ -6,11 +6,12 @@ import { $, html, render } from "./dom.js";
 import { Jobs } from "./jobs.js";
 import { Keys } from "./keys.js";
 import { Locks } from "./locks.js";
+import { Objects } from "./objects.js";
 import { Transactions } from "./transactions.js";
 
 const USER_INTERVAL_MS = 5000;
 
-const panels = [new Jobs(), new Locks(), new Transactions(), new Keys()];
+const panels = [new Jobs(), new Locks(), new Objects(), new Transactions(), new Keys()];
 
 const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
