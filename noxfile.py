@@ -47,6 +47,7 @@ MUTATED = {
     "paxos": "the service's Paxos",
     "pbft": "the service's PBFT",
     "recipes": "a recipe",
+    "objects": "replicated objects",
     "jobs": "jobs",
     "postgres": "the store on PostgreSQL",
     "two-phase": "two-phase commit",

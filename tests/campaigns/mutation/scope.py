@@ -51,6 +51,10 @@ PARTS = {
     ),
     "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
     "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks")),
+    "objects": Part(
+        ("recipes/replicated", "recipes/codec.py", "recipes/consensus.py"),
+        ("recipes/replicated", "recipes/test_codec.py"),
+    ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
     "postgres": Part(("transports/postgres",), ("transports/postgres",)),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase",)),

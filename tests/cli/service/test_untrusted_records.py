@@ -16,6 +16,7 @@ from quorate import AsyncClient, LocalCluster
 from quorate.service.api.messages import Put
 from quorate.service.client.async_client import core_of
 from quorate.service.dashboard.views import VIEWS
+from quorate.service.recipes.replicated.log import Manifest, Segment
 from support.cli.runner import Quorate
 
 TEXT = "\x1b[2J\x9b\x07\r\u202e[/bold]"
@@ -74,6 +75,12 @@ def hostile_puts() -> Iterator[Put]:
     for number, value in enumerate([*map(encoded, variants(IN_DOUBT)), *GARBAGE]):
         yield Put(b"quorate/status/%%1B%d/in-doubt" % number, value)
     yield Put(b"quorate/status/payroll/in-doubt", encoded(IN_DOUBT))
+    manifest = Manifest("", Segment(0, ""), -1, 1 << 63, b"", {}, TEXT, {TEXT: TEXT})
+    for name in (b"", b"%1B%5B2J", b"\xff" * 3000, b"a-payroll"):
+        yield Put(b"quorate/objects/%s/log/manifest" % name, msgspec.msgpack.encode(manifest))
+    yield Put(b"quorate/objects/a", b"")
+    for number, value in enumerate(GARBAGE):
+        yield Put(b"quorate/objects/%d/log/manifest" % number, value)
     for number, value in enumerate([*GARBAGE, b'"member"']):
         yield Put(b"quorate/groups/web/%d" % number, value, ttl_ms=3_600_000)
 
@@ -91,7 +98,17 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "command", ["jobs", "jobs show payroll", "locks", "doctor", "tx list", "lease list"]
+    "command",
+    [
+        "jobs",
+        "jobs show payroll",
+        "locks",
+        "doctor",
+        "tx list",
+        "lease list",
+        "objects",
+        "objects show a-payroll",
+    ],
 )
 def test_commands_list_the_rest(quorate: Quorate, store: str, command: str) -> None:
     for options in ((), ("--json",)):
@@ -108,7 +125,7 @@ def test_the_dashboard_and_programs_list_the_rest(
 ) -> None:
     async def read() -> None:
         async with AsyncClient(store, timeout=60) as client:
-            for view in ("jobs", "locks", "transactions"):
+            for view in ("jobs", "locks", "objects", "transactions"):
                 assert b"payroll" in msgspec.json.encode(await VIEWS[view](client, {}))
             assert [job.name for job in await client.jobs.list()].count("payroll") == 1
             assert await client.members("web") == ["member"]

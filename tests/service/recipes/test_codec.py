@@ -15,7 +15,7 @@ import msgspec
 import pytest
 
 from quorate.errors import BadMessage, InvalidType, InvalidValue
-from quorate.service.recipes.codec import FRAME_TOKENS, Codec, describe, tokens_in
+from quorate.service.recipes.codec import DEPTH_MAX, FRAME_TOKENS, Codec, describe, tokens_in
 
 
 class Colour(enum.StrEnum):
@@ -132,6 +132,25 @@ def test_cycles_and_invalid_text_are_rejected() -> None:
     for value in (cycle, "\ud800"):
         with pytest.raises(InvalidValue):
             Codec(Any, "value").encode(value)
+
+
+def test_the_deepest_value_that_can_be_stored_can_be_loaded() -> None:
+    codec = Codec(Any, "value")
+    value = json.loads("[" * DEPTH_MAX + "]" * DEPTH_MAX)
+    assert codec.decode(codec.encode(value * 2)) == value * 2
+    with pytest.raises(InvalidValue, match=str(DEPTH_MAX)):
+        codec.encode([value])
+
+
+def test_a_struct_that_would_change_when_it_is_loaded_is_rejected() -> None:
+    class Price(msgspec.Struct):
+        cents: int
+
+        def __post_init__(self) -> None:
+            self.cents *= 100
+
+    with pytest.raises(InvalidType, match="__post_init__"):
+        Codec(Price, "price")
 
 
 def test_only_a_state_must_not_share_mutable_parts() -> None:

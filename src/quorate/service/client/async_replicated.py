@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import weakref
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Concatenate, Generic, ParamSpec, Self, TypeVar
 
@@ -47,6 +48,9 @@ class AsyncReplicated(Generic[T]):
         self._copies = PerProcess[LocalCopy]()
         self._is_closed = False
         self._open_blocks = 0
+        # A program that opens the object for each request, and never closes it, would otherwise
+        # accumulate copies, each of which applies every call.
+        weakref.finalize(self, _close_unused, self._copies).atexit = False
 
     def __repr__(self) -> str:
         return f"<replicated {self._definition.kind.__name__} {self._log.name!r}>"
@@ -207,6 +211,11 @@ class AsyncReplicated(Generic[T]):
         if not copy.follower.is_loaded:
             await copy.load()
         return copy
+
+
+def _close_unused(copies: PerProcess[LocalCopy]) -> None:
+    if (copy := copies.get()) is not None:
+        copy.close_soon()
 
 
 def _require_reader(function: Callable[..., object]) -> None:

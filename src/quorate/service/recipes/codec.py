@@ -42,6 +42,9 @@ Defaults = dict[str, Tokens]
 
 FRAME_TOKENS = 4096
 """How many tokens are packed by one call of msgspec, during which no other thread runs."""
+DEPTH_MAX = 200
+"""How deeply values may be nested. Decoding needs more of Python's stack than encoding does, so
+without a limit, a process could store a call or a snapshot that no process can load."""
 
 _PACKED_INTS = range(-(1 << 63), 1 << 64)
 _SCALARS: dict[Any, tuple[type, ...]] = {
@@ -91,7 +94,9 @@ class Codec:
         except _Mismatch as error:
             raise InvalidType(f"{self._name}{error.path} {error}") from None
         except RecursionError:
-            raise InvalidValue(f"{self._name} contains itself, or is nested too deeply") from None
+            raise InvalidValue(
+                f"{self._name} contains itself, or is nested more than {DEPTH_MAX} levels deep"
+            ) from None
         return output.tokens
 
     def build(self, tokens: Iterator[Any], defaults: Defaults | None = None) -> Any:
@@ -200,11 +205,12 @@ class _Mismatch(Exception):
 class _Output:
     """The tokens of the value that is being flattened."""
 
-    __slots__ = ("_mutable_ids", "defaults", "tokens")
+    __slots__ = ("_mutable_ids", "defaults", "depth", "tokens")
 
     def __init__(self, defaults: Defaults | None) -> None:
         self.tokens: Tokens = []
         self.defaults = defaults
+        self.depth = 0
         self._mutable_ids: set[int] = set()
 
     def require_unshared(self, value: object) -> None:
@@ -251,7 +257,11 @@ class _Schema:
         if kind in self.scalars and (kind is not int or value in _PACKED_INTS):
             output.tokens.append(value)
         elif form := self._by_class.get(kind):
+            output.depth += 1
+            if output.depth > DEPTH_MAX:
+                raise RecursionError
             form.write(value, output)
+            output.depth -= 1
         else:
             output.tokens.append(self._literal(value))
 
@@ -546,6 +556,11 @@ class _Compiler:
                 return _Text(tag, lambda flags: str(flags.value), lambda text: members(int(text)))
             return _Text(tag, lambda member: member.name, lambda name: members[name])
         if is_record(kind):
+            if issubclass(kind, msgspec.Struct) and hasattr(kind, "__post_init__"):
+                raise InvalidType(
+                    f"a struct must not have __post_init__, which would run again whenever it is "
+                    f"loaded, got {kind.__name__}; use a dataclass"
+                )
             record = self._classes[kind] = _Record(
                 kind, self._stored_names.get(kind, kind.__name__)
             )

@@ -95,6 +95,30 @@ def test_other_edits_keep_the_version(version: Version) -> None:
     assert versions == {version(SOURCE)}
 
 
+def test_a_new_method_with_the_name_of_a_containers_keeps_the_version(version: Version) -> None:
+    assert version(SOURCE.replace("unrelated", "add")) == version(SOURCE)
+
+
+@pytest.mark.parametrize(
+    ("changes", "number"),
+    [
+        ({"tax": "pop"}, "17"),
+        ({"self.tax": "Shop.tax", "tax": "pop"}, "17"),
+        ({"self.tax": "type(self).tax", "tax": "pop"}, "17"),
+        ({"@functools.wraps(method)": ""}, "15"),
+        ({"str, Account": "str, int", "amount: int": "amount: Account"}, "13"),
+    ],
+    ids=["instance", "class", "type", "bare-decorator", "argument"],
+)
+def test_code_that_is_reached_indirectly_counts(
+    version: Version, changes: dict[str, str], number: str
+) -> None:
+    source = SOURCE
+    for old, new in changes.items():
+        source = source.replace(old, new)
+    assert version(source) != version(source.replace(number, "99"))
+
+
 def test_a_version_is_the_same_in_every_python_and_release() -> None:
     assert definition_of(Bank).commands["deposit"].version == "425fa95fde"
 

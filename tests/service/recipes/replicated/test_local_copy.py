@@ -80,6 +80,13 @@ async def test_results_and_exceptions_do_not_alias_the_state(site: Site) -> None
     with pytest.raises(ValueError, match="'b'") as caught:
         await one.call(Notes.note, "b", fail=True)
     caught.value.args[0].clear()
+
+    def complain(state: Notes) -> None:
+        raise ValueError(state.notes)
+
+    with pytest.raises(ValueError, match="'b'") as caught:
+        await one.read(complain)
+    caught.value.args[0].clear()
     with pytest.raises(quorate.InvalidType, match="dict_keys"):
         await one.read(lambda state: state.balances.keys())
     assert await one.read(notes) == await other.read(notes) == ["a", "b"]
@@ -125,6 +132,26 @@ async def test_during_an_outage_only_local_reads_work(site: Site) -> None:
     assert await bank.read_local(Bank.balance, "a") == 1
     site.world.host("n1").restart()
     assert await bank.call(Bank.deposit, "a", 1) == 2
+
+
+@on_site
+async def test_opening_fails_if_the_store_falls_silent_before_it_lists_the_log(site: Site) -> None:
+    async def respond_and_stop(_read_head: Any) -> None:
+        site.world.host("n1").pause()
+
+    site.intercept_once(ObjectLog, "read_head", respond_and_stop)
+    with pytest.raises(Unavailable):
+        await asyncio.wait_for(site.open(), 60)
+
+
+@on_site
+async def test_a_copy_that_nothing_refers_to_is_closed(site: Site) -> None:
+    await site.client.put("connected", "")
+    tasks = len(asyncio.all_tasks())
+    await site.client.replicated("bank", Bank).call(Bank.deposit, "a", 1)
+    await asyncio.sleep(1)
+    assert len(asyncio.all_tasks()) == tasks
+    assert (await site.log.read_manifest()).calls == 1
 
 
 @on_site

@@ -19,6 +19,7 @@ from support.service.conformance.scenarios import (
     keys,
     locks,
     namespaces,
+    objects,
     watches,
     whole_store,
 )
@@ -38,7 +39,9 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
 
 def run_suite(backend: Backend, fault: ProcessFault | None, directory: Path) -> None:
     """Run the scenarios through one fault, and then those that need the whole store."""
-    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands, namespaces)
+    together = scenarios_of(
+        keys, watches, locks, jobs, databases, blocking, commands, namespaces, objects
+    )
     afterwards = scenarios_of(whole_store)
     assert together or afterwards
     asyncio.run(perform(together, backend, fault, directory))

@@ -24,6 +24,7 @@ class Site:
         self.stack = contextlib.AsyncExitStack()
         self.client = self.new_client()
         self.log = ObjectLog(core_of(self.client), "bank", None)
+        self._opened: list[AsyncReplicated] = []  # a copy that nothing refers to is closed
 
     def new_client(self, **options: Any) -> AsyncClient:
         client = AsyncClient(**options)
@@ -32,7 +33,8 @@ class Site:
 
     async def open(self, kind: type = Bank, client: AsyncClient | None = None) -> AsyncReplicated:
         """Load a copy. Closing its client stores no snapshot, like killing its process."""
-        return await (client or self.new_client()).replicated("bank", kind).__aenter__()
+        self._opened.append((client or self.new_client()).replicated("bank", kind))
+        return await self._opened[-1].__aenter__()
 
     async def count(self, part: str = "") -> int:
         return await self.client.count(prefix=f"quorate/objects/bank/{part}")

@@ -984,6 +984,7 @@ class Client:
         Raises:
             InvalidType: If the value cannot be stored, or one of another class was decided.
             Unavailable: If no leader responded in time.
+            WritesLost: Once, if PostgreSQL has lost writes, and perhaps decisions among them.
             OutcomeUnknown: If the proposal was sent, but no response arrived in time.
 
         Example:

@@ -62,7 +62,7 @@ async def list_objects(core: ClientCore) -> list[ObjectSummary]:
         try:
             if manifest := await ObjectLog(core, name, None).read_manifest():
                 summaries.append(_summary(name, manifest))
-        except BadMessage:  # one user's damaged object must not hide all others
+        except (BadMessage, UsageError):  # one user's damaged object must not hide all others
             summaries.append(ObjectSummary(name, "(damaged)", 0, 0, {}))
     return summaries
 
@@ -73,8 +73,8 @@ async def _names(core: ClientCore, prefix: bytes) -> list[str]:
     start, end = prefix, prefix_end(prefix)
     while start < end and (items := (await core.page(Range(start, end, limit=1))).items):
         names.append(name_in(items[0].key))
-        quoted = items[0].key.removeprefix(OBJECTS_PREFIX).partition(b"/")[0]
-        start = prefix_end(OBJECTS_PREFIX + quoted + b"/")
+        quoted, slash, _ = items[0].key.removeprefix(OBJECTS_PREFIX).partition(b"/")
+        start = prefix_end(OBJECTS_PREFIX + quoted + slash) if slash else items[0].key + b"\0"
     return names
 
 
@@ -113,7 +113,7 @@ async def inspect_object(log: ObjectLog) -> tuple[ObjectSummary, list[LoggedCall
 async def snapshot_state(log: ObjectLog) -> Any:
     """The state in the latest snapshot, as plain data. Raises UsageError without the object."""
     while manifest := await log.read_manifest():
-        if state := await log.read_snapshot(manifest):
+        if (state := await log.read_snapshot(manifest)) is not None:
             return describe(tokens_in(state), manifest.defaults)
     raise _not_found(log)
 

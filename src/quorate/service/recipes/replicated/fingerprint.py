@@ -12,15 +12,18 @@ and the version of Python do not count. Without source, as in `python -c`, bytec
 from __future__ import annotations
 
 import ast
+import contextlib
 import dis
 import functools
 import hashlib
 import inspect
 import linecache
 import warnings
+from collections import deque
 from collections.abc import Iterator
 from datetime import timedelta
 from decimal import Decimal
+from itertools import pairwise
 from types import CodeType, FunctionType, ModuleType
 from typing import Any, get_args
 
@@ -29,6 +32,7 @@ from quorate.service.recipes.codec import annotations_of
 from quorate.service.recipes.replicated.commands import VERSION_DIGITS
 
 _IGNORED_SYNTAX = {"annotation", "returns", "type_comment", "type_params", "kind", "ctx"}
+_CONTAINER_METHODS = {*dir(dict), *dir(list), *dir(set), *dir(deque), *dir(str)}
 _CLOCK = "quorate.command_time()"
 _RANDOM = "quorate.command_random()"
 _NONDETERMINISTIC = {
@@ -47,10 +51,11 @@ def version_of(kind: type, method: FunctionType) -> str:
     """Return the version of a command. Raises UsageError if the command reads a clock, say."""
     reached = [method]
     parts = {method.__name__}
+    hints = [*annotations_of(kind).values(), *annotations_of(method).values()]
     for function in reached:  # the list grows
         _reject_nondeterminism(function)
         parts.add(_syntax_of(function.__code__) or _bytecode_of(function.__code__))
-        for name, value in _references(kind, function):
+        for name, value in _references(kind, hints, function):
             if isinstance(value, FunctionType):
                 if value not in reached:
                     reached.append(value)
@@ -59,17 +64,23 @@ def version_of(kind: type, method: FunctionType) -> str:
     return hashlib.sha256(ascii(sorted(parts)).encode()).hexdigest()[:VERSION_DIGITS]
 
 
-def _references(kind: type, function: FunctionType) -> Iterator[tuple[str, object]]:
-    """Yield what the names in a function may refer to."""
+def _references(
+    kind: type, hints: list[Any], function: FunctionType
+) -> Iterator[tuple[str, object]]:
+    """Yield what the names in a function may refer to. `hints` are of fields and arguments."""
     if wrapped := getattr(function, "__wrapped__", None):
         yield "", wrapped
+    for cell in function.__closure__ or ():  # of a decorator without `functools.wraps`
+        with contextlib.suppress(ValueError):  # the cell is empty
+            if isinstance(cell.cell_contents, FunctionType):
+                yield "", cell.cell_contents
     module = function.__globals__
 
     def is_local(value: object) -> bool:
         return getattr(value, "__module__", None) == module.get("__name__")
 
     classes = [value for value in module.values() if isinstance(value, type) and is_local(value)]
-    owners = [*kind.__mro__[:-1], *_classes_in_fields(kind, classes)]
+    owners = _classes_in(hints, classes)
     instructions = list(_instructions(function.__code__))
     for name in {step.argval for step in instructions if step.opname == "LOAD_GLOBAL"}:
         value = module.get(name)
@@ -78,10 +89,27 @@ def _references(kind: type, function: FunctionType) -> Iterator[tuple[str, objec
             yield from _member(value, "__post_init__")
         elif is_local(value) or (name.isupper() and not callable(value)):
             yield name, getattr(value, "__wrapped__", value)
-    for step in instructions:
+    owners = [base for owner in owners for base in owner.__mro__ if is_local(base)]
+    for receiver, step in pairwise(instructions):
         if step.opname in ("LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR"):
-            for owner in owners:
+            # `self.items.pop()` does not call a method `pop` of the replicated class. If that
+            # counted, adding such a command would change the versions of the existing ones, and
+            # old processes would stop in the middle of a rolling deployment.
+            is_own = step.argval not in _CONTAINER_METHODS or _may_be_state(receiver, function)
+            for owner in (*owners, *(kind.__mro__[:-1] if is_own else ())):
                 yield from _member(owner, step.argval)
+
+
+def _may_be_state(receiver: dis.Instruction, function: FunctionType) -> bool:
+    """Whether an instruction may load the replicated instance, as opposed to a part of it."""
+    code = function.__code__
+    if not {"super", "type", "__class__"}.isdisjoint(code.co_names):
+        return True
+    if "LOAD_FAST" not in receiver.opname and receiver.opname != "LOAD_DEREF":
+        return receiver.opname == "LOAD_GLOBAL"
+    # Python 3.13 loads two variables with one instruction.
+    name = receiver.argval[-1] if isinstance(receiver.argval, tuple) else receiver.argval
+    return name in code.co_varnames[: code.co_argcount + code.co_kwonlyargcount]
 
 
 def _member(owner: type, name: str) -> Iterator[tuple[str, object]]:
@@ -94,12 +122,11 @@ def _member(owner: type, name: str) -> Iterator[tuple[str, object]]:
         yield name, member
 
 
-def _classes_in_fields(kind: type, candidates: list[type]) -> list[type]:
-    """The candidates that the state of a class can contain, at any depth."""
-    found: list[Any] = [kind]
+def _classes_in(hints: list[Any], candidates: list[type]) -> list[type]:
+    """The candidates that values with these annotations can contain, at any depth."""
+    found = list(hints)
     for hint in found:  # the list grows
-        is_own = hint is kind or hint in candidates
-        parts = annotations_of(hint).values() if is_own else get_args(hint)
+        parts = annotations_of(hint).values() if hint in candidates else get_args(hint)
         found += [part for part in parts if part not in found]
     return [hint for hint in found if hint in candidates]
 
@@ -146,7 +173,7 @@ def _nested(code: CodeType) -> Iterator[CodeType]:
 
 def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
     for part in _nested(code):
-        yield from dis.get_instructions(part)
+        yield from (step for step in dis.get_instructions(part) if step.opname != "EXTENDED_ARG")
 
 
 def _bytecode_of(code: CodeType) -> str:

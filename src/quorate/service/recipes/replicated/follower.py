@@ -263,9 +263,7 @@ class ObjectFollower:
         prefix = self._log.watched
         with self._log.core.watching(prefix, prefix_end(prefix)) as watch:
             self._watch = None
-            # A long log may take longer than the timeout. Only a silent store is an error.
-            await self._log.read_head()
-            change = await watch.next()
+            change = await self._first_listing(watch)
             try:
                 while True:
                     contents = self._log.parse(item for _, item, _ in change.events if item)
@@ -280,7 +278,10 @@ class ObjectFollower:
             except IncompatibleVersion as error:
                 self._fail(error)
             except BadMessage as error:
-                advice = "upgrade this process if it is the old one, or else undo the change"
+                advice = (
+                    "upgrade this process if it is the old one; otherwise undo the change, or "
+                    "discard the state with `quorate objects delete`"
+                )
                 self._fail(IncompatibleVersion(f"cannot load {self._log}: {error}", advice))
             # The copy cannot apply an entry, and must not skip it. It can go on from a snapshot by
             # a process that has the right code, or after an operator has skipped the call. Those
@@ -290,6 +291,14 @@ class ObjectFollower:
                 written = (key for key, item, _ in change.events if item)
                 if change.is_snapshot or self._log.head_key not in written:
                     return
+
+    async def _first_listing(self, watch: WatchBuffer) -> Change:
+        """A long log may take longer than the timeout. Only a silent store raises Unavailable."""
+        while True:
+            await self._log.read_head()
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(self._log.timeout):
+                    return await watch.next()
 
     async def _advance(self, change: Change, contents: LogContents) -> None:
         if contents.skipped:

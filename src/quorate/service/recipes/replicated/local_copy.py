@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import math
 from collections.abc import Callable
 from typing import Any
 
 from quorate._util.tasks import TaskSet
+from quorate.errors import QuorateError
 from quorate.service.api.errors import Unavailable
 from quorate.service.recipes.replicated.appender import Appender
 from quorate.service.recipes.replicated.definition import ObjectDefinition
@@ -87,6 +89,21 @@ class LocalCopy:
         finally:
             self._stop()
             await self._tasks.cancel()
+
+    def close_soon(self) -> None:
+        """Close the copy in the background. Any thread may call this."""
+
+        async def finish() -> None:
+            with contextlib.suppress(QuorateError):
+                await self._snapshotter.finish()
+            self._stop()
+
+        def begin() -> None:
+            if not self._is_stopped:
+                self._tasks.spawn(finish())
+
+        with contextlib.suppress(RuntimeError):  # the event loop is closed
+            self._transport_closed.get_loop().call_soon_threadsafe(begin)
 
     def _stop(self, _closed: object = None) -> None:
         self._is_stopped = True

@@ -19,7 +19,7 @@ import enum
 import hashlib
 import secrets
 from collections.abc import Iterable
-from typing import NamedTuple, TypeVar
+from typing import Annotated, NamedTuple, TypeVar
 
 import msgspec
 from msgspec import msgpack
@@ -50,6 +50,8 @@ VALUE_BYTES = 256 << 10
 store, and a lease's renewal never queues behind more than this."""
 SEGMENT_ENTRIES = 1000
 """The length at which a segment is closed. One command can delete ten times as many keys."""
+TIMESTAMP_MAX = 1 << 34
+"""A time in the year 2514. Some systems cannot convert much later ones to a `datetime`."""
 
 
 class Call(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fields=True):
@@ -81,7 +83,7 @@ class ObjectEntry(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fiel
         boundary: If not NONE, the id of this entry becomes the id of the next segment.
     """
 
-    timestamp: float
+    timestamp: Annotated[float, msgspec.Meta(ge=0, le=TIMESTAMP_MAX)]
     applied: int
     calls: list[msgspec.Raw]
     boundary: Boundary = Boundary.NONE

@@ -104,6 +104,9 @@ class ObjectMachine:
         before = self._encode_if_valid() if self._is_check_due(function) else None
         try:
             return _detached(function(self._state, *args, **kwargs), f"the result of {name}")
+        except Exception as error:
+            _detach_error(error)
+            raise
         finally:
             if before is not None and before != self._encode_if_valid():
                 self._state = self.definition.codec.decode(before, self.defaults)
@@ -134,13 +137,17 @@ def _skipped(_state: object) -> None:
 def detached_result(value: Any, error: BaseException | None) -> CallResult:
     """Return a result that shares nothing mutable with the state."""
     if error is not None:
-        with contextlib.suppress(Exception):
-            error.args, error.__dict__ = deepcopy((error.args, error.__dict__))
+        _detach_error(error)
         return CallResult(error=error)
     try:
         return CallResult(_detached(value, "the call took effect, but its result"))
     except InvalidType as failure:
         return CallResult(error=failure)
+
+
+def _detach_error(error: BaseException) -> None:
+    with contextlib.suppress(Exception):
+        error.args, error.__dict__ = deepcopy((error.args, error.__dict__))
 
 
 def _detached(value: Any, subject: str) -> Any:
