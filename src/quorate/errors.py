@@ -31,6 +31,10 @@ class StorageError(QuorateError):
     """The disk failed, or its contents are corrupt. The node stops."""
 
 
+class StateLost(StorageError):
+    """An actor has learned from its peers that it has forgotten state that it needs. It stops."""
+
+
 class DataLost(StorageError):
     """A node has lost data that it had written to disk. Other members may have copies.
 

@@ -13,10 +13,11 @@ import pytest
 
 from quorate.errors import ProtocolBug, StorageError, UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Timed, Timer
-from quorate.runtime import Address, Node, Transport, Wal, run
-from quorate.runtime.node import FULL_DISK_SHARE, LOCAL_EVENTS_MAX
+from quorate.runtime import Address, Node, Tls, Transport, Wal, run
+from quorate.runtime.node import COMPACTION_BYTES, FULL_DISK_SHARE, LOCAL_EVENTS_MAX
 from quorate.runtime.rejections import Rejection
 from quorate.runtime.wal import SPARE_BYTES
+from quorate.service.admin.certificates import Authority
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from support.runtime.fixtures import (
@@ -32,6 +33,7 @@ from support.runtime.fixtures import (
     after,
     free_addresses,
 )
+from support.waiting import eventually
 
 
 class Watch:
@@ -626,3 +628,39 @@ def test_messages_from_other_threads_or_before_the_start_are_handled_in_order(
     watch = play(main)
     assert watch.outputs == [("a", Saved(1, 1)), ("a", Saved(2, 2))]
     assert merge([load_recording(tmp_path / "trace")]).departure is None
+
+
+def test_a_node_compacts_its_log_by_itself(tmp_path: Path) -> None:
+    async def main(watch: Watch) -> None:
+        node = node_of(Box("a"), tmp_path, watch)
+        await node.start()
+        for number in range(20):
+            node.submit("user", Put(1, bytes([number]) * (COMPACTION_BYTES // 10)))
+        await watch.until(lambda: len(watch.outputs) == 20)
+        await eventually(lambda: node.log_bytes < COMPACTION_BYTES)
+        await node.stop()
+        restarted = node_of(Box("a"), tmp_path, watch)
+        await restarted.start()
+        assert restarted.actor == node.actor
+
+    play(main)
+
+
+def test_with_tls_only_nodes_of_the_same_authority_connect(tmp_path: Path) -> None:
+    ours, theirs = Authority.create("ours"), Authority.create("theirs")
+    (tmp_path / "ca.pem").write_bytes(ours.certificate_pem)
+
+    async def main(watch: Watch) -> None:
+        peers = free_addresses("a", "b", "c")
+        for name, authority in zip(peers, (theirs, ours, ours), strict=True):
+            cert = tmp_path / f"{name}.pem"
+            cert.write_bytes(authority.issue_replica(name, [peers[name][0]]))
+            secure = Tls(cert=cert, ca=tmp_path / "ca.pem")
+            await node_of(Box(name), tmp_path, watch, peers, secure=secure).start()
+        node = watch.nodes[1]
+        node.submit("user", Ask("c", 1))
+        await watch.until(lambda: ("b", Confirmed("c", 1)) in watch.outputs)
+        await eventually(lambda: any("certificate" in reason for reason in node.transport.counts))
+        assert node.transport.linked == {"c"}
+
+    play(main)

@@ -9,8 +9,9 @@ has verified is correct on real machines only if the runtime keeps the checker's
 | `group_commit` | delays messages and outputs until the state that they depend on is durable |
 | `wal`, `wal_segment`, `wal_marks` | the write-ahead log, its file format, rollback detection |
 | `state_codec`, `message_codec` | the encodings of durable fields and of messages |
+| `round_trip` | rejects a value that these encodings would change |
 | `transport`, `connections`, `send_queue` | delivers messages over TCP |
-| `handshake`, `keys`, `signing` | authenticates connections and messages |
+| `handshake`, `keys`, `signing`, `tls` | authenticates and encrypts connections and messages |
 | `rejections` | the reasons for which a connection or message is rejected |
 | `disk`, `timers`, `event_loop` | the interfaces to the operating system |
 | `recording`, `fault_proxy` | records a live run for replay; partitions a local cluster |
@@ -33,10 +34,11 @@ from quorate.runtime.handshake import Cluster
 from quorate.runtime.keys import Keys
 from quorate.runtime.node import Node
 from quorate.runtime.signing import Authenticator
+from quorate.runtime.tls import Tls
 from quorate.runtime.transport import Transport
 from quorate.runtime.wal import Wal
 
 __all__ = [
-    "Address", "Authenticator", "Cluster", "Disk", "Keys", "Limits", "Node", "Transport", "Wal",
-    "run",
+    "Address", "Authenticator", "Cluster", "Disk", "Keys", "Limits", "Node", "Tls", "Transport",
+    "Wal", "run",
 ]  # fmt: skip

@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
 from quorate._util.net import Address
-from quorate.errors import ProtocolBug, StorageError, UsageError
+from quorate.errors import ProtocolBug, StateLost, StorageError, UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -50,6 +50,7 @@ from quorate.runtime.handshake import Cluster
 from quorate.runtime.message_codec import Envelope, size_of
 from quorate.runtime.recording import TraceWriter
 from quorate.runtime.rejections import Rejection
+from quorate.runtime.round_trip import RoundTrip
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.timers import Timers
 from quorate.runtime.transport import Transport
@@ -61,6 +62,8 @@ FULL_DISK_SHARE = 8
 """On a full disk, one message may use at most 1/8 of the space that the log still has reserved."""
 LOCAL_EVENTS_MAX = 1_000
 """How many messages to itself a node handles before it handles others."""
+COMPACTION_BYTES = 1 << 20
+"""A log is compacted when it has this many bytes more than twice its last compacted size."""
 HOST: NodeId = ""
 """Used instead of a role's name for the host of a node."""
 
@@ -95,7 +98,10 @@ class Node:
         limits: The limits of frames, queues and connections.
         disk: The file operations. Tests pass ones that fail.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
-        secure: Wraps each connection in TLS. By default, nothing is encrypted.
+        secure: A `Tls`, which encrypts each connection. By default, nothing is encrypted.
+        auto_compact: Whether the node compacts its log as that grows. Otherwise call `compact`.
+        verify_values: Whether the node decodes all that it stores and sends, and stops with a
+            `UsageError` if a value would come back changed.
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
         on_sync: Called after each sync of the log, with its duration in seconds.
@@ -153,6 +159,8 @@ class Node:
         disk: Disk | None = None,
         authenticator: Authenticator | None = None,
         secure: Securer = no_tls,
+        auto_compact: bool = True,
+        verify_values: bool = True,
         host_messages: tuple[type, ...] = (),
         on_message: Callable[[NodeId, Message], None] = _nothing,
         on_sync: Callable[[float], None] = _nothing,
@@ -177,6 +185,7 @@ class Node:
         self._on_output = on_output
         self._on_stop = on_stop
         self._on_message = on_message
+        self._round_trip = RoundTrip(initial) if verify_values else None
 
         self._directory = directory
         self._disk = disk
@@ -185,6 +194,8 @@ class Node:
             lambda: self._wal.prepare_sync(), self._drain, self.fail, on_sync
         )
         self._compaction: asyncio.Task[None] | None = None
+        self._auto_compact = auto_compact
+        self._compact_at_bytes = COMPACTION_BYTES
         self._record = record
         self._recorder: TraceWriter | None = None
 
@@ -238,6 +249,7 @@ class Node:
         """Finish writing, close everything, and call `on_stop`. A node cannot be restarted."""
         if not self._running:
             return
+        self._auto_compact = False  # a compaction that began now would outlive the log
         try:
             if self._compaction is not None:  # its thread is still writing
                 await asyncio.gather(self._compaction, return_exceptions=True)
@@ -277,7 +289,12 @@ class Node:
         Args:
             peer: The other node.
             message: The message, of one of the types in `host_messages`. It may be lost.
+
+        Raises:
+            UsageError: If the message would arrive changed.
         """
+        if self._round_trip is not None:
+            self._round_trip.check_message(message, HOST, HOST)
         self.transport.send(peer, HOST, HOST, message)
         self._schedule_tick()
 
@@ -338,6 +355,7 @@ class Node:
         except StorageError as error:
             self.fail(error)
         finally:
+            self._compact_at_bytes = COMPACTION_BYTES + 2 * self.log_bytes
             self._compaction = None
 
     # Events.
@@ -398,8 +416,12 @@ class Node:
             event = At(self._clock_ms(), event)
         try:
             self.actor, effects = self.actor.step(event)
+        except StateLost:
+            raise
         except Exception as error:
             raise ProtocolBug(f"{self.actor.me} failed to handle {event!r}: {error!r}") from error
+        if self._round_trip is not None:
+            self._round_trip.check(effects)
         if self._recorder is not None:
             self._recorder.write(event, effects)
         # Mark the log as unsynced before performing the effects, so that `hold` delays this step's
@@ -447,6 +469,8 @@ class Node:
             return
         self.transport.flush()
         self._commit.sync_if_needed()
+        if self._auto_compact and self.log_bytes > self._compact_at_bytes:
+            self.compact()
         if self._local:  # more than LOCAL_EVENTS_MAX
             self._drain()
 

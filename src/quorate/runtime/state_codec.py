@@ -113,6 +113,17 @@ def _codecs(kind: type[Actor]) -> dict[str, _Codec]:
     return {field: _codec(kind, field, hints[field]) for field in (*plan.stable, *plan.lazy)}
 
 
+def recovered_value(role: type[Actor], field: str, value: Any) -> Any:
+    """What recovery would read if `value`, which may be a Delta, were written to a field."""
+    codec = _codecs(role)[field]
+    if codec.removed is None:
+        return codec.value.decode(_ENCODER.encode(value))
+    if type(value) is not Delta:
+        return Map(codec.value.decode(_ENCODER.encode(value)))
+    updated = codec.value.decode(_ENCODER.encode(value.updated))
+    return Delta(tuple(updated), tuple(codec.removed.decode(_ENCODER.encode(value.removed))))
+
+
 def _list_of(kind: Any) -> Any:
     return list.__class_getitem__(kind)
 

@@ -145,11 +145,8 @@ def test_a_list_in_a_message_is_also_rejected_by_the_simulator(tmp_path: Path) -
     path = tmp_path / "lists.py"
     text = PROTOCOL.replace("PEERS", "NAMES").replace("    pass", "    hops: tuple[int, ...]")
     path.write_text(text.replace("Tell()", "Tell([1, 2])"))
-    with (
-        pytest.raises(UsageError, match=r"root Tell.*\[1, 2\].*frozenset"),
-        comparing_processes(Task(protocol=str(path))),
-    ):
-        pass
+    with pytest.raises(UsageError, match=r"Tell\.hops.*\[1, 2\].*frozenset"):
+        Task(protocol=str(path)).traced(0)
 
 
 def test_a_trace_written_from_python_says_how_it_can_be_replayed(

@@ -169,7 +169,7 @@ def test_a_wrong_response_in_a_later_state_is_rejected_too() -> None:
 
 
 def test_a_class_is_neither_sent_nor_output() -> None:
-    with pytest.raises(UsageError, match=r"Ping\(\)"):
+    with pytest.raises(UsageError, match=r"Deposit\("):
         check(world(msg=Deposit))
     with pytest.raises(UsageError, match=r"Paid\(…\)"):
         Context("bank").output(Paid)  # type: ignore[arg-type]

@@ -168,7 +168,7 @@ def test_a_list_in_a_message_is_rejected() -> None:
         def on_start(self, ctx: Context, recovered: bool) -> None:
             ctx.send("sender", Number([1]))
 
-    with pytest.raises(UsageError, match=r"reader.*\[1\]"):
+    with pytest.raises(UsageError, match=r"Number.value.*\[1\]"):
         take_walk(world_of(Careless("reader"), bool), 0, Allowance(0))
 
 

@@ -120,6 +120,8 @@ class Server:
                 },
                 listen=config.peer_listener() if self._port else None,
                 secure=no_tls if self.tls is None else self.tls.secure_peer,
+                auto_compact=False,  # the replicator compacts after its snapshots
+                verify_values=False,  # commands are bytes, and the rest is our own
                 on_output=replicator.on_output,
                 on_stop=on_stop,
                 record=record,

@@ -70,6 +70,7 @@ from quorate.workbench.modelcheck.local_state import (
 )
 from quorate.workbench.modelcheck.merge_guard import MergeGuard
 from quorate.workbench.modelcheck.observer_states import Emitted, Observers
+from quorate.workbench.round_trips import round_trips
 from quorate.workbench.traces.step_descriptions import role_of
 
 
@@ -110,6 +111,7 @@ class Model:
         # The guard runs handlers again. For the catalogue, a test does that once and for all.
         has_user_observers = any(is_user_module(type(one).__module__) for one in world.observers)
         self.guard = MergeGuard() if has_user_roles(world) or has_user_observers else None
+        self._round_trips = round_trips(world)
         self.observers = Observers(world.observers, self.guard)
         self.hosts = {role: index for role, index in hosts.items() if index not in self.traitors}
         # By process: the messages that it may get from Byzantine ones.
@@ -316,6 +318,8 @@ class Model:
             may_crash = bool(self.crashes) and self.crashable[process]
             sends_in_order = may_crash and (self.reliable or self.stops)
             self.guard.check_step(actor, event, (after, effects), sends_in_order)
+        if effects and actor.me in self._round_trips:
+            self._round_trips[actor.me].check(effects)
         return after, effects, failure
 
     # Enumerating the moves, before they are numbered.

@@ -44,6 +44,7 @@ from quorate.kernel.events import At, For
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location, has_user_roles
+from quorate.workbench.round_trips import round_trips
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
     CALL,
@@ -101,8 +102,11 @@ class Simulation:
         self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
         # Without crashes or slow disks, a step needs no record of what it wrote.
         self._plain = not (faults.disk_us or self._crashes)
+        verified = round_trips(world)
         for node in self.nodes:
-            if self._plain:
+            if node.me in verified:
+                node.verify_values(verified[node.me])
+            elif self._plain:
                 node.log_nothing()
             if faults.damages:
                 node.disk = SimDisk(node.initial, faults, self._disk_draw)

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate.kernel import Actor, Event, NodeId, NodeState, Timer, plan_of, reads_clock, roles_of
+from quorate.runtime.round_trip import RoundTrip
 from quorate.workbench.sim.disk import SimDisk
 
 ENDLESS = "it sends to itself without end"
@@ -76,6 +77,17 @@ class SimNode(NodeState):
         plan = plan_of(type(self.initial))
         if self.handle is plan.step:  # adversaries and processes have their own
             self.handle = plan.step_unlogged
+
+    def verify_values(self, round_trip: RoundTrip) -> None:
+        """Let a step raise UsageError if a real node could not store or send its values."""
+        step = self.handle
+
+        def verified_step(actor: Actor, event: Event) -> tuple[Any, Any]:
+            after, effects = step(actor, event)
+            round_trip.check(effects)
+            return after, effects
+
+        self.handle = verified_step
 
     def forget(self) -> None:
         super().forget()

@@ -34,6 +34,7 @@ from quorate.kernel import (
 from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location
+from quorate.workbench.round_trips import round_trips
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, role_of
@@ -109,6 +110,7 @@ class Execution:
         self.monitor = Monitor(world, self.roles)
         self.gone: set[NodeId] = set()  # these never return once they are down
         names = ((name, world.processes[i].me) for name, i in world.hosts().items())
+        self._round_trips = round_trips(world)
         self.hosts = {name: self.processes[me] for name, me in names}
 
     def roles(self) -> dict[NodeId, Actor]:
@@ -185,7 +187,10 @@ class Execution:
         process.check(role_of(event, me), core(event))
         if envelope is not None:
             self.waiting.pop(envelope, None)
-        return process.step(event)
+        effects = process.step(event)
+        if me in self._round_trips:
+            self._round_trips[me].check(effects)
+        return effects
 
     def _apply(self, process: ExecutedNode, effects: tuple[Effect, ...]) -> None:
         for role, effect in by_role(process.initial.me, effects):

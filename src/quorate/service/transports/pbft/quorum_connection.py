@@ -110,6 +110,7 @@ class QuorumConnection:
             host_messages=(Push, FeedLost, Pieces),
             on_message=self._on_message,
             secure=auth.secure,
+            verify_values=False,  # operations are bytes
         )
         self.watches = QuorumWatches(
             self.group, self._order, self._node.tell, partial(receiver, self)
