@@ -104,7 +104,7 @@ def _check_sent(message: Any, hint: Any) -> None:
     hints = hints_of(hint)
     for field in field_names(message):
         value, declared = getattr(message, field), hints[field]
-        if not (isinstance(declared, typing.TypeVar) or getattr(declared, "__parameters__", ())):
+        if not (isinstance(declared, typing.TypeVar) or getattr(declared, "__parameters__", None)):
             _check(type(message), field, "the network", value, partial(_received, declared))
         elif isinstance(value, msgspec.Struct):  # only the receiver knows the type argument
             _check_sent(value, type(value))
