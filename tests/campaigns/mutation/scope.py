@@ -56,7 +56,9 @@ PARTS = {
         ("recipes/replicated", "recipes/test_codec.py"),
     ),
     "jobs": Part(("recipes/jobs",), ("recipes/jobs",)),
-    "postgres": Part(("transports/postgres",), ("transports/postgres",)),
+    "postgres": Part(
+        ("transports/postgres", "transports/native/loss_notice.py"), ("transports/postgres",)
+    ),
     "two-phase": Part(("sql/two_phase",), ("sql/two_phase",)),
     "outbox": Part(("sql/outbox",), ("sql/outbox",)),
     # The client's side of sessions, authentication, and the fences.

@@ -18,6 +18,7 @@ from msgspec.structs import replace
 from campaigns.guard_search import Guard, main
 from campaigns.postgres.seeded import GRACE_S, URL, database, fail_over
 from quorate import AsyncClient, AsyncLock, OutcomeUnknown, Unavailable, WritesLost
+from quorate.service.transports.native.loss_notice import LossNotice
 from quorate.service.transports.postgres import epochs, follower, link, log_reader, notifications
 from quorate.service.transports.postgres.connection import SILENCE_S
 from quorate.service.transports.postgres.store_clock import StoreClock
@@ -264,7 +265,7 @@ GUARDS = {
         (StoreCopy, "is_contradicted_by", returns(False)), lost_write, promise="told"
     ),
     "a program is told of lost writes": Guard(
-        (link.DatabaseConnector, "_check", nothing), lost_write, promise="told"
+        (LossNotice, "note_loss", nothing), lost_write, promise="told"
     ),
     "a process that has seen lost entries declares an epoch change": Guard(
         (epochs, "is_change_due", replaced_by(lambda head, _: not head.is_intact)),

@@ -18,6 +18,7 @@ from quorate.service.admin.doctor.findings import FindingCode
 from quorate.service.admin.doctor.postgres import diagnose_database, survey_database
 from quorate.service.store.backup_file import read_backup
 from quorate.service.transports.postgres.url import PostgresUrl
+from quorate.service.transports.target import StoreAccess
 from support.cli.runner import Quorate
 from support.servers.pgbouncer import PgBouncer
 from support.servers.ports import free_port
@@ -278,3 +279,54 @@ def test_doctor_compares_the_survey_with_its_thresholds(
     assert codes(server=replace(server, has_timeline=False)) == [FindingCode.NO_TIMELINE]
     assert codes(standbys=1, server=replace(server, synchronous_standby_names="*")) == []
     assert codes(head=replace(head, epoch_slot=1, grace_until_ms=head.now_ms - 4_000_000)) == []
+
+
+@pytest.mark.parametrize("is_copy", [False, True])
+def test_commands_that_only_look_write_nothing(
+    quorate: Quorate, database: Database, is_copy: bool
+) -> None:
+    with Client(role_url(database), timeout=HANG_S) as client:
+        client.put("brief", "1", ttl=3600)
+    # Two hours pass. A row that logical replication has copied names another transaction.
+    txid = "0" if is_copy else "txid_current()"
+    database.sql(f"UPDATE quorate.quorate_head SET clock_ms = clock_ms - 7200000, txid = {txid}")
+    state = "SELECT head::text, (SELECT count(*) FROM quorate.quorate_log) "
+    state += "FROM quorate.quorate_head head"
+    before = database.sql(state)
+    for command in "locks", "jobs", "lease list", "limits", "tx list", "status", "doctor":
+        assert quorate(*command.split())[0] == 0, command
+    # In a copy, the first program extends the leases.
+    assert ("brief" in quorate("range", "b")[1]) == is_copy
+    assert (quorate("get", "brief")[0] == 0) == is_copy
+    assert database.sql(state) == before
+
+
+def test_a_dashboard_leaves_a_copy_alone_until_it_writes(
+    quorate: Quorate, database: Database
+) -> None:
+    quorate("put", "a", "1")
+    database.sql("UPDATE quorate.quorate_head SET slot = slot")
+    taken_over = "SELECT 1 FROM quorate.quorate_head WHERE epoch_slot > 0"
+    url = replace(PostgresUrl.parse(role_url(database)), access=StoreAccess.WATCH)
+    with Client(url, timeout=HANG_S) as client:
+        assert client.get("a")
+        assert not database.sql(taken_over)
+        client.put("a", "2")
+        assert database.sql(taken_over)
+
+
+def test_tables_that_a_publication_would_include_are_not_created(
+    quorate: Quorate, database: Database
+) -> None:
+    database.sql(f"CREATE SCHEMA quorate AUTHORIZATION {ROLE}")
+    [(version,)] = database.sql("SHOW server_version_num")
+    for scope in ["ALL TABLES"] + ["TABLES IN SCHEMA quorate"] * (int(version) >= 150_000):
+        database.sql(f"CREATE PUBLICATION everything FOR {scope}")
+        code, _, error = quorate("put", "a", "1")
+        assert (code != 0, "everything" in error, "REFRESH" in error) == (True, True, True)
+        assert not database.sql("SELECT 1 FROM pg_publication_tables")
+        database.sql("DROP PUBLICATION everything")
+    database.sql("CREATE TABLE orders ()", "CREATE PUBLICATION orders FOR TABLE orders")
+    assert quorate("put", "a", "1")[0] == 0
+    database.sql("CREATE PUBLICATION everything FOR ALL TABLES")
+    assert quorate("put", "a", "2")[0] == 0

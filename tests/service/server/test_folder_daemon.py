@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import ctypes
 import multiprocessing
 import os
@@ -18,13 +17,12 @@ from pathlib import Path
 import pytest
 
 from campaigns.counting import Workers, server_of, stop_server
-from quorate import AsyncClient, Client, Unavailable
+from quorate import AsyncClient, Client, Unavailable, WritesLost
 from quorate._platform import local_sockets
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout
-from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.folder_layout import LOCK_FILE, SOCKET
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
@@ -278,10 +276,30 @@ def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
         client.put("colour", "green")
         server = server_of(folder)
         shutil.rmtree(folder)
-        with contextlib.suppress(OutcomeUnknown):  # the former server cannot store it any more
-            client.put("colour", "red")
         wait_until(lambda: not is_alive(server))
+        with pytest.raises(WritesLost):
+            client.get("colour")
         assert client.get("colour") is None
+
+
+def test_a_client_is_told_if_an_older_copy_replaces_its_folder(folder: Path) -> None:
+    def is_told() -> bool:
+        try:
+            assert client.get("later")
+        except WritesLost:
+            return True
+        return False
+
+    with Client(folder, timeout=HANG_S) as client:
+        client.put("earlier", "")
+        sockets = shutil.ignore_patterns("socket", "alive")
+        copy = shutil.copytree(folder, folder.with_name("copy"), ignore=sockets)
+        client.put("later", "")
+        folder.rename(folder.with_name("former"))
+        copy.rename(folder)
+        wait_until(is_told)
+        assert client.get("earlier")
+        assert client.get("later") is None
 
 
 def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder: Path) -> None:

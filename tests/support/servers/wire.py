@@ -1,4 +1,4 @@
-"""A TCP proxy that breaks connections at chosen requests."""
+"""A TCP proxy that breaks connections at chosen requests, silences them, or delays them."""
 
 from __future__ import annotations
 
@@ -39,10 +39,12 @@ class Wire:
     Attributes:
         port: The port for clients.
         is_down: While it is true, new connections are closed at once.
+        server_port: Where new connections lead.
+        delay_s: The least time that data takes in each direction.
     """
 
     def __init__(self, server_port: int) -> None:
-        self._server_port = server_port
+        self.server_port = server_port
         self._listener = socket.create_server((HOST, 0))
         self._lock = threading.Lock()
         self._clients: set[socket.socket] = set()
@@ -50,6 +52,9 @@ class Wire:
         self._stays_down = False
         self.port: int = self._listener.getsockname()[1]
         self.is_down = False
+        self.delay_s = 0.0
+        self._silent: set[socket.socket] = set()
+        self._closed = threading.Event()
 
     def __enter__(self) -> Self:
         threading.Thread(target=self._accept, daemon=True).start()
@@ -58,6 +63,7 @@ class Wire:
     def __exit__(self, *_: object) -> None:
         _shut(self._listener)
         self._listener.close()
+        self._closed.set()
         self.cut_all()
 
     def cut_at(self, request: bytes, *, arrives_s: float | None, stays_down: bool = False) -> Cut:
@@ -71,6 +77,11 @@ class Wire:
         with self._lock:
             for client in self._clients:
                 _shut(client)
+
+    def silence(self) -> None:
+        """Let the present connections carry nothing any more, not even their end."""
+        with self._lock:
+            self._silent |= self._clients
 
     def repair(self) -> None:
         """Accept connections again, and drop a planned cut."""
@@ -95,10 +106,12 @@ class Wire:
                     self._clients.remove(client)
 
     def _connect(self, client: socket.socket) -> None:
-        with socket.create_connection((HOST, self._server_port)) as server:
+        with socket.create_connection((HOST, self.server_port)) as server:
             for end in client, server:
                 end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            answers = threading.Thread(target=_carry_answers, args=(server, client), daemon=True)
+            answers = threading.Thread(
+                target=self._carry_answers, args=(server, client), daemon=True
+            )
             answers.start()
             try:
                 self._carry_requests(client, server)
@@ -107,7 +120,7 @@ class Wire:
                 answers.join()
 
     def _carry_requests(self, client: socket.socket, server: socket.socket) -> None:
-        while data := client.recv(CHUNK_BYTES):
+        while data := self._receive(client, client):
             if cut := self._take_cut(data):
                 self._strike(cut, data, client, server)
                 return
@@ -135,12 +148,21 @@ class Wire:
         finally:
             cut.ended.set()
 
+    def _carry_answers(self, server: socket.socket, client: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while data := self._receive(server, client):
+                client.sendall(data)
+        _shut(client)
 
-def _carry_answers(server: socket.socket, client: socket.socket) -> None:
-    with contextlib.suppress(OSError):
-        while data := server.recv(CHUNK_BYTES):
-            client.sendall(data)
-    _shut(client)
+    def _receive(self, source: socket.socket, client: socket.socket) -> bytes:
+        """The next data from one end of a client's connection, once it is due at the other."""
+        try:
+            return source.recv(CHUNK_BYTES)
+        finally:
+            if client in self._silent:
+                self._closed.wait()
+            if self.delay_s:
+                time.sleep(self.delay_s)
 
 
 def _shut(end: socket.socket) -> None:

@@ -16,6 +16,7 @@ from quorate.service.admin.doctor.jobs import examine_jobs
 from quorate.service.admin.store_admin import admin_of
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql import two_phase
+from quorate.service.transports.target import StoreAccess
 
 Url = Annotated[
     str | None,
@@ -45,9 +46,9 @@ def doctor_command(
     others'.
 
     For a store in PostgreSQL, tries a write, and names the session that blocks it. Also reports a
-    full disk, asynchronous standbys, a recent failover, fsync being off, a connection pooler, clock
-    skew, and a store or a log that grows too large. Warnings are marked with !, and do not change
-    the exit code.
+    full disk, asynchronous standbys, a recent failover, fsync being off, a connection pooler,
+    failing notifications, clock skew, and a store or a log that grows too large. Warnings are
+    marked with !, and do not change the exit code.
 
     Reports each job that keeps failing, hangs, has no worker, or is defined by two programs,
     and transactions in doubt and outbox messages that are late or dead.
@@ -63,7 +64,8 @@ def doctor_command(
     if examination.is_available and asyncio.run(admin.check_retired()):
         findings.append(retired_finding())
     elif examination.is_available:
-        findings += asyncio.run(examine_jobs(endpoints, namespace, timeout))
+        where = admin.target.with_access(endpoints, StoreAccess.INSPECT)
+        findings += asyncio.run(examine_jobs(where, namespace, timeout))
     if json:
         terminal.print_json(findings)
     elif findings:

@@ -33,7 +33,7 @@ def jobs_command(
 
     The subcommands show, trigger, pause, resume and forget act on a single job.
     """
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         jobs = client.jobs.list()
     if json:
         terminal.print_json([_job_fields(job) for job in jobs])
@@ -64,7 +64,7 @@ def show_command(
     The outcome of each scheduled run is done, failed or skipped. Runs that were skipped together
     share one line.
     """
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         runs = client.jobs.runs(name)[:limit]
         job = {job.name: job for job in client.jobs.list()}[name]
     if json:

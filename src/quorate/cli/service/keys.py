@@ -32,6 +32,7 @@ from quorate.service.client import operations
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.blocking.client import Client
 from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.transports.target import StoreAccess
 from quorate.service.transports.watch import AsyncChangeStream
 
 Key = Annotated[str, Argument(help="The key.")]
@@ -94,7 +95,7 @@ def get_command(
             json=json,
         )
         return 0
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         item = client.get(_to_bytes(key), revision=revision)
     if item is None:
         return fail(f"key not found: {key!r}", NOT_FOUND)
@@ -168,7 +169,7 @@ def range_command(
         raise UsageError("--prefix cannot be combined with an end key")
     first = _to_bytes(start)
     after = prefix_end(first) if prefix else _to_bytes(end)
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         if count:
             write_bytes(b"%d\n" % client.count(first, after, revision=revision))
             return
@@ -209,8 +210,8 @@ def watch_command(
     """
     if resync and since is not None:
         raise UsageError("--resync cannot be combined with --since: it needs the current keys")
-    require_store(endpoints)
-    client = AsyncClient(endpoints, namespace=namespace, timeout=timeout)
+    where = require_store(endpoints).with_access(endpoints, StoreAccess.WATCH)
+    client = AsyncClient(where, namespace=namespace, timeout=timeout)
     changes = client.watch(_to_bytes(prefix), since=since, resync=resync)
     with contextlib.suppress(KeyboardInterrupt), exit_on_service_error(endpoints):
         try:

@@ -29,7 +29,7 @@ def list_command(
     json: terminal.Json = False,
 ) -> None:
     """List the leases, with their users and the first of their keys."""
-    with connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout, writes=False) as client:
         leases = client.users.leases(user=user)
     if json:
         terminal.print_json([asdict(lease) | {"first_key": _first_key(lease)} for lease in leases])

@@ -34,7 +34,7 @@ def limits_command(
     The limits are part of the store: they apply to all replicas, and survive restarts.
     """
     is_change = (quota, history_changes, history_size) != (None, None, None)
-    with connect(endpoints, timeout, may_create=is_change) as client:
+    with connect(endpoints, timeout, may_create=is_change, writes=is_change) as client:
         if is_change:
             client.set_limits(
                 quota_bytes=quota, history_changes=history_changes, history_bytes=history_size

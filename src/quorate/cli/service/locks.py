@@ -92,7 +92,7 @@ def locks_command(
     With --break, the next waiter acquires the lock immediately, although the former holder may
     still be running: this is safe only with fencing. Exits with 1 if the lock was not held.
     """
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=to_break is not None) as client:
         if to_break is not None:
             return _break(client, to_break, json)
         entries = client.locks()

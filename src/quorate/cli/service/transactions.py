@@ -48,7 +48,7 @@ def list_command(
     if not urls:
         _list_reports(endpoints, namespace, timeout, json)
         return
-    with _coordinator(urls, endpoints, timeout) as coordinator:
+    with _coordinator(urls, endpoints, timeout, writes=False) as coordinator:
         branches = coordinator.in_doubt()
     if json:
         terminal.print_json([_data(branch) for branch in branches])
@@ -124,8 +124,13 @@ def _required(databases: Sequence[str] | None) -> dict[str, str]:
 
 
 @contextlib.contextmanager
-def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Iterator[Coordinator]:
-    with exit_on_database_error(urls.values()), connect(endpoints, timeout) as client:
+def _coordinator(
+    urls: Mapping[str, str], endpoints: str, timeout: float, *, writes: bool = True
+) -> Iterator[Coordinator]:
+    with (
+        exit_on_database_error(urls.values()),
+        connect(endpoints, timeout, writes=writes) as client,
+    ):
         try:
             coordinator = Coordinator(client, urls, recover=False)
         except DatabaseUnsuitable as error:
@@ -135,7 +140,7 @@ def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Ite
 
 
 def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: bool) -> None:
-    with connect(endpoints, timeout, namespace) as client:
+    with connect(endpoints, timeout, namespace, writes=False) as client:
         items = client.range(prefix=STATUS_PREFIX)
     statuses = decode_statuses((item.key, item.value) for item in items)
     reports = [status for status in statuses if isinstance(status, InDoubtStatus)]

@@ -11,6 +11,7 @@ from quorate._util.parameters import Option
 from quorate._util.threads import Event
 from quorate.cli.service.options import Endpoints, Namespace, Timeout, require_store
 from quorate.service.config.files import DEFAULT_FOLDER
+from quorate.service.transports.target import StoreAccess
 
 
 def ui_command(
@@ -30,9 +31,9 @@ def ui_command(
     """
     from quorate.service.dashboard.server import DashboardServer  # --help needs no aiohttp
 
-    require_store(endpoints)
+    where = require_store(endpoints).with_access(endpoints, StoreAccess.WATCH)
     with (
-        DashboardServer(endpoints, namespace=namespace, port=port, timeout=timeout) as server,
+        DashboardServer(where, namespace=namespace, port=port, timeout=timeout) as server,
         contextlib.ExitStack() as cleanup,
         contextlib.suppress(KeyboardInterrupt),
     ):

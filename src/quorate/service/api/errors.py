@@ -161,10 +161,11 @@ class Unavailable(RequestFailed):
 
 
 class WritesLost(Unavailable):
-    """The database has lost its latest writes in a failover or a restore. The call had no effect.
+    """The store has lost writes. The call had no effect.
 
-    A client on PostgreSQL raises this once, from its first call on keys after it has noticed the
-    loss. Values that it has read or written before may be gone. Later calls work as usual.
+    PostgreSQL has failed over or was restored, or a folder was deleted or replaced. A client raises
+    this once, from its first call on keys after it has noticed the loss. Values that it has read or
+    written before may be gone. Later calls work as usual.
     """
 
     code = Code.WRITES_LOST

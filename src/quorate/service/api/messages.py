@@ -907,6 +907,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
         forwarded_address: With that identity: the client's IP address, for the audit log.
         revoked: From a replica: the client's certificate is revoked. Nothing else follows.
         generation: From a replica: when its cluster was last restored from a backup; 0 if never.
+            From a folder's server: a number that changes if the folder is replaced.
         release: From a folder's server: its version of Quorate. To that server: the version of a
             process that wants to replace it.
     """

@@ -185,7 +185,8 @@ async def serve(folder: Path, lock: int) -> None:
     ended = asyncio.Event()
     replaced = asyncio.Event()
     # The folder may have been renamed since this process or its parent started.
-    config = folder_config(folder.absolute())
+    path = folder.absolute()
+    config = folder_config(path)
     config = replace(config, directory=str(folder / config.directory))
     server = Server(config, lambda _: ended.set(), make_way=replaced.set)
     server.replicator.memory_limit.tune_allocator()
@@ -195,6 +196,11 @@ async def serve(folder: Path, lock: int) -> None:
     while time.monotonic() < used_at + IDLE_TIMEOUT_S and not replaced.is_set():
         if not os.fstat(lock).st_nlink or not os.path.exists(folder / SOCKET):
             break
+        # If this folder was moved away and another has taken its place, the connected clients would
+        # go on here while new ones use the other, and both stores would grant the same locks.
+        with contextlib.suppress(OSError):
+            if not path.samefile(folder):
+                break
         await first_of(ended.wait(), replaced.wait(), asyncio.sleep(1))
         if ended.is_set():
             return

@@ -7,6 +7,7 @@ import ipaddress
 import logging
 import os
 import time
+import zlib
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -228,6 +229,11 @@ class Server:
                 raise UsageError(f"cannot serve etcd's API on {where}: {error}") from error
 
     async def _listen(self) -> asyncio.Server:
+        if not self._port:
+            # A new folder has another name for its data, and a copy of a folder has other files.
+            identity = f"{self.config.cluster} {self.node.storage}"
+            self.handler.generation = zlib.crc32(identity.encode())
+
         def accept() -> asyncio.Protocol:
             connection = NativeConnection(self.handler, self.connections, self.keys, self._make_way)
             return connection.meter.wrap(

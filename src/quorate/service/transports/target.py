@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 import math
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
@@ -14,6 +15,21 @@ from quorate.service.config.location import Where
 from quorate.service.health.problems import HealthReason
 from quorate.service.transports.replica_status import ReplicaStatus
 from quorate.service.transports.transport import ClientTransport
+
+
+class StoreAccess(enum.Enum):
+    """What a client may write in order to serve reads, where no server keeps the store up to date.
+
+    A command may be pointed at a copy of a database, such as a logical subscriber. If the command
+    took that copy over as a program does, the next replicated row would conflict with its own.
+    """
+
+    FULL = enum.auto()
+    """For programs: records a failover, and the expiry of leases."""
+    WATCH = enum.auto()
+    """Leaves a copy alone until the client's first write, and otherwise records expiries."""
+    INSPECT = enum.auto()
+    """Records nothing. The client must not write."""
 
 
 class StoreTarget(ABC):
@@ -63,6 +79,10 @@ class StoreTarget(ABC):
         return []
 
     # For commands.
+
+    def with_access(self, given: Where, access: StoreAccess) -> Where:
+        """Return the endpoints for a client with this access. `given` is what the user wrote."""
+        return given
 
     def exists(self, *, may_create: bool = False) -> bool:
         """Return False if the store is known not to exist. This blocks, and creates nothing.

@@ -91,3 +91,21 @@ def test_a_login_that_hangs_counts_only_if_a_server_has_responded(response: byte
     with mock.patch.object(connection, "lenient_timeout", timeout):
         asyncio.run(main())
     wait_until(lambda: not sessions.is_full())
+
+
+def test_probes_that_hang_become_rarer_and_then_stop(
+    left: tuple[AbandonedSessions, socket.socket],
+) -> None:
+    sessions, _ = left
+    began_at = int(clock.now())
+    probed_at = []
+    with contextlib.ExitStack() as stack, mock.patch.object(clock, "now") as now:
+        for second in range(200):
+            now.return_value = began_at + second
+            if sessions.admit_login():
+                probed_at.append(second)
+                client, _ = map(stack.enter_context, socket.socketpair())
+                sessions.add(client.fileno())
+        sessions.keep_only([])
+        assert not sessions.is_full()
+    assert probed_at == [0, 11, 72]

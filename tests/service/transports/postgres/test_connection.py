@@ -71,7 +71,7 @@ class Scripted:
     def __init__(self, loop: Any, client: socket.socket, server: socket.socket) -> None:
         self.loop = loop
         self.server = server
-        self.abandoned = mock.Mock()
+        self.abandoned = mock.Mock(sessions=[])
         self.libpq = mock.Mock(socket=client.fileno(), backend_pid=7, finish=client.close)
         self.libpq.consume_input.side_effect = lambda: client.recv(1)
         self.libpq.flush.return_value = 0
@@ -116,7 +116,7 @@ def scripted() -> Iterator[Scripted]:
 def test_only_a_request_without_progress_is_abandoned(scripted: Scripted) -> None:
     scripted.start(scripted.connection.check_server(100 * SILENCE_S))
     scripted.wait(2 * SILENCE_S)
-    scripted.respond(b"7", b"f", b"17")
+    scripted.respond(b"7", b"f", b"17", b"1", b"2")
     scripted.wait(2 * SILENCE_S)  # idle
     scripted.libpq.flush.return_value = 1
     request = scripted.start()
@@ -192,7 +192,7 @@ def test_a_pooler_a_standby_and_an_old_server_are_recognized(
     scripted: Scripted, pid: bytes, is_read_only: bytes, version: int, error: type
 ) -> None:
     check = scripted.start(scripted.connection.check_server(1))
-    scripted.respond(pid, is_read_only, b"%d" % version)
+    scripted.respond(pid, is_read_only, b"%d" % version, b"1", b"2")
     assert type(check.exception()) is error
     assert scripted.connection.is_pooled == (pid == b"8")
 
@@ -222,7 +222,7 @@ def test_an_error_tells_how_many_statements_have_succeeded(url: PostgresUrl) -> 
     asyncio.run(main())
 
 
-def test_no_session_is_opened_while_too_many_are_abandoned(url: PostgresUrl) -> None:
+def test_no_session_is_kept_while_too_many_are_abandoned(url: PostgresUrl) -> None:
     is_full = mock.patch.object(connection.AbandonedSessions, "is_full", return_value=True)
     with is_full, pytest.raises(Unavailable):
         asyncio.run(connection.connect(url))

@@ -110,7 +110,6 @@ def test_each_error_has_its_type_and_only_a_lock_timeout_is_rolled_back(
 ) -> None:
     for request, is_transaction in (
         (lambda table: table.exchange(0), True),
-        (lambda table: table.notify(["all"], 1), True),
         (lambda table: table.try_write(), True),
         (lambda table: table.write_part(SnapshotId(0, 1), 0, b""), False),
     ):
@@ -154,7 +153,9 @@ def test_unusable_tables_are_left_alone(
 
 def test_a_failure_to_create_the_tables_counts_unless_another_process_has_created_them() -> None:
     def check(found: tuple[bytes | None, ...]) -> None:
-        table = scripted(row(*NO_TABLES), failure(DISK_FULL), [], row(*found), row(*found))
+        table = scripted(
+            row(*NO_TABLES), row(None), failure(DISK_FULL), [], row(*found), row(*found)
+        )
         asyncio.run(table.check_tables(may_create=True))
 
     check(ALL_TABLES)

@@ -24,7 +24,7 @@ from quorate.service.api.results import StoreInfo
 from quorate.service.server.conditions import QUOTA_SHARE_MAX
 from quorate.service.transports.postgres.admin import DatabaseFacts, WritesBlocked, describe
 from quorate.service.transports.postgres.log_reader import read_store
-from quorate.service.transports.postgres.notifications import POLL_MAX_S
+from quorate.service.transports.postgres.notifications import POLL_MAX_S, POLL_S
 from quorate.service.transports.postgres.snapshots import SNAPSHOT_SLOTS, bytes_between_snapshots
 from quorate.service.transports.postgres.sql_table import open_table
 from quorate.service.transports.postgres.table import Head, StoreMissing
@@ -114,10 +114,7 @@ def _blocked(error: WritesBlocked) -> Finding:
         for session in error.sessions
     ]
     if any(session.state.endswith("SyncRep") for session in error.sessions):
-        advice = (
-            "start the synchronous standby, or remove it from synchronous_standby_names. Do not "
-            "cancel the session: its commit would become visible without being replicated"
-        )
+        advice = "start the synchronous standby, or remove it from synchronous_standby_names"
     else:
         advice = "let that transaction end, or end it with pg_terminate_backend(PID)"
     cause = " and ".join(sessions) or "a lock on Quorate's tables"
@@ -207,6 +204,15 @@ def _deployment(survey: DatabaseSurvey) -> Iterator[Finding]:
             "replication is asynchronous, so a failover can lose the latest writes to the store",
             "locks and fencing tokens stay safe. If keys must not revert and scheduled runs must "
             "not repeat, set synchronous_standby_names",
+            is_warning=True,
+        )
+    if server.notify_error is not None:
+        yield Finding(
+            FindingCode.NO_NOTIFICATIONS,
+            f"notifications fail ({server.notify_error}), so waiters and watches poll, and can be "
+            f"up to {POLL_S:g} s late",
+            "all databases of a server share one queue of notifications. If it is full, end the "
+            "session that has run LISTEN and stays in a transaction; the server's log names it",
             is_warning=True,
         )
     if server.is_pooled:

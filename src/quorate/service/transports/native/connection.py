@@ -29,6 +29,7 @@ from quorate.service.config.files import Members
 from quorate.service.config.location import resolve
 from quorate.service.transports.native import folder_launcher, tls_verification
 from quorate.service.transports.native.cluster_pin import ClusterPin
+from quorate.service.transports.native.loss_notice import LossNotice
 
 RESPONSE_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
@@ -76,6 +77,7 @@ class ReplicaConnection(asyncio.Protocol):
     Attributes:
         tls_error: Why TLS failed, if it did.
         members: The signed configuration that a PBFT replica presented, once it is verified.
+        loss_notice: For a folder: rejects a request after the folder has been replaced.
     """
 
     def __init__(
@@ -88,6 +90,7 @@ class ReplicaConnection(asyncio.Protocol):
     ) -> None:
         self.tls_error: TlsError | None = None
         self.members: Members | None = None
+        self.loss_notice: LossNotice | None = None
         self._credentials = credentials
         self._address = address
         self._identity = identity
@@ -220,8 +223,13 @@ class ReplicaConnection(asyncio.Protocol):
 
     def write(self, message: Any) -> None:
         """Send a message, unless the connection is lost."""
+        if self.loss_notice and self.loss_notice.intercept(message, self.lost, self._respond):
+            return
         if (transport := self._usable) is not None and not transport.is_closing():
             transport.write(messages.encode(message))
+
+    def _respond(self, response: Any) -> None:
+        self._receiver(self, response)
 
     def close(self) -> None:
         """Close the connection. Messages that were written may still arrive."""

@@ -38,6 +38,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
         has_timeline: False if the server denies its identity, so that each restart counts as a
             failover.
         table_bytes: The size of the tables of all stores in the schema, with their dead rows.
+        notify_error: The error of a trial notification; None if that has succeeded.
     """
 
     endpoint: str
@@ -49,6 +50,7 @@ class DatabaseFacts(msgspec.Struct, frozen=True):
     fsync: bool
     has_timeline: bool
     table_bytes: int
+    notify_error: str | None
 
 
 class BlockingSession(msgspec.Struct, frozen=True):
@@ -97,6 +99,7 @@ async def describe(url: PostgresUrl) -> DatabaseFacts:
             fsync == "on",
             has_timeline == "t",
             int(size or 0),
+            await table.try_notify(["trial"], 0),
         )
 
 

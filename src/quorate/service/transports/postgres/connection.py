@@ -35,7 +35,11 @@ from quorate.service.api.errors import (
     Unauthenticated,
     Unavailable,
 )
-from quorate.service.transports.postgres.abandoned_sessions import SESSIONS_MAX, AbandonedSessions
+from quorate.service.transports.postgres.abandoned_sessions import (
+    SESSIONS_MAX,
+    AbandonedSessions,
+    ServerSession,
+)
 from quorate.service.transports.postgres.table import ReadOnlyServer
 from quorate.service.transports.postgres.url import PostgresUrl, endpoint
 
@@ -46,7 +50,7 @@ LOGIN_S = 15.0
 """The default timeout for the login to a URL's only host, and for the first response. A serverless
 database accepts the TCP connection at once, and takes several seconds to resume."""
 SILENCE_S = 3.0
-"""A request fails after this long without progress. The server limits its own waits to less."""
+"""A request fails after this long without progress. A longer wait for a lock sends messages."""
 VERSION_MIN = 13
 
 _DEFAULTS = {
@@ -113,6 +117,9 @@ class PostgresConnection:
         self._silence_s = SILENCE_S
         self._timer: asyncio.TimerHandle | None = None
         self._failure: str | None = None
+        self._session: ServerSession | None = None
+        self._is_unreplicated = False
+        pgconn.notice_handler = self._on_notice
         pgconn.nonblocking = 1
         self._loop.add_reader(self._socket, self._on_readable)
 
@@ -132,7 +139,8 @@ class PostgresConnection:
 
         Raises:
             StatementFailed: If the server responds with an error.
-            Unavailable: If the connection is lost, or the server does not respond.
+            Unavailable: If the connection is lost, the server does not respond, or a commit has
+                not waited for the synchronous standby.
         """
         if self._failure is not None:
             raise Unavailable(self._failure)
@@ -154,6 +162,11 @@ class PostgresConnection:
         except psycopg.Error as error:
             self._fail(_first_line(str(error)))
         results: list[PGresult] = await response
+        if self._is_unreplicated:
+            raise Unavailable(
+                f"PostgreSQL at {self.endpoint}: the wait for the synchronous standby was "
+                "cancelled, so a commit may not be replicated; check that the standby is running"
+            )
         if results and results[-1].status == pq.ExecStatus.FATAL_ERROR:
             raise self._statement_failed(results)
         return results
@@ -164,13 +177,17 @@ class PostgresConnection:
         self._fail("the connection was closed")
 
     async def check_server(self, timeout_s: float) -> None:
-        """Set `is_pooled`. Raises RequestFailed unless the server can keep a log."""
+        """Set `is_pooled`, and find out which abandoned sessions still exist.
+
+        Raises RequestFailed unless the server can keep a log.
+        """
         # A pooler accepts the login itself, and connects to the server only for the first request.
         self._silence_s = timeout_s
-        ((pid, is_read_only, version),) = await self.query(
+        ((pid, is_read_only, version, started_at, now),) = await self.query(
             "SELECT pg_backend_pid(), "
             "pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean, "
-            "current_setting('server_version_num')::integer / 10000"
+            "current_setting('server_version_num')::integer / 10000, "
+            "extract(epoch FROM pg_postmaster_start_time()), extract(epoch FROM now())"
         )
         self._silence_s = SILENCE_S
         if int(version or 0) < VERSION_MIN:
@@ -182,6 +199,36 @@ class PostgresConnection:
             raise read_only_server(self.endpoint)
         # A pooler has to invent the process id that it announces when a client connects.
         self.is_pooled = pid != str(self._pgconn.backend_pid)
+        own = ServerSession(int(pid or 0), float(started_at or 0), float(now or 0))
+        self._session = None if self.is_pooled else own
+        existing = [
+            session
+            for session in self._abandoned.sessions
+            if session.server_started_at == own.server_started_at
+            and await self._check_abandoned(session)
+        ]
+        self._abandoned.keep_only(existing)
+
+    async def _check_abandoned(self, session: ServerSession) -> bool:
+        """Return whether an abandoned session exists, and end it if it waits for its client."""
+        # Behind a proxy that has dropped the connection, the session would wait forever. The time
+        # of its start matters: a later session with the same process id may be the application's.
+        try:
+            rows = await self.query(
+                "SELECT CASE WHEN wait_event_type = 'Client' THEN pg_terminate_backend(pid) END "
+                f"FROM pg_stat_activity WHERE pid = '{session.pid}' "
+                f"AND backend_start <= to_timestamp('{session.seen_at}')"
+            )
+        except StatementFailed:  # an administrator has revoked the view or the function
+            return True
+        return bool(rows)
+
+    def _on_notice(self, notice: PGresult) -> None:
+        # A commit whose wait for the standby is cancelled succeeds, with a warning. If that counted
+        # as durable, a failover would lose an acknowledged write. The warning has no code of its
+        # own, and its text is translated.
+        if notice.error_field(pq.DiagnosticField.SOURCE_FUNCTION) == b"SyncRepWaitForLSN":
+            self._is_unreplicated = True
 
     def _statement_failed(self, results: list[PGresult]) -> StatementFailed:
         result = results[-1]
@@ -225,7 +272,7 @@ class PostgresConnection:
         if remaining_s > 0:
             self._timer = self._loop.call_later(min(remaining_s, SILENCE_S), self._check_silence)
         else:
-            self._abandoned.add(self._socket)
+            self._abandoned.add(self._socket, self._session)
             self._fail(f"no response for {self._silence_s:g} s")
 
     def _fail(self, why: str) -> None:
@@ -342,11 +389,8 @@ async def _connect_to(
     login_s: float,
     abandoned: AbandonedSessions,
 ) -> PostgresConnection:
-    if abandoned.is_full():
-        raise Unavailable(
-            f"PostgreSQL at {address} has not responded in {SESSIONS_MAX} earlier sessions of this "
-            "process, so no other is opened until one of them ends; see pg_stat_activity"
-        )
+    if not abandoned.admit_login():
+        raise _too_many_sessions(address)
     pgconn = pq.PGconn.connect_start(make_conninfo("", **parameters).encode())
     timeout_s = connect_s
     try:
@@ -373,6 +417,8 @@ async def _connect_to(
     connection = PostgresConnection(pgconn, address, abandoned)
     try:
         await connection.check_server(login_s)
+        if abandoned.is_full():
+            raise _too_many_sessions(address)
     except BaseException:
         connection.close()
         raise
@@ -394,6 +440,13 @@ async def _poll(pgconn: PGconn, address: str, status: int) -> int:
         loop.remove_reader(descriptor)
         loop.remove_writer(descriptor)
     return pgconn.connect_poll()
+
+
+def _too_many_sessions(address: str) -> Unavailable:
+    return Unavailable(
+        f"PostgreSQL at {address} has not responded in {SESSIONS_MAX} earlier sessions of this "
+        "process, so no other is used until one of them ends; see pg_stat_activity"
+    )
 
 
 def _connect_error(address: str, message: str) -> RequestFailed:

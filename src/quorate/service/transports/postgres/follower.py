@@ -48,6 +48,7 @@ from quorate.service.transports.postgres.table import (
     TableOpener,
     TablesLocked,
 )
+from quorate.service.transports.target import StoreAccess
 
 log = logging.getLogger("quorate")
 
@@ -179,6 +180,7 @@ class LogFollower:
         name: The name of the store, for messages.
         grace_s: The grace period with which a missing store is created; None for the default.
         copy: A copy of the store to continue from.
+        access: What the follower may write in order to serve reads.
 
     Attributes:
         reader: Keeps the copy of the store up to date.
@@ -191,8 +193,9 @@ class LogFollower:
         name: str,
         grace_s: float | None = None,
         copy: StoreCopy | None = None,
+        access: StoreAccess = StoreAccess.FULL,
     ) -> None:
-        self.reader = LogReader(name, copy)
+        self.reader = LogReader(name, copy, access=access)
         self.reader.on_entry = self._on_entry
         self.reader.on_interruption = self._interrupt
         self.problem: str | None = None
@@ -251,6 +254,8 @@ class LogFollower:
                 error = error_for(Code.INCOMPATIBLE_VERSION)
                 return client.send(messages.ErrorResponse.of(request, error))
             case messages.Write():
+                if self.reader.access is StoreAccess.WATCH:
+                    self.reader.access = StoreAccess.FULL
                 self._writes.append(_QueuedWrite(client, request, size))
                 if any(type(command) is not messages.KeepAlive for command in request.commands):
                     self._active_at = clock.now()
@@ -326,7 +331,7 @@ class LogFollower:
     def _may_create(self) -> bool:
         # A store that disappears is probably being restored. A new, empty one in its place would
         # grant every lock at once, so only a process that has never seen the store creates it.
-        return not self.reader.has_seen_store
+        return self.reader.access is StoreAccess.FULL and not self.reader.has_seen_store
 
     async def _catch_up(self, table: LogTable) -> None:
         tail = await self.reader.exchange(table)
@@ -361,6 +366,7 @@ class LogFollower:
         if self._service is None:
             self._service = _Service(copy.machine, self._wake, can_listen=table.can_listen)
             self._report_epoch(copy.epoch, head.grace_ms, head.grace_left_ms)
+        self._service.can_listen = table.can_listen
         while self._joining:
             client = self._joining.pop(0)
             self._service.clients[client] = None
@@ -417,7 +423,7 @@ class LogFollower:
             waits = service.waits.values()
             due = polled_at + notifications.poll_interval_s(polled_at, active_at, waits)
         # No server expires leases, and a dead holder notifies nobody. Its waiter has to look.
-        if machine.leases:
+        if machine.leases and self.reader.expires_leases:
             due = min(due, self.reader.clock.local_time(machine.leases.next_expiry_ms))
         return due
 
@@ -582,7 +588,9 @@ class LogFollower:
     async def _continue_upload(self, table: LogTable, upload: snapshots.SnapshotUpload) -> None:
         if not await upload.write_next(table):
             self._end_upload()
-            await upload.publish(table)
+            # A slow flush may hold the head row for too long. The snapshot then stays due.
+            with contextlib.suppress(TablesLocked):
+                await upload.publish(table)
 
     def _end_upload(self) -> None:
         if self._upload is not None:

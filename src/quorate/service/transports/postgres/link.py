@@ -18,10 +18,10 @@ from quorate.service.api.errors import (
     InvalidArgument,
     RequestFailed,
     Unavailable,
-    WritesLost,
 )
 from quorate.service.transports.native.connection import Link, Receiver
 from quorate.service.transports.native.leader import Connector
+from quorate.service.transports.native.loss_notice import LossNotice
 from quorate.service.transports.postgres.follower import FollowerClient, LinkTerms, LogFollower
 
 UNDELIVERED_MAX = 256
@@ -64,8 +64,9 @@ class DatabaseConnector(Connector):
         self._host: FollowerHost | None = None
         self._admission: LinkTerms | None = None
         self._has_new_epoch = False
-        self._has_used_keys = False
-        self._must_report_loss = False
+        self._loss_notice = LossNotice(
+            "the database has lost its latest writes in a failover or a restore"
+        )
 
     @property
     def problem(self) -> str | None:  # type: ignore[override]
@@ -73,7 +74,7 @@ class DatabaseConnector(Connector):
 
     async def connect(self, receiver: Receiver) -> DatabaseLink | None:
         host = self._host = self._host or self._acquire(self)
-        link = DatabaseLink(host, receiver, self._check, self._report_loss_again)
+        link = DatabaseLink(host, receiver, self._loss_notice)
         try:
             admission = await link.admission
         except BaseException as error:
@@ -83,7 +84,8 @@ class DatabaseConnector(Connector):
             raise
         if (former := self._admission) is not None:
             self._has_new_epoch |= admission.epoch != former.epoch
-            self._must_report_loss |= self._has_used_keys and admission.losses > former.losses
+            if admission.losses > former.losses:
+                self._loss_notice.note_loss()
         self._admission = admission
         self._on_grace(admission.grace_s)
         return link
@@ -101,39 +103,6 @@ class DatabaseConnector(Connector):
             host.release(self)
             await host.wait_if_stopping()
 
-    def _check(self, request: messages.Write | messages.Query) -> None:
-        """Raise WritesLost for the program's first own request after a loss.
-
-        Recipes recover by themselves, and would only hide the error from the program.
-        """
-        if self._has_used_keys and not self._must_report_loss:
-            return
-        parts = request.commands if isinstance(request, messages.Write) else request.reads
-        if not any(map(_names_own_key, parts)):
-            return
-        self._has_used_keys = True
-        if self._must_report_loss:
-            # The dispatcher resends the parts of a rejected request separately.
-            self._must_report_loss = len(parts) > 1
-            raise WritesLost(
-                "the database has lost its latest writes in a failover or a restore, so values "
-                "that this client has read or written may be gone; read them again, and retry"
-            )
-
-    def _report_loss_again(self) -> None:
-        self._must_report_loss = True
-
-
-def _names_own_key(request: messages.Command | messages.Read) -> bool:
-    parts = messages.parts_of(request) if isinstance(request, messages.Txn) else [request]
-    keys = (getattr(part, "key", getattr(part, "start", None)) for part in parts)
-    # A lost decision of `propose` cannot be recovered: the next proposal would silently replace it.
-    return any(
-        key.startswith(messages.PROPOSALS_PREFIX) or not key.startswith(messages.RESERVED_PREFIX)
-        for key in keys
-        if key is not None
-    )
-
 
 class DatabaseLink(Link, FollowerClient):
     """A `Link` on the client's event loop, and a `FollowerClient` on the follower's.
@@ -141,8 +110,7 @@ class DatabaseLink(Link, FollowerClient):
     Args:
         host: The host of the process's follower.
         receiver: Called with each response.
-        check: Raises RequestFailed to reject a request.
-        on_unreported_loss: Called if a WritesLost from `check` could not be delivered.
+        loss_notice: Rejects a request after a loss.
 
     Attributes:
         admission: The result of attaching to the follower.
@@ -154,8 +122,7 @@ class DatabaseLink(Link, FollowerClient):
         self,
         host: FollowerHost,
         receiver: Receiver,
-        check: Callable[[messages.Write | messages.Query], None],
-        on_unreported_loss: Callable[[], None],
+        loss_notice: LossNotice,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self.admission: asyncio.Future[LinkTerms] = self._loop.create_future()
@@ -166,8 +133,7 @@ class DatabaseLink(Link, FollowerClient):
         self.congested = False
         self._host = host
         self._receiver = receiver
-        self._check = check
-        self._on_unreported_loss = on_unreported_loss
+        self._loss_notice = loss_notice
         self._process = this_process()
         self._calls: list[Callable[[], None]] = []
         self._sent = 0  # only the follower's thread writes these two
@@ -183,15 +149,12 @@ class DatabaseLink(Link, FollowerClient):
         if type(message) is messages.Ping:  # the follower has its own timeouts for the database
             self._loop.call_soon(self._receive, messages.Pong(_local_ms()))
             return
-        size = 0
         try:
-            if type(message) is messages.Write:
-                size = _validate(message)
-            if type(message) in (messages.Write, messages.Query):
-                self._check(message)
+            size = _validate(message) if type(message) is messages.Write else 0
         except RequestFailed as error:
-            self._loop.call_soon(self._reject, message, error)
-        else:
+            self._loop.call_soon(self._receive, messages.ErrorResponse.of(message, error))
+            return
+        if not self._loss_notice.intercept(message, self.lost, self._receive):
             self._host.call_soon(self._host.follower.submit, self, message, size)
 
     def close(self) -> None:
@@ -201,14 +164,6 @@ class DatabaseLink(Link, FollowerClient):
             self._host.release(self)
 
     abort = close
-
-    def _reject(self, request: messages.Write | messages.Query, error: RequestFailed) -> None:
-        # A second failover may have closed this link since the request was checked. The response is
-        # then dropped, and the dispatcher resends the request over the next link. If the loss
-        # counted as reported, the program would find its acknowledged write gone, without an error.
-        if self.lost.is_set() and isinstance(error, WritesLost):
-            self._on_unreported_loss()
-        self._receive(messages.ErrorResponse.of(request, error))
 
     def _deliver(self, message: Any) -> None:
         self._delivered += 1

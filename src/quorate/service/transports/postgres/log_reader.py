@@ -28,6 +28,7 @@ from quorate.service.transports.postgres.table import (
     TablesLocked,
     Tail,
 )
+from quorate.service.transports.target import StoreAccess
 
 log = logging.getLogger("quorate")
 
@@ -42,8 +43,10 @@ class LogReader:
         copy: A copy to continue from, such as that of a parent process.
         is_passive: Whether to write nothing: to read only what others have flushed, and to do so
             even if an epoch change is due.
+        access: Which entries the reader may append of its own accord.
 
     Attributes:
+        access: The present access.
         copy: The store; None until it is loaded.
         head: The latest head that was read.
         clock: The time in the database.
@@ -54,8 +57,14 @@ class LogReader:
     """
 
     def __init__(
-        self, name: str, copy: StoreCopy | None = None, *, is_passive: bool = False
+        self,
+        name: str,
+        copy: StoreCopy | None = None,
+        *,
+        is_passive: bool = False,
+        access: StoreAccess = StoreAccess.FULL,
     ) -> None:
+        self.access = StoreAccess.INSPECT if is_passive else access
         self.copy = copy
         self.head: Head | None = None
         self.clock = StoreClock()
@@ -65,11 +74,17 @@ class LogReader:
         self._name = name
         self._is_passive = is_passive
         self._lost_epoch = 0
+        self._is_ahead = False  # whether the copy has expired leases that the log has not
 
     @property
     def has_seen_store(self) -> bool:
         """Whether the store is known to have existed."""
         return self.head is not None or self.copy is not None
+
+    @property
+    def expires_leases(self) -> bool:
+        """False while an epoch change is due, which will extend all leases."""
+        return self.head is not None and not epochs.is_change_due(self.head, self._lost_epoch)
 
     async def exchange(
         self, table: LogTable, append: Append | None = None, listen: frozenset[str] | None = None
@@ -87,7 +102,7 @@ class LogReader:
         """Apply the log at least up to the head in `tail`. Raises RequestFailed."""
         while True:
             head = self._check(tail)
-            if not self._is_passive and epochs.is_change_due(head, self._lost_epoch):
+            if self.access is StoreAccess.FULL and epochs.is_change_due(head, self._lost_epoch):
                 self.on_interruption()
                 tail = await self.exchange(table, epochs.declaration(head, self._lost_epoch))
                 continue
@@ -103,6 +118,10 @@ class LogReader:
         due_ms = self.head.current_ms
         has_stepped = self.clock.has_stepped
         while self.copy and (has_stepped or self.copy.machine.leases.next_expired(due_ms)):
+            if not self.expires_leases:
+                return
+            if self.access is StoreAccess.INSPECT:
+                return self._expire_in_copy(self.copy.machine, due_ms)
             # When a lease is due, all processes with watches notice at once. Only one of them
             # appends, and the others get that entry in response.
             tick = self.append_of([], only_after=self.copy.machine.slot)
@@ -121,6 +140,7 @@ class LogReader:
         """The request that appends these writes in the epoch of the copy."""
         copy = self.copy
         assert copy is not None
+        assert self.access is not StoreAccess.INSPECT
         seen = copy.chain, copy.machine.digest
         entry = DatabaseEntry(Action.WRITES, RELEASE, *seen, writes, format=FORMAT)
         return Append(
@@ -136,6 +156,14 @@ class LogReader:
         """Load the store from the database again before the next use."""
         self.on_interruption()
         self.copy = None
+        self._is_ahead = False
+
+    def _expire_in_copy(self, machine: StateMachine, due_ms: int) -> None:
+        """Show the store as the next entry would leave it, without appending one."""
+        self._is_ahead = True
+        machine.now_ms = due_ms
+        while machine.leases.next_expired(due_ms):
+            machine.expire_leases()
 
     def _check(self, tail: Tail) -> Head:
         """Return the head, and discard a copy that the log contradicts."""
@@ -167,6 +195,9 @@ class LogReader:
             # The next entries have been deleted. Skipping to those that remain would leave keys
             # unchanged forever, so start from the snapshot. Watches resume from its history, or
             # are told that it does not reach back far enough.
+            self.discard_copy()
+            return False
+        if self._is_ahead and tail.rows:
             self.discard_copy()
             return False
         if head.epoch != copy.epoch:

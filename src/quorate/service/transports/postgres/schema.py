@@ -15,6 +15,8 @@ import re
 TABLES = "quorate_head", "quorate_log", "quorate_snapshot"
 PRIVILEGES = "SELECT", "INSERT", "UPDATE", "DELETE"
 """What a role needs on each table."""
+NOTIFY_TIMEOUT_MS = 100
+"""How long a commit with notifications waits for those of other sessions."""
 
 _OBJECTS = """\
 -- CREATE SCHEMA IF NOT EXISTS would require the privilege to create one even if it exists.
@@ -62,6 +64,8 @@ CREATE TABLE IF NOT EXISTS {schema}.quorate_log (
     now_ms bigint NOT NULL,
     clock_ms bigint NOT NULL,
     entry bytea NOT NULL,
+    -- Whether the log up to here is known to be on the synchronous standby; see quorate_confirm.
+    is_confirmed boolean NOT NULL DEFAULT false,
     PRIMARY KEY (store, slot)
 ) WITH (vacuum_truncate = off, toast.vacuum_truncate = off);
 
@@ -119,6 +123,10 @@ DECLARE
 BEGIN
     IF current_setting('synchronous_commit') NOT IN ('on', 'remote_apply') THEN
         ignored := set_config('synchronous_commit', 'on', true);
+    END IF;
+    -- Only a warning tells the client that the wait for a standby was cancelled.
+    IF current_setting('client_min_messages') = 'error' THEN
+        ignored := set_config('client_min_messages', 'warning', true);
     END IF;
 END $$;
 
@@ -193,28 +201,84 @@ BEGIN
     FOREACH channel IN ARRAY _channels LOOP
         ignored := pg_notify(channel, tail.slot::text);
     END LOOP;
+    -- To notify, the commit takes a lock that all databases of the server share.
+    ignored := set_config('lock_timeout', '{notify_timeout_ms}', true);
     RETURN tail.slot;
+END $$;
+
+-- Waits until this session has the lock for flushes (true), or the head has reached a slot (false).
+-- A writer may need two flushes, the one in progress and the next, so a plain lock timeout would
+-- fail on a server that is only slow. This fails once the head has not moved for 2.5 lock timeouts.
+-- Its messages show the client that the connection is alive.
+CREATE OR REPLACE FUNCTION {schema}.quorate_await_flush(_store text, _slot bigint) RETURNS boolean
+LANGUAGE plpgsql AS $$
+DECLARE
+    timeout text := current_setting('lock_timeout');
+    timeout_ms bigint := date_part('epoch', timeout::interval) * 1000;
+    flushed bigint;
+    seen bigint;
+    moved_ms bigint;
+    polls integer := 0;
+    ignored text;
+BEGIN
+    BEGIN
+        ignored := set_config('lock_timeout', (timeout_ms / 20)::text, true);
+        ignored := {schema}.quorate_lock(_store, 'flush');
+        ignored := set_config('lock_timeout', timeout, true);
+        RETURN true;
+    EXCEPTION WHEN lock_not_available THEN
+    END;
+    LOOP
+        SELECT slot INTO flushed FROM {schema}.quorate_head WHERE store = _store;
+        IF NOT FOUND OR flushed >= _slot THEN
+            RETURN false;
+        ELSIF pg_try_advisory_xact_lock(hashtext('{schema}.flush'), hashtext(_store)) THEN
+            RAISE INFO 'flushing';
+            RETURN true;
+        ELSIF flushed IS DISTINCT FROM seen THEN
+            seen := flushed;
+            moved_ms := {schema}.quorate_clock();
+        ELSIF abs({schema}.quorate_clock() - moved_ms) > 2.5 * timeout_ms THEN
+            RAISE lock_not_available USING MESSAGE = 'timed out waiting for another commit';
+        END IF;
+        polls := polls + 1;
+        IF polls % 25 = 0 THEN
+            RAISE INFO 'waiting for another commit';
+        END IF;
+        ignored := pg_sleep(0.02);
+    END LOOP;
 END $$;
 
 -- Moves the head past all entries that were appended before the call. The server writes its WAL in
 -- order, and shows the new head only once this commit is on the disk and on a synchronous standby.
--- So the entries up to a visible head are there, too.
+-- So the entries up to a visible head are there, too, with the exception in quorate_confirm.
 -- One session flushes at a time, and the sessions that queue in the meantime share the next flush.
 -- If each committed for itself, each would wait without a timeout while a standby is down.
-CREATE OR REPLACE FUNCTION {schema}.quorate_flush(_store text) RETURNS void LANGUAGE plpgsql
+-- Returns the hash of the log up to the new head, or NULL if this call has not moved the head.
+CREATE OR REPLACE FUNCTION {schema}.quorate_flush(_store text, _delay_ms integer) RETURNS bigint
+LANGUAGE plpgsql
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
     awaited bigint;
+    flushed_chain bigint;
     ignored text;
 BEGIN
     SELECT slot INTO awaited FROM {schema}.quorate_log
     WHERE store = _store AND slot > (SELECT slot FROM {schema}.quorate_head WHERE store = _store)
     ORDER BY slot DESC LIMIT 1;
     IF NOT FOUND THEN
-        RETURN;
+        RETURN NULL;
+    END IF;
+    IF NOT pg_try_advisory_xact_lock(hashtext('{schema}.flush'), hashtext(_store)) THEN
+        IF NOT {schema}.quorate_await_flush(_store, awaited) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF _delay_ms > 0 THEN
+        PERFORM pg_sleep(_delay_ms / 1000.0) FROM {schema}.quorate_head
+        WHERE store = _store AND slot < awaited;
     END IF;
     ignored := {schema}.quorate_begin();
-    ignored := {schema}.quorate_lock(_store, 'flush');
     -- A moved log is left to the epoch change. This update would make it look intact, and
     -- nobody would wait for the holders whose locks the failover has lost.
     UPDATE {schema}.quorate_head head
@@ -223,7 +287,64 @@ BEGIN
             WHERE store = _store ORDER BY slot DESC LIMIT 1
         ), txid = txid_current(), instance = {schema}.quorate_instance()
     WHERE store = _store AND slot < awaited
-        AND {schema}.quorate_is_intact(head.xmin, txid, instance, timeline);
+        AND {schema}.quorate_is_intact(head.xmin, txid, instance, timeline)
+    RETURNING chain INTO flushed_chain;
+    RETURN flushed_chain;
+END $$;
+
+-- Records that the synchronous standby has the log up to a slot. A visible head does not prove
+-- that: if the wait of its commit is cancelled, its session is terminated or the server restarts,
+-- the commit becomes visible anyway. A process that acknowledged a write on seeing that head would
+-- lose the write in a failover. Only the client of the commit learns that the wait has succeeded,
+-- so that client calls this, and the others wait for it. A lost record only costs another commit.
+CREATE OR REPLACE FUNCTION {schema}.quorate_confirm(_store text, _slot bigint, _chain bigint)
+RETURNS void LANGUAGE plpgsql
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+    ignored text := set_config('synchronous_commit', 'off', true);
+BEGIN
+    UPDATE {schema}.quorate_log SET is_confirmed = true
+    WHERE store = _store AND slot = _slot AND chain = _chain;
+END $$;
+
+-- Returns true once the log is confirmed up to a slot. If no client confirms it within 0.3 s, this
+-- transaction becomes a flush and returns false, and its own client confirms the slot afterwards.
+CREATE OR REPLACE FUNCTION {schema}.quorate_await_confirmation(
+    _store text, _slot bigint, _chain bigint
+) RETURNS boolean LANGUAGE plpgsql
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+    next_slot bigint;
+BEGIN
+    -- Since the client has read that slot, a pooler may have moved it to a server with another log.
+    PERFORM FROM {schema}.quorate_log WHERE store = _store AND slot = _slot AND chain = _chain;
+    IF NOT FOUND THEN
+        RAISE 'the log has changed since it was read';
+    END IF;
+    FOR attempt IN 1..3 LOOP
+        FOR poll IN 1..25 LOOP
+            PERFORM FROM {schema}.quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM pg_sleep(poll / 1000.0);
+        END LOOP;
+        SELECT slot + 1 INTO next_slot FROM {schema}.quorate_head WHERE store = _store;
+        IF {schema}.quorate_await_flush(_store, next_slot) THEN
+            PERFORM FROM {schema}.quorate_log
+            WHERE store = _store AND slot >= _slot AND is_confirmed LIMIT 1;
+            IF FOUND THEN
+                RETURN true;
+            END IF;
+            PERFORM {schema}.quorate_begin();
+            UPDATE {schema}.quorate_head head SET txid = txid_current() WHERE store = _store
+                AND {schema}.quorate_is_intact(head.xmin, txid, instance, timeline);
+            EXIT WHEN NOT FOUND;
+            RETURN false;
+        END IF;
+    END LOOP;
+    RAISE lock_not_available USING MESSAGE = 'timed out waiting for the synchronous standby';
 END $$;
 
 -- Changes the channels of this session. As statements of the client, LISTEN and UNLISTEN would have
@@ -254,6 +375,7 @@ SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan 
 DECLARE
     head record;
     entries bytea;
+    confirmed boolean := true;
 BEGIN
     IF pg_is_in_recovery() THEN
         RAISE read_only_sql_transaction USING MESSAGE = 'the server is a standby';
@@ -276,18 +398,23 @@ BEGIN
     IF length(entries) > _bytes_max THEN
         RETURN '';
     END IF;
+    IF head.slot > 0 AND current_setting('synchronous_standby_names') <> '' THEN
+        SELECT is_confirmed INTO confirmed FROM {schema}.quorate_log
+        WHERE store = _store AND slot = head.slot;
+    END IF;
     RETURN convert_to('[' || concat_ws(',',
         head.format, head.grace_ms, head.slot, head.chain, head.log_bytes, head.now_ms,
         head.clock_ms, {schema}.quorate_clock(),
         {schema}.quorate_is_intact(head.xmin, head.txid, head.instance, head.timeline)::text,
         head.epoch, head.previous_epoch, head.epoch_slot, head.grace_until_ms,
-        head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes
+        head.snapshot_slot, head.snapshot_writer, head.snapshot_parts, head.snapshot_log_bytes,
+        confirmed::text
     ) || ']', 'SQL_ASCII') || coalesce(entries, '');
 END $$;
 
 -- Saves a part of a snapshot. The commit waits for neither the disk nor a standby: while a standby
--- is down, each attempt would leave a waiting session. The commit that publishes the snapshot is
--- durable, and so is all that precedes it.
+-- is down, each attempt would leave a waiting session. If the commit that publishes the snapshot
+-- survives a crash, so does all that precedes it.
 CREATE OR REPLACE FUNCTION {schema}.quorate_write_part(
     _store text, _slot bigint, _writer bigint, _part integer, _data bytea, _lock_timeout text
 ) RETURNS void LANGUAGE plpgsql AS $$
@@ -326,7 +453,8 @@ BEGIN
 END $$;
 
 -- Makes a complete snapshot the current one. The previous snapshot and the entries after it are
--- kept, for processes that are still reading them.
+-- kept, for processes that are still reading them. The commit does not wait, because flushes need
+-- the head row. A crash that loses the commit also brings back the entries that it has deleted.
 CREATE OR REPLACE FUNCTION {schema}.quorate_publish(
     _store text, _slot bigint, _chain bigint, _writer bigint, _parts integer
 ) RETURNS boolean LANGUAGE plpgsql AS $$
@@ -334,7 +462,7 @@ DECLARE
     head record;
     covered_bytes bigint;
 BEGIN
-    PERFORM {schema}.quorate_begin();
+    PERFORM set_config('synchronous_commit', 'off', true);
     SELECT xmin, * INTO head FROM {schema}.quorate_head WHERE store = _store FOR UPDATE;
     SELECT log_bytes INTO covered_bytes FROM {schema}.quorate_log
     WHERE (store, slot, chain) = (_store, _slot, _chain);
@@ -366,7 +494,12 @@ BEGIN
     PERFORM {schema}.quorate_begin();
     LOCK TABLE {schema}.quorate_head, {schema}.quorate_log, {schema}.quorate_snapshot
     IN ROW EXCLUSIVE MODE;
-    PERFORM {schema}.quorate_lock(_store, 'append'), {schema}.quorate_lock(_store, 'flush');
+    BEGIN -- the rollback releases this lock, so that appends do not wait for a slow commit
+        PERFORM {schema}.quorate_lock(_store, 'append');
+        RAISE raise_exception;
+    EXCEPTION WHEN raise_exception THEN
+    END;
+    PERFORM {schema}.quorate_lock(_store, 'flush');
     PERFORM FROM {schema}.quorate_head WHERE store = _store FOR UPDATE;
     INSERT INTO {schema}.quorate_log
     SELECT _store, -1, 0, 0, 0, 0, string_agg(sha256(int4send(n)), '')
@@ -382,7 +515,7 @@ def create_sql(schema: str) -> str:
 
     Running them again changes nothing.
     """
-    objects = _OBJECTS.format(schema=quoted(schema))
+    objects = _OBJECTS.format(schema=quoted(schema), notify_timeout_ms=NOTIFY_TIMEOUT_MS)
     return f"{objects}\nREVOKE ALL ON FUNCTION{_listed(schema, FUNCTIONS)}FROM PUBLIC;"
 
 

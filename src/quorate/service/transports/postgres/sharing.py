@@ -46,7 +46,7 @@ class FollowerThread(FollowerHost):
 
     def __init__(self, url: PostgresUrl, registry: _Registry, copy: StoreCopy | None) -> None:
         opener = functools.partial(open_table_to_follow, url)
-        self.follower = LogFollower(opener, str(url), url.failover_grace_s, copy)
+        self.follower = LogFollower(opener, str(url), url.failover_grace_s, copy, url.access)
         self._url = url
         self._registry = registry
         self._users: set[object] = set()

@@ -10,6 +10,7 @@ from __future__ import annotations
 import binascii
 import functools
 import logging
+import math
 import re
 import struct
 from collections.abc import Callable, Collection
@@ -17,6 +18,7 @@ from collections.abc import Callable, Collection
 import msgspec
 from psycopg.pq.abc import PGresult
 
+from quorate._util import clock
 from quorate.service.api.errors import PermissionDenied, RequestFailed, StoreFull
 from quorate.service.api.store_format import FORMAT
 from quorate.service.transports.postgres import schema
@@ -27,7 +29,8 @@ from quorate.service.transports.postgres.connection import (
     read_only_server,
     rows_of,
 )
-from quorate.service.transports.postgres.notifications import POLL_MAX_S
+from quorate.service.transports.postgres.notifications import POLL_MAX_S, POLL_S
+from quorate.service.transports.postgres.publications import explain_publications, publications_sql
 from quorate.service.transports.postgres.table import (
     Append,
     AppendBlocked,
@@ -50,6 +53,13 @@ has left. So without a limit, each retry would add a session, until the applicat
 log in. Locking a row takes up to two waits, which together are less than `connection.SILENCE_S`."""
 SHORT_READ_BYTES = 32 << 10
 """The most entries for a plain query. Their text fits the buffers of any socket."""
+SLOW_FLUSH_S = 0.4
+FLUSH_DELAY_MS = 80
+"""After a request that took SLOW_FLUSH_S, a flush begins this much later, so that the processes
+which the previous flush has served can append again. Otherwise each request would just miss a flush
+and take two, and a call that is queued behind another request of its process would take four."""
+NOTIFY_RETRY_S = 10.0
+"""For how long after a failed notification a process polls, and notifies apart from its appends."""
 
 _STORE = "current_setting('quorate.store')"
 _SLOT = "current_setting('quorate.slot')::bigint"
@@ -67,6 +77,15 @@ _UNDEFINED = "3F000", "42P01", "42883"  # a schema, a table, a function
 _FROM_EXECUTION = _INSUFFICIENT_PRIVILEGE, _READ_ONLY, _DISK_FULL, _LOCK_TIMEOUT, *_UNDEFINED
 """Errors that come from the server, in order with the results. A pooler's own error may replace
 results that the server has produced, so it proves nothing about what was committed."""
+_QUEUE_FULL = "54000"
+_NOT_SUPPORTED = "0A000"
+_FROM_NOTIFY = _QUEUE_FULL, _NOT_SUPPORTED, _INSUFFICIENT_PRIVILEGE, *_UNDEFINED
+_FROM_NOTIFYING_COMMIT = _QUEUE_FULL, _LOCK_TIMEOUT
+"""The server queues notifications before it commits, so these errors abort the transaction."""
+
+
+class _NotifyFailed(Exception):
+    """An append was rolled back, and may succeed without its notifications."""
 
 
 class SqlTable(LogTable):
@@ -87,6 +106,8 @@ class SqlTable(LogTable):
         self._url = url
         self._store = url.store
         self._channels = frozenset[str]()
+        self._notify_failed_at = -math.inf
+        self._flush_delay_ms = 0
         # The database's default may be a stricter level, at which concurrent appends would fail.
         self._begin = (
             "BEGIN ISOLATION LEVEL READ COMMITTED",
@@ -105,10 +126,19 @@ class SqlTable(LogTable):
     ) -> Tail:
         # The read has a transaction of its own. In that of the flush, its result would have to be
         # sent while other sessions wait for the lock, and before the entries are durable.
-        later = [f"SELECT {self._function('flush', self._store)}"] if flush else []
+        later = (
+            [f"SELECT {self._function('flush', self._store, self._flush_delay_ms)}"]
+            if flush
+            else []
+        )
         read = self._function("read", self._store, after, SHORT_READ_BYTES)
         later.append(f"SELECT encode({read}, 'hex')")
+        sent_at = clock.now()
         appended, results = await self._request(append, listen, later)
+        if clock.now() - sent_at > SLOW_FLUSH_S:
+            self._flush_delay_ms = FLUSH_DELAY_MS
+        elif appended:  # any other request may have had nothing to flush
+            self._flush_delay_ms = 0
         text = results[-2].get_value(0, 0)
         found = None if text is None else binascii.unhexlify(text)
         if found == b"":
@@ -118,14 +148,31 @@ class SqlTable(LogTable):
         if found is None:
             return Tail(None, [])
         end = found.index(b"]") + 1
-        return Tail(_decode_head(found[:end]), _unpack_rows(found, end), appended)
+        head = _decode_head(found[:end])
+        if flush and head.is_intact and not head.is_confirmed:
+            flushed, _commit, _timeout, _read, _commit = results[-5:]
+            await self._confirm(head, is_own=flushed.get_value(0, 0) == b"%d" % head.chain)
+        return Tail(head, _unpack_rows(found, end), appended)
 
     async def append(self, append: Append) -> int:
         return (await self._request(append, None, []))[0]
 
     async def notify(self, channels: Collection[str], slot: int) -> None:
+        if (problem := await self.try_notify(channels, slot)) is not None:
+            _warn_about_notifying(problem)
+
+    async def try_notify(self, channels: Collection[str], slot: int) -> str | None:
+        """Notify channels of a slot. Returns the server's error if that fails."""
         names = self._array(channels)
-        await self.query(f"SELECT pg_notify(name, '{slot}') FROM unnest('{names}'::text[]) name")
+        try:
+            await self.connection.execute(
+                f"{self._begin[0]};SET LOCAL lock_timeout = {schema.NOTIFY_TIMEOUT_MS};"
+                f"SELECT pg_notify(name, '{slot}') FROM unnest('{names}'::text[]) name;COMMIT"
+            )
+        except StatementFailed as error:
+            await self._on_notify_failed()
+            return str(error)
+        return None
 
     async def clock_ms(self) -> int:
         return int(await self._call("clock") or 0)
@@ -178,7 +225,37 @@ class SqlTable(LogTable):
             user = self.connection.user
             raise self._denied(f"role {user} lacks privileges in the schema {self._url.schema}")
 
+    async def _confirm(self, head: Head, *, is_own: bool) -> None:
+        """Return once the synchronous standby has the log up to a head; see `quorate_confirm`."""
+        position = self._store, head.slot, head.chain
+        if is_own or await self._call("await_confirmation", *position) != "t":
+            await self._call("confirm", *position)
+
     async def _request(
+        self, append: Append | None, listen: frozenset[str] | None, later: list[str]
+    ) -> tuple[int, list[PGresult]]:
+        """Like `_send`, but an append also succeeds if its notifications fail."""
+        can_notify = clock.now() > self._notify_failed_at + NOTIFY_RETRY_S
+        self.can_listen = can_notify and not self.connection.is_pooled
+        if append is None or not append.channels:
+            return await self._send(append, listen, later)
+        if can_notify:
+            try:
+                return await self._send(append, listen, later)
+            except _NotifyFailed:
+                await self._on_notify_failed()
+        silent = msgspec.structs.replace(append, channels=())
+        slot, results = await self._send(silent, listen, later)
+        await self.notify(append.channels, slot)
+        return slot, results
+
+    async def _on_notify_failed(self) -> None:
+        # The notifications of other processes probably fail as well, so this process polls.
+        self._notify_failed_at = clock.now()
+        self.can_listen = False
+        await self.connection.execute("ROLLBACK")
+
+    async def _send(
         self, append: Append | None, listen: frozenset[str] | None, later: list[str]
     ) -> tuple[int, list[PGresult]]:
         """Listen and append in one transaction, and then run each later statement in its own.
@@ -196,6 +273,11 @@ class SqlTable(LogTable):
         try:
             results = await self.connection.execute(f"{begin};{timeout};{body};COMMIT")
         except StatementFailed as error:
+            causes = _FROM_NOTIFY if error.completed < first_commit else _FROM_NOTIFYING_COMMIT
+            notifies = append is not None and append.channels
+            if notifies and error.completed <= first_commit and error.sqlstate in causes:
+                self._channels = former_channels
+                raise _NotifyFailed from None
             # AppendFailed lets the caller report that the write did not happen, or send it again.
             # If the commit or anything after it fails, the entry may be in the log nevertheless,
             # and the same is true of any error that a pooler has made up.
@@ -232,7 +314,7 @@ class SqlTable(LogTable):
 
     def _subscribe(self, channels: frozenset[str] | None) -> list[str]:
         """The statements after which the session listens to exactly these channels."""
-        if channels is None or channels == self._channels or not self.can_listen:
+        if channels is None or channels == self._channels or self.connection.is_pooled:
             return []
         before, self._channels = self._channels, channels
         changes = self._array(channels - before), self._array(before - channels)
@@ -283,6 +365,10 @@ class SqlTable(LogTable):
         return int(tables or 0), int(keys or 0), is_allowed == "t"
 
     async def _create_tables(self) -> None:
+        ((publications,),) = await self.query(publications_sql(f"'{self._url.schema}'"))
+        if publications:
+            sql = f"the SQL that `{self._schema_command()}` prints"
+            raise PermissionDenied("; ".join(explain_publications(publications, sql)))
         # IF NOT EXISTS does not see a table that another transaction is creating.
         lock = "SELECT pg_advisory_xact_lock(hashtext('quorate_head'))"
         script = schema.create_sql(self._url.schema)
@@ -356,6 +442,16 @@ def _warn_about_polling(endpoint: str) -> None:
         "directly to avoid that",
         endpoint,
         POLL_MAX_S,
+    )
+
+
+@functools.cache
+def _warn_about_notifying(problem: str) -> None:
+    log.warning(
+        "cannot send notifications (%s). Writes succeed, but watches and waiters poll, and may be "
+        "up to %g s late; run `quorate doctor`",
+        problem,
+        POLL_S,
     )
 
 

@@ -64,6 +64,8 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
         snapshot_writer: The random number that identifies the snapshot's parts.
         snapshot_parts: The number of those parts.
         snapshot_log_bytes: The value of `log_bytes` at `snapshot_slot`.
+        is_confirmed: False if a synchronous standby may have lacked the latest entry at that
+            moment. An exchange with a flush returns only once the standby has the entry.
     """
 
     format: int
@@ -83,6 +85,7 @@ class Head(msgspec.Struct, frozen=True, array_like=True, gc=False):
     snapshot_writer: int
     snapshot_parts: int
     snapshot_log_bytes: int
+    is_confirmed: bool = True
 
     @property
     def current_ms(self) -> int:
@@ -149,8 +152,8 @@ class SnapshotId(NamedTuple):
 class LogTable(Protocol):
     """One connection to the log of one store. Calls must not overlap.
 
-    Each call takes one round trip, or two for a long read. It holds no lock and no snapshot in the
-    database while it waits for the client.
+    Each call takes one round trip, and one more for a long read or a synchronous standby. It holds
+    no lock and no snapshot in the database while it waits for the client.
 
     After a call has raised RequestFailed, it may or may not have had its effect, and the connection
     must be closed, unless the error is TablesLocked.
@@ -159,7 +162,7 @@ class LogTable(Protocol):
     the database's commits are. Only flushed entries can be read. A crash may lose the others.
 
     Attributes:
-        can_listen: Whether notifications arrive over this connection.
+        can_listen: Whether notifications can be expected now. Any call may change this.
         on_notification: Called with the channel and the slot of each notification.
         on_lost: Called if the connection is lost between calls.
     """
@@ -189,7 +192,7 @@ class LogTable(Protocol):
         """Append an entry without a flush. Returns its slot, or 0. Raises like `exchange`."""
 
     async def notify(self, channels: Collection[str], slot: int) -> None:
-        """Notify channels of a slot."""
+        """Notify channels of a slot, if the server is able to."""
 
     async def clock_ms(self) -> int:
         """Read the database's wall clock."""

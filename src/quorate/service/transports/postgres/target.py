@@ -8,12 +8,12 @@ import functools
 import msgspec
 
 from quorate.service.api.errors import RequestFailed, Unsupported
-from quorate.service.config.location import read_location_file
+from quorate.service.config.location import Where, read_location_file
 from quorate.service.health.problems import HealthReason
 from quorate.service.transports.native.dispatcher import Dispatcher
 from quorate.service.transports.postgres import require_extra
 from quorate.service.transports.postgres.url import PostgresUrl
-from quorate.service.transports.target import StoreTarget
+from quorate.service.transports.target import StoreAccess, StoreTarget
 
 
 class _UrlFile(msgspec.Struct, frozen=True):
@@ -75,6 +75,9 @@ class PostgresDatabase(StoreTarget):
 
         reading = sharing.database_clock(self.url)
         return [] if reading is None else [reading]
+
+    def with_access(self, given: Where, access: StoreAccess) -> PostgresUrl:
+        return msgspec.structs.replace(self.url, access=access)
 
     def unavailable_hint(self) -> str:
         return ""

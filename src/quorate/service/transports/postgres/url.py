@@ -19,6 +19,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.config.location import StoreUrl, UrlSource
+from quorate.service.transports.target import StoreAccess
 
 SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
 """libpq's two schemes. SQLAlchemy adds the name of a driver, which is ignored."""
@@ -66,6 +67,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
             default.
         schema: The schema that has the tables.
         source: Supplies the URL for each new connection, if it can change.
+        access: What reads may write. Only commands restrict this.
     """
 
     parameters: tuple[tuple[str, str], ...]
@@ -73,6 +75,7 @@ class PostgresUrl(StoreUrl, msgspec.Struct, frozen=True):
     failover_grace_s: float | None = None
     schema: str = DEFAULT_SCHEMA
     source: UrlSource | None = None
+    access: StoreAccess = StoreAccess.FULL
 
     def __post_init__(self) -> None:
         check_name("store", self.store)

@@ -80,7 +80,7 @@ def test_no_session_is_left_waiting_behind_a_table_lock(
         assert writing.result() == 2
 
 
-def test_a_process_opens_no_more_sessions_while_its_earlier_ones_hang(
+def test_a_process_keeps_no_more_sessions_while_its_earlier_ones_hang(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A stopped session stands for one that waits for a disk, which no timeout interrupts."""
@@ -97,7 +97,7 @@ def test_a_process_opens_no_more_sessions_while_its_earlier_ones_hang(
             monkeypatch.setattr(opened, "_timer", None)
             with pytest.raises(Unavailable, match="no response"):
                 await opened.query("SELECT 1")
-        with pytest.raises(Unavailable, match="no other is opened"):
+        with pytest.raises(Unavailable, match="no other is used"):
             await connection.connect(url)
         os.kill(stopped.pop(), signal.SIGCONT)
 
