@@ -26,9 +26,7 @@ HAPPENED = (
 
 def test_real_replicas_keep_their_promises_through_each_kind_of_fault(tmp_path: Path) -> None:
     """However short the time, a run lasts until each kind has occurred."""
-    plan = replace(
-        live_faults.HARSH, pause_s=0.2, think_s=0.15, backup_s=3.0, lasts_s=(0.1, 0.7, 1.5)
-    )
+    plan = replace(live_faults.HARSH, pause_s=0.2, think_s=0.15, lasts_s=(0.1, 0.7, 1.5))
     cluster = live_faults.new_cluster(tmp_path, etcd=True)
     counts = live_faults.run(cluster, seconds=0, seed=0, plan=plan)
     assert [name for name in HAPPENED if not counts[name]] == []

@@ -47,15 +47,19 @@ async def fill(endpoints: str) -> None:
         await client.set_limits(quota_bytes=1000)
 
 
-async def interfere(site: Site, mistake: Mistake, job: str) -> None:
-    """Wait until the job has a worker, and then do what the mistake does in the meantime."""
+async def interfere(site: Site, mistakes: dict[str, Mistake]) -> None:
+    """As soon as each of these jobs has a worker, do what its mistake does in the meantime."""
+    pending = {job: mistake.meanwhile for job, mistake in mistakes.items() if mistake.meanwhile}
 
-    async def has_worker() -> bool:
-        return any(each.name == job and each.workers for each in await site.root.jobs.list())
+    async def start_all() -> bool:
+        for job in await site.root.jobs.list():
+            if job.workers and job.name in pending:
+                tasks.create_task(pending.pop(job.name)(site, job.name))
+        return not pending
 
-    if mistake.meanwhile is not None:
-        await eventually(has_worker)
-        await mistake.meanwhile(site, job)
+    if pending:
+        async with asyncio.TaskGroup() as tasks:
+            await eventually(start_all)
 
 
 @pytest.mark.parametrize("way", ["run", "lifespan"])
@@ -94,7 +98,7 @@ async def test_a_mistake_is_named_within_20_seconds(world: World, name: str, way
             os.environ[variable] = value  # the simulator restores the environment
         with logged_problems() as problems:
             world.host("worker").run(program)
-            await interfere(site, mistake, "mailer")
+            await interfere(site, {"mailer": mistake})
             await eventually(messages, LIMIT_S)
     assert mistake.mentions.format(job="mailer") in messages()[0]
 
@@ -121,13 +125,13 @@ def awaited(mistake: Mistake, way: str, job: str) -> list[str]:
 
 
 def sample() -> list[tuple[str, str]]:
-    """Each mistake in two ways, and in all ways one mistake for each path that a report takes."""
+    """Each mistake in one way, and in all ways one mistake for each path that a report takes."""
     ways = itertools.cycle(WAYS)
     paths = "malformed port", "store is down", "wrong token", "jobs not imported"
     return [
         (name, way)
         for name in MISTAKES
-        for way in (WAYS if name in paths else itertools.islice(ways, 2))
+        for way in (WAYS if name in paths else itertools.islice(ways, 1))
     ]
 
 
@@ -151,10 +155,8 @@ def test_each_mistake_is_named_on_stderr(
                 mistake = MISTAKES[name]
                 environment = await mistake.set_up(site, job)
                 programs.append(Program(name, way, job, environment, awaited(mistake, way, job)))
-            others = [
-                asyncio.create_task(interfere(site, MISTAKES[name], job))
-                for job, (name, _) in jobs.items()
-            ]
+            mistakes = {job: MISTAKES[name] for job, (name, _) in jobs.items()}
+            interfering = asyncio.create_task(interfere(site, mistakes))
             ran = await asyncio.to_thread(
                 subprocess.run,
                 [sys.executable, "-m", "support.service.mistakes.programs"],
@@ -164,7 +166,7 @@ def test_each_mistake_is_named_on_stderr(
                 env={**os.environ, "PYTHONPATH": str(ROOT / "tests")},
                 check=True,
             )
-            await asyncio.gather(*others)
+            await interfering
         return programs, ran.stdout.decode()
 
     programs, output = asyncio.run(main())

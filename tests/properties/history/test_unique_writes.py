@@ -55,10 +55,13 @@ def drawn(draw: random.Random, put: str, take: str) -> list[Operation]:
 @pytest.mark.parametrize(
     ("model", "put", "take"), [(Register(), "write", "read"), (FifoQueue(), "enqueue", "dequeue")]
 )
-def test_a_violation_is_reduced_to_a_few_operations(model: Model, put: str, take: str) -> None:
+@pytest.mark.parametrize("count", [400, pytest.param(2_000, marks=pytest.mark.nightly)])
+def test_a_violation_is_reduced_to_a_few_operations(
+    model: Model, put: str, take: str, count: int
+) -> None:
     draw = random.Random(7)
     told = {"holds": 0, "violated": 0}
-    for _ in range(2_000):
+    for _ in range(count):
         history = drawn(draw, put, take)
         verdict = check_history(history, model).verdict
         few = find_violation(model, history)
@@ -67,8 +70,8 @@ def test_a_violation_is_reduced_to_a_few_operations(model: Model, put: str, take
         told[verdict] += 1
         assert verdict == ("violated" if few else "holds")
         assert not few or check_history(few, model).verdict == "violated"
-    assert told["violated"] > 300
-    assert told["holds"] > 300
+    assert told["violated"] > 0.15 * count
+    assert told["holds"] > 0.15 * count
 
 
 def rounds(clients: int, pause: int = 1) -> list[Operation]:

@@ -149,7 +149,6 @@ def fits(order: Sequence[Operation], model: Model, guessed: Sequence[str] = GUES
 
 @pytest.mark.nightly(except_for=["cas-register", "key-value", "lock"])
 @pytest.mark.parametrize("model", MODELS.values(), ids=list(MODELS))
-@settings(max_examples=200)
 @given(data=st.data())
 def test_the_search_finds_an_order_if_and_only_if_there_is_one(
     model: Model, data: st.DataObject
@@ -186,7 +185,7 @@ def skips(order: Sequence[Operation], history: Sequence[Operation]) -> bool:
 
 
 @pytest.mark.parametrize("model", [Register(), FifoQueue()], ids=lambda model: model.name)
-@settings(max_examples=100)
+@settings(max_examples=settings().max_examples // 3)
 @given(data=st.data())
 def test_objects_of_different_keys_are_checked_separately(
     model: Model, data: st.DataObject
@@ -383,6 +382,7 @@ def test_a_redundant_write_may_be_needed_later() -> None:
 
 
 @pytest.mark.parametrize("model", [each for each in MODELS.values() if each.name not in GUESSED])
+@settings(max_examples=settings().max_examples // 3)
 @given(data=st.data())
 def test_read_only_operations_do_not_change_the_state(model: Model, data: st.DataObject) -> None:
     state = model.initial

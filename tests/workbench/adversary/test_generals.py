@@ -183,6 +183,7 @@ def test_g5_a_commander_and_a_lieutenant_who_collude_divide_the_others(
     assert found == (runs, violations, 0)
 
 
+@pytest.mark.nightly("7")
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [6, 7])
 def test_two_lying_lieutenants_cannot_make_others_disobey(count: int) -> None:
@@ -198,6 +199,7 @@ def test_lemma_1_is_sharp() -> None:
     assert tally(5, 1, {"p2", "p3"}, choices(places), (ATTACK,))[2] > 0
 
 
+@pytest.mark.nightly("traitors1")
 @pytest.mark.slow
 @pytest.mark.parametrize("traitors", [("p1", "p2"), ("p2", "p3")])
 def test_seven_generals_withstand_two_traitors_in_three_rounds(traitors: tuple[str, ...]) -> None:

@@ -338,7 +338,8 @@ def test_in_a_graph_no_node_may_stop() -> None:
 
 
 @pytest.mark.slow
-def test_seeds_with_disk_faults_hold() -> None:
+@pytest.mark.parametrize("count", [10, pytest.param(60, marks=pytest.mark.nightly)])
+def test_seeds_with_disk_faults_hold(count: int) -> None:
     knobs = {"bit_rot": 0.2, "misdirected": 0.2, "torn": 0.5, "stop_rate": 0.5, "crash_rate": 2}
     task = Task(protocol="multi_paxos", fault_settings={"unsafe_ms": 5_000, **knobs})
-    assert campaign(task, first=0, count=60).failures == ()
+    assert campaign(task, first=0, count=count).failures == ()

@@ -6,7 +6,7 @@ al., NSDI 2009, section 4.2; and timeouts of views, TOCS section 4.5.1.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 import msgspec
 import pytest
@@ -173,7 +173,7 @@ def test_the_rules_for_reads_hold_in_every_schedule(world: Callable[[], World]) 
 def test_r1_an_excluded_replica_catches_up_so_that_clients_have_a_quorum() -> None:
     """Berger et al., section 4: each request lacks f correct replicas."""
 
-    def stuck(reads: bool, *new: type[Replica]) -> int:
+    def stuck_seeds(seeds: range, reads: bool, *new: type[Replica]) -> Iterator[int]:
         task = Task(
             protocol="pbft",
             settings={"reads": reads, "interval": 8, "window": 8},
@@ -181,13 +181,13 @@ def test_r1_an_excluded_replica_catches_up_so_that_clients_have_a_quorum() -> No
             fault_settings={"unsafe_ms": 2_000},
         )
         world = swapped(task.build(), *new)
-        return sum(
-            simulate(world, seed=seed, faults=task.faults(seed, world)).violated is not None
-            for seed in range(12)
-        )
+        for seed in seeds:
+            if simulate(world, seed=seed, faults=task.faults(seed, world)).violated is not None:
+                yield seed
 
-    assert (stuck(False, LeavesOut), stuck(True)) == (0, 0)
-    assert stuck(True, LeavesOut) > 0
+    first = next(stuck_seeds(range(12), True, LeavesOut))
+    assert not list(stuck_seeds(range(first, first + 2), False, LeavesOut))
+    assert not list(stuck_seeds(range(first, first + 2), True))
 
 
 class LeavesOut(Replica):

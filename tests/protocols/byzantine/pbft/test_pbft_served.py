@@ -314,6 +314,7 @@ def test_a_client_sends_the_requests_of_its_host() -> None:
     assert found == [("c1", 70, b"1 x"), ("c1", 80, b"2 y")]
 
 
+@pytest.mark.nightly(*map(str, range(10, 40)))
 @pytest.mark.parametrize("seed", range(40))
 def test_hosts_agree_despite_losses_delays_and_restarts(seed: int) -> None:
     """With messages in any order, some lost, replicas that restart, and slow hosts."""

@@ -8,6 +8,7 @@ milliseconds.
 from __future__ import annotations
 
 import asyncio
+import gc
 import importlib
 import os
 import signal
@@ -154,6 +155,7 @@ def main() -> None:
         importlib.import_module(name)
     Path("app.py").write_text("import sys\nclient = sys.modules['factory'].create()")
     logs = {program.job: Path(f"{program.job}.log") for program in programs}
+    gc.freeze()  # or else each program would copy the pages of all objects
     running = {_fork(program, logs[program.job]): program for program in programs}
     deadline = time.monotonic() + HANG_S
     while running:
