@@ -269,6 +269,12 @@ for name, subject in MUTATED.items():
 
 
 @part
+def nightly_long_runs(session: Session) -> None:
+    """After changing the runtime or a long-running protocol. ARGS="20000 bayou" is shorter."""
+    record(session, "long-runs", "-m", "campaigns.long_runs", *session.posargs)
+
+
+@part
 def nightly_ablation(session: Session) -> None:
     """After changing a search strategy. QUORATE_MUTANT_SECONDS=1 is shorter."""
     python(session, "-m", "benchmarks.campaigns", "ablation")

@@ -1,4 +1,4 @@
-"""Converts settings from the text that people type to values of the right type."""
+"""Converts settings from the text that people type to values, and checks their ranges."""
 
 from __future__ import annotations
 
@@ -28,6 +28,19 @@ def typed(name: str, value: object, hint: Any) -> Any:
             continue
     advice = "; give each setting its own --set" if "=" in str(value) else ""
     raise UsageError(f"setting {name} must be {_describe(hint)}, got {value!r}{advice}")
+
+
+def require_at_least(least: int, **settings: int) -> None:
+    """Raise UsageError, which names the setting, if one is below `least`."""
+    for name, value in settings.items():
+        if value < least:
+            raise UsageError(f"{name} must be at least {least}, got {value}")
+
+
+def require_member(me: str, nodes: tuple[str, ...]) -> None:
+    """Raise UsageError unless `nodes` are distinct, and include `me`."""
+    if me not in nodes or len(set(nodes)) < len(nodes):
+        raise UsageError(f"nodes must be distinct, and include {me!r}, got {nodes}")
 
 
 def _readings(value: object) -> Iterator[object]:

@@ -10,6 +10,7 @@ and Atomic Group Multicast, TOCS 9(3) 1991 (virtual synchrony).
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator
 from itertools import pairwise
 
@@ -28,7 +29,22 @@ from quorate.kernel import (
 
 
 class Multicast(Request, frozen=True):
-    """This node multicasts `message` to its group, itself included. Messages are unique."""
+    """This node multicasts `message` to its group, itself included. `number` tells equal
+    messages of one node apart."""
+
+    message: str
+    number: int = 1
+
+
+class Rejected(Output, frozen=True):
+    """This node has not sent `message`, and will not: no member delivers it."""
+
+    message: str
+    reason: str
+
+
+class Unconfirmed(Output, frozen=True):
+    """This node was excluded after it had sent `message`. Whether the group has it is unknown."""
 
     message: str
 
@@ -40,16 +56,18 @@ class Delivered(Output, frozen=True):
     view: int
     number: int
     message: str
+    sender: NodeId = ""
 
 
 class Entered(Output, frozen=True):
     """This member has entered a view. `history`: the messages delivered before; if it has `joined`,
     those in the state transferred to it, which replaces its own. Later views have higher numbers.
-    Members of the first view need not emit this."""
+    Members of the first view need not emit this. `omitted`: how many messages precede `history`."""
 
     view: int
     history: tuple[str, ...]
     joined: bool = False
+    omitted: int = 0
 
 
 class Incarnation(msgspec.Struct):
@@ -60,6 +78,7 @@ class Incarnation(msgspec.Struct):
     log: list[str]
     numbers: list[int]
     causes: dict[str, frozenset[str]]
+    sent: set[Multicast] = set()  # not shared: msgspec copies defaults
 
 
 def _incarnations(state: GlobalState) -> list[Incarnation]:
@@ -75,6 +94,7 @@ def _incarnations(state: GlobalState) -> list[Incarnation]:
             incarnations.append(now[node])
         if isinstance(output, Multicast):
             incarnation = now[node]
+            incarnation.sent.add(output)
             incarnation.causes[output.message] = (
                 frozenset(incarnation.log) | incarnation.causes.keys()
             )
@@ -91,9 +111,14 @@ def _present(state: GlobalState) -> list[Incarnation]:
     return [incarnations.get(node) or Incarnation(node, [], [], {}) for node in nodes]
 
 
+def _times_sent(state: GlobalState) -> Counter[str]:
+    return Counter(output.message for _, output in set(state.outputs(Multicast)))
+
+
 def _once(state: GlobalState) -> bool:
+    sent = _times_sent(state)
     return all(
-        len(set(incarnation.log)) == len(incarnation.log)
+        all(count <= max(sent[text], 1) for text, count in Counter(incarnation.log).items())
         and incarnation.numbers == [*range(len(incarnation.log))]
         for incarnation in _incarnations(state)
     )
@@ -111,10 +136,12 @@ def _after(causes: Callable[[Incarnation, str], frozenset[str]]) -> Callable[[Gl
 
     def holds(state: GlobalState) -> bool:
         incarnations = _incarnations(state)
+        sent = _times_sent(state)
         needed = {
             message: causes(incarnation, message)
             for incarnation in incarnations
             for message in incarnation.causes
+            if sent[message] == 1  # equal messages cannot be told apart, so they are only counted
         }
         for incarnation in incarnations:
             had: set[str] = set()
@@ -153,14 +180,14 @@ def _compatible(state: GlobalState) -> bool:
     return all(longer[: len(shorter)] == shorter for shorter, longer in pairwise(logs))
 
 
-def _asked(state: GlobalState) -> set[str]:
-    return {message for incarnation in _present(state) for message in incarnation.causes}
+def _asked(state: GlobalState) -> Counter[str]:
+    return Counter(sent.message for incarnation in _present(state) for sent in incarnation.sent)
 
 
 def _all_delivered(state: GlobalState) -> bool:
     asked = _asked(state)
     return bool(state.outputs(Multicast)) and all(
-        asked <= set(incarnation.log) for incarnation in _present(state)
+        asked <= Counter(incarnation.log) for incarnation in _present(state)
     )
 
 
@@ -174,7 +201,7 @@ def _everything_anyone_delivered(state: GlobalState) -> bool:
 
 
 no_duplication = always("no duplication", _once)
-"""No member delivers a message twice."""
+"""No member delivers a message more often than it was multicast."""
 
 no_creation = always("no creation", _known)
 """A delivered message was multicast by some node."""
@@ -192,7 +219,7 @@ causal_order = always(
 
 agreement = always(
     "virtual synchrony",
-    lambda state: all(set(one) == set(other) for one, other in _histories(state)),
+    lambda state: all(sorted(one) == sorted(other) for one, other in _histories(state)),
 )
 """Virtual synchrony: members that enter a view together have delivered the same messages before it.
 Messages delivered only by members that failed do not count."""

@@ -6,7 +6,7 @@ Programming, 2011, sections 2.4 (perfect links) and 3.9 (FIFO order).
 
 from __future__ import annotations
 
-from itertools import pairwise
+from collections import Counter
 
 from quorate.kernel import GlobalState, NodeId, Output, always, eventually, sometimes
 
@@ -20,10 +20,7 @@ class Sent(Output, frozen=True):
 
 
 class Delivered(Output, frozen=True):
-    """This node delivers `item` of `src`, as number `number` on that link.
-
-    Items of one link are unique.
-    """
+    """This node delivers `item` of `src`, as number `number` on that link."""
 
     src: NodeId
     number: int
@@ -55,26 +52,35 @@ def _created(state: GlobalState) -> bool:
 def _ordered(state: GlobalState) -> bool:
     sent = _sent(state)
     for way, items in _delivered(state).items():
-        places = [sent[way].index(item) for item in items if item in sent.get(way, ())]
-        if any(later < earlier for earlier, later in pairwise(places)):
-            return False
+        if Counter(items) <= Counter(sent.get(way, ())):  # otherwise another property is violated
+            remaining = iter(sent[way])
+            if not all(item in remaining for item in items):
+                return False
     return True
+
+
+def _once(state: GlobalState) -> bool:
+    sent = _sent(state)
+    return all(
+        count == 1 or count <= sent.get(way, []).count(item)
+        for way, items in _delivered(state).items()
+        for item, count in Counter(items).items()
+    )
 
 
 def _all_delivered(state: GlobalState) -> bool:
     sent = _sent(state)
     delivered = _delivered(state)
-    return bool(sent) and all(set(items) <= set(delivered.get(w, ())) for w, items in sent.items())
+    return bool(sent) and all(
+        Counter(items) <= Counter(delivered.get(w, ())) for w, items in sent.items()
+    )
 
 
 no_creation = always("no creation", lambda state: not _created(state))
 """A delivered item was sent by its source."""
 
-no_duplication = always(
-    "no duplication",
-    lambda state: all(len(items) == len(set(items)) for items in _delivered(state).values()),
-)
-"""No item is delivered twice."""
+no_duplication = always("no duplication", _once)
+"""No item is delivered more often than it was sent."""
 
 fifo_order = always("fifo order", _ordered)
 """Items are delivered in the order of sending."""

@@ -133,6 +133,7 @@ def chapters() -> dict[str, str]:
         for protocol in pkgutil.iter_modules(
             importlib.import_module(f"{__name__}.{chapter.name}").__path__
         )
+        if not protocol.name.startswith("_")  # shared by the protocols of a chapter
     }
 
 

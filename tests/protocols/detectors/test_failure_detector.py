@@ -37,6 +37,7 @@ from quorate.protocols.detectors.failure_detector import (
     TRIES,
     Back,
     Node,
+    Outdated,
     Patience,
     Ping,
     Pong,
@@ -149,7 +150,8 @@ def test_a_suspicion_before_a_restart_was_no_mistake() -> None:
 
 def test_responses_of_an_earlier_incarnation_are_ignored() -> None:
     before = node(asking(incarnation=2, suspected=True))
-    assert before.step(Receive("n2", Pong(4, 1))) == (before, (Ignore("an earlier incarnation"),))
+    effects = Send("n2", Outdated(2)), Ignore("an earlier incarnation")
+    assert before.step(Receive("n2", Pong(4, 1))) == (before, effects)
     assert before.step(Receive("n2", Back(2))) == (before, (Ignore("already heard"),))
 
 
@@ -259,3 +261,8 @@ def test_one_probe_of_two_nodes_in_every_schedule_with_a_crash() -> None:
 def test_a_node_is_steady_after_enough_successful_probes() -> None:
     after = node(asking(answered=STEADY - 1)).step(Receive("n2", Pong(4, 1)))[0]
     assert after.steady("n2") == STEADY
+
+
+def test_an_unknown_node_is_not_monitored() -> None:
+    started, _ = Node("n1", GROUP, Patience.GROWS, 10).step(Start())
+    assert started.step(Receive("n9", Pong(1, 1))) == (started, (Ignore("an unknown node"),))

@@ -184,3 +184,8 @@ def test_a_timeout_of_zero_is_rejected() -> None:
 
 def test_the_world_has_the_requested_number_of_nodes() -> None:
     assert [process.me for process in world(4).processes] == ["n1", "n2", "n3", "n4"]
+
+
+def test_an_unknown_node_is_not_monitored() -> None:
+    started, _ = Node("n1", GROUP, Patience.GROWS, 10).step(Start())
+    assert started.step(Receive("n9", Beat(1, 1))) == (started, (Ignore("an unknown node"),))

@@ -127,7 +127,7 @@ def test_a_false_suspicion_lengthens_the_timeout() -> None:
 
 @pytest.mark.parametrize("setting", ["threshold", "window", "deviation_ms", "first_ms"])
 def test_invalid_settings_are_rejected(setting: str) -> None:
-    with pytest.raises(UsageError, match=r"^threshold"):
+    with pytest.raises(UsageError, match=r"got.* 0"):
         build_world("phi_accrual", settings={setting: 0})
 
 

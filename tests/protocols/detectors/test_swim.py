@@ -255,3 +255,11 @@ def test_it_holds_in_every_schedule_in_which_one_of_three_probes() -> None:
     result = check(msgspec.structs.replace(base, properties=(honesty, noticed)))
     assert result.exit_code == 0
     pin("as it was", result, distinct=242_347, transitions=2_076_145, depth=36)
+
+
+def test_an_unknown_node_is_not_monitored() -> None:
+    started, _ = Node("n1", Threshold(NAMES, 1), Patience.GROWS, 300).step(Start())
+    assert started.step(Receive("n9", Ack(1, "n1", "n9", (News("n9", 1),)))) == (
+        started,
+        (Ignore("an unknown node"),),
+    )

@@ -5,9 +5,7 @@ from __future__ import annotations
 from quorate.kernel import (
     Emit,
     Ignore,
-    InstanceOutput,
     Majority,
-    Map,
     Receive,
     Send,
     Start,
@@ -18,21 +16,26 @@ from quorate.properties.delivery import Delivered, Multicast
 from quorate.protocols import build_world
 from quorate.protocols.groups.abcast_by_consensus import (
     Decide,
+    Entry,
     Estimate,
+    InSlot,
     Instance,
     Invoke,
     Orderer,
     Propose,
     Tell,
+    encode_batch,
 )
 from quorate.workbench.modelcheck import check
 from support.pins import pin
 
-SLOTS = ("n1.1", "n1.2")
+A, B, C, D = ("n1", 1, "a"), ("n1", 2, "b"), ("n2", 1, "c"), ("n2", 2, "d e")
+INITIAL = Orderer("n1", ("n1", "n2"), ("a", "b"), window=1)
+STARTED, _ = INITIAL.step(Start())
 
 
-def orderer(*told: str, log: tuple[str, ...] = (), slot: int = 0) -> Orderer:
-    return Orderer("n1", ("n2",), SLOTS, ("a", "b"), frozenset(told), log, slot)
+def decision(slot: int, *batch: Entry) -> Receive:
+    return Receive("n2", InSlot(slot, Decide(encode_batch(frozenset(batch)))))
 
 
 def outputs(effects: tuple[object, ...]) -> list[object]:
@@ -44,45 +47,37 @@ def sends(effects: tuple[object, ...]) -> list[Send]:
 
 
 def test_a_message_is_sent_to_all_and_proposed() -> None:
-    after, effects = orderer().step(Start(False))
+    after, effects = INITIAL.step(Start())
     assert outputs(effects) == [Multicast("a")]
-    assert sends(effects) == [Send("n2", Tell("a")), Send("n1.1", Invoke("a"))]
-    assert after.told == {"a"}
+    assert sends(effects) == [Send("n2", Tell((A,)))]
+    assert after.instances[1].estimate == encode_batch(frozenset({A}))
 
 
 def test_a_message_is_repeated_until_it_is_delivered() -> None:
-    _, effects = orderer("a").step(Timeout("tell"))
-    assert sends(effects) == [Send("n2", Tell("a"))]
-
-
-def test_messages_of_others_are_proposed_with_waiting_ones_in_sorted_order() -> None:
-    after, effects = orderer("b").step(Receive("n2", Tell("a")))
-    assert sends(effects) == [Send("n1.1", Invoke("a b"))]
-    assert after.told == {"a", "b"}
+    assert sends(STARTED.step(Timeout("tell"))[1]) == [Send("n2", Tell((A,)))]
 
 
 def test_a_known_message_is_ignored() -> None:
-    for known in (orderer("c"), orderer(log=("c",), slot=1)):
-        assert known.step(Receive("n2", Tell("c"))) == (known, (Ignore("already known"),))
+    told = Receive("n2", Tell((C,)))
+    for known, _ in (STARTED.step(told), STARTED.step(decision(1, C))):
+        assert known.step(told) == (known, (Ignore("already known"),))
 
 
-def test_a_batch_is_delivered_in_its_order_with_unknown_messages() -> None:
-    after, effects = orderer("c").step(InstanceOutput("n1.1", Decided("c d")))
-    assert outputs(effects)[:2] == [Delivered(1, 1, "c"), Delivered(1, 2, "d")]
-    assert (after.log, after.slot, after.told) == (("c", "d"), 1, frozenset({"a"}))
+def test_an_unknown_node_is_ignored() -> None:
+    assert STARTED.step(Receive("n9", Tell((C,)))) == (STARTED, (Ignore("an unknown node"),))
 
 
 def test_batches_are_delivered_in_the_order_of_their_instances() -> None:
-    early, effects = orderer().step(InstanceOutput("n1.2", Decided("d")))
-    assert (early.log, outputs(effects)) == ((), [])
-    after, effects = early.step(InstanceOutput("n1.1", Decided("c")))
-    assert outputs(effects)[:2] == [Delivered(1, 1, "c"), Delivered(1, 2, "d")]
-    assert (after.log, after.slot) == (("c", "d"), 2)
+    early, effects = STARTED.step(decision(2, D))
+    assert outputs(effects) == []
+    _, effects = early.step(decision(1, C))
+    assert outputs(effects) == [Delivered(1, 1, "c", "n2"), Delivered(1, 2, "d e", "n2")]
 
 
-def test_delivered_messages_are_not_proposed_again() -> None:
-    _, effects = orderer("a", "c").step(InstanceOutput("n1.1", Decided("a")))
-    assert Send("n1.2", Invoke("b c")) in sends(effects)
+def test_the_next_proposal_has_all_messages_that_are_not_delivered() -> None:
+    told, _ = STARTED.step(Receive("n2", Tell((C,))))
+    after, _ = told.step(decision(1, A))
+    assert after.instances[2].estimate == encode_batch(frozenset({B, C}))
 
 
 def instance(initial_value: str = "", **fields: object) -> Instance:
@@ -121,9 +116,9 @@ def test_an_instance_keeps_its_first_proposal() -> None:
 
 
 def test_delivered_messages_survive_a_crash() -> None:
-    decided = Map({SLOTS[0]: "a"})
-    after, _ = Orderer("n1", ("n2",), SLOTS, ("a",)).step(InstanceOutput("n1.1", Decided("a")))
-    assert (after.log, after.decided) == (("a",), decided)
+    after, _ = STARTED.step(decision(1, A))
+    _, effects = after.restart(INITIAL).step(Start(recovered=True))
+    assert outputs(effects) == [Delivered(1, 1, "a", "n1"), Multicast("b", 2)]
 
 
 def test_all_deliver_the_same_in_every_schedule() -> None:

@@ -80,7 +80,7 @@ def test_the_token_goes_to_the_sender_of_the_next_text() -> None:
     taker, delivered, _ = hears(taker, "n1", 1, Next("n2"))
     assert (delivered, taker.sequencer) == (["a"], "n2")
     _, effects = taker.step(Timeout("say"))
-    assert Emit(Delivered(1, 2, "b")) in effects
+    assert Emit(Delivered(1, 2, "b", "n2")) in effects
 
 
 def test_the_new_token_holder_orders_the_waiting_texts() -> None:

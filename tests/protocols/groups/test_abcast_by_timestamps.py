@@ -7,8 +7,8 @@ import pytest
 from quorate.kernel import Context, Emit, Ignore, Receive, Send, Start, Timeout, Weighted
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
-from quorate.protocols.groups.abcast_by_timestamps import Member, Offer, Place, Time
-from quorate.protocols.groups.views import Data, Group, Payload
+from quorate.protocols.groups.abcast_by_timestamps import Member, Numbered, Offer, Place, Time
+from quorate.protocols.groups.views import Data, Group
 from quorate.workbench.modelcheck import check
 from support.pins import pin
 
@@ -26,7 +26,7 @@ def sends(effects: tuple[object, ...]) -> list[Send]:
 
 
 def hears(
-    listener: Member, src: str, number: int, what: Payload | Place
+    listener: Member, src: str, number: int, what: Numbered | Place
 ) -> tuple[Member, list[str]]:
     """The member after it received a multicast, and what it delivers."""
     after, effects = listener.step(Receive(src, Data(1, number, what)))
@@ -35,46 +35,46 @@ def hears(
 
 
 def test_each_text_is_offered_a_later_timestamp() -> None:
-    listener, effects = member("n2").step(Receive("n1", Data(1, 1, Payload("a"))))
-    assert sends(effects) == [Send("n1", Offer("a", Time(1, "n2")))]
-    _, effects = listener.step(Receive("n3", Data(1, 1, Payload("c"))))
-    assert sends(effects) == [Send("n3", Offer("c", Time(2, "n2")))]
+    listener, effects = member("n2").step(Receive("n1", Data(1, 1, Numbered("a", 1))))
+    assert sends(effects) == [Send("n1", Offer(1, 1, Time(1, "n2")))]
+    _, effects = listener.step(Receive("n3", Data(1, 1, Numbered("c", 1))))
+    assert sends(effects) == [Send("n3", Offer(1, 1, Time(2, "n2")))]
 
 
 def test_the_latest_timestamp_offered_is_final() -> None:
     speaker, _ = member("n1", "a").step(Timeout("say"))
-    speaker, effects = speaker.step(Receive("n2", Offer("a", Time(4, "n2"))))
+    speaker, effects = speaker.step(Receive("n2", Offer(1, 1, Time(4, "n2"))))
     assert sends(effects) == []
-    speaker, effects = speaker.step(Receive("n3", Offer("a", Time(2, "n3"))))
-    told = Data(1, 2, Place("a", Time(4, "n2")))
+    speaker, effects = speaker.step(Receive("n3", Offer(1, 1, Time(2, "n3"))))
+    told = Data(1, 2, Place(1, Time(4, "n2")))
     assert sends(effects) == [Send("n2", told), Send("n3", told)]
     assert (speaker.log, speaker.clock, len(speaker.offers)) == (("a",), 4, 0)
-    late = Receive("n2", Offer("a", Time(4, "n2")))
+    late = Receive("n2", Offer(1, 1, Time(4, "n2")))
     assert speaker.step(late)[1] == (Ignore("its position is final, or it gets none in this view"),)
 
 
 def test_a_text_waits_while_another_may_precede_it() -> None:
-    listener, _ = hears(member("n2"), "n1", 1, Payload("a"))
-    listener, _ = hears(listener, "n3", 1, Payload("c"))
-    listener, told = hears(listener, "n3", 2, Place("c", Time(3, "n1")))
+    listener, _ = hears(member("n2"), "n1", 1, Numbered("a", 1))
+    listener, _ = hears(listener, "n3", 1, Numbered("c", 1))
+    listener, told = hears(listener, "n3", 2, Place(1, Time(3, "n1")))
     assert told == []
-    assert hears(listener, "n1", 2, Place("a", Time(2, "n3")))[1] == ["a", "c"]
-    assert hears(listener, "n1", 2, Place("a", Time(4, "n3")))[1] == ["c", "a"]
+    assert hears(listener, "n1", 2, Place(1, Time(2, "n3")))[1] == ["a", "c"]
+    assert hears(listener, "n1", 2, Place(1, Time(4, "n3")))[1] == ["c", "a"]
 
 
 def test_heartbeats_repeat_an_offer_until_the_timestamp_is_final() -> None:
-    listener, _ = hears(member("n2"), "n1", 1, Payload("a"))
-    offer = Send("n1", Offer("a", Time(1, "n2")))
+    listener, _ = hears(member("n2"), "n1", 1, Numbered("a", 1))
+    offer = Send("n1", Offer(1, 1, Time(1, "n2")))
     assert offer in listener.step(Timeout("beat"))[1]
-    listener, _ = hears(listener, "n1", 2, Place("a", Time(1, "n3")))
+    listener, _ = hears(listener, "n1", 2, Place(1, Time(1, "n3")))
     assert offer not in listener.step(Timeout("beat"))[1]
 
 
 def test_at_the_end_of_a_view_texts_without_a_timestamp_are_delivered_by_sender() -> None:
-    listener, _ = hears(member("n2"), "n3", 1, Payload("c"))
-    listener, _ = hears(listener, "n1", 1, Payload("a"))
-    listener, _ = hears(listener, "n1", 2, Payload("b"))
-    listener, _ = hears(listener, "n1", 3, Place("b", Time(5, "n3")))
+    listener, _ = hears(member("n2"), "n3", 1, Numbered("c", 1))
+    listener, _ = hears(listener, "n1", 1, Numbered("a", 1))
+    listener, _ = hears(listener, "n1", 2, Numbered("b", 2))
+    listener, _ = hears(listener, "n1", 3, Place(2, Time(5, "n3")))
     listener.ended(Context("n2"))
     assert listener.log == ("b", "a", "c")
 
@@ -100,6 +100,11 @@ def test_all_members_agree_in_every_schedule_with_a_crash_and_a_join(
 
 def test_a_member_that_is_alone_places_each_queued_text_once() -> None:
     group = Group(Weighted(("n1",), (1,), 1), members=1)
-    _, effects = Member("n1", group, outbox=(Payload("a"), Payload("b"))).step(Start())
+    _, effects = Member("n1", group, outbox=(Numbered("a", 1), Numbered("b", 2))).step(Start())
     outputs = [effect.output for effect in effects if isinstance(effect, Emit)]
     assert [each.message for each in outputs if isinstance(each, Delivered)] == ["a", "b"]
+
+
+def test_an_offer_from_another_view_does_not_count() -> None:
+    speaker, _ = member("n1", "a").step(Timeout("say"))
+    assert speaker.step(Receive("n2", Offer(2, 1, Time(4, "n2"))))[0] == speaker

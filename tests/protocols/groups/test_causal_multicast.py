@@ -79,3 +79,9 @@ def test_causes_come_first_in_every_schedule_with_a_crash_and_a_join(
     result = check(build_world("causal_multicast", "small", settings))
     assert {verdict.verdict for verdict in result.verdicts} == {"holds"}
     pin("three nodes", result, distinct=distinct, transitions=transitions)
+
+
+def test_equal_texts_that_wait_together_are_both_delivered() -> None:
+    listener, _ = hears(member(), "p3", 1, Stamped("+1", (1, 0, 0)))
+    listener, _ = hears(listener, "p3", 2, Stamped("+1", (1, 0, 0)))
+    assert hears(listener, "p1", 1, Stamped("lunch?", (0, 0, 0)))[1] == ["lunch?", "+1", "+1"]

@@ -23,7 +23,15 @@ from quorate.kernel import (
 )
 from quorate.properties.link import Delivered, Sent
 from quorate.protocols import build_world
-from quorate.protocols.links.reliable_link import RESEND_MS, Ack, Data, Give, Receiver, Sender
+from quorate.protocols.links.reliable_link import (
+    RESEND_MS,
+    Ack,
+    Count,
+    Data,
+    Give,
+    Receiver,
+    Sender,
+)
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, SimulationResult, simulate
 from support.pins import pin
@@ -33,7 +41,8 @@ RESEND = SetTimer("resend", RESEND_MS)
 
 
 def sender(sent: int = 0, acknowledged: int = 0) -> Sender:
-    return Sender("s", "r", ITEMS, 2, sent, acknowledged)
+    left = Map(enumerate(ITEMS[acknowledged:], start=acknowledged + 1))
+    return Sender("s", "r", ITEMS, 2, sent, acknowledged, left, compares=False)
 
 
 def receiver(count: int) -> Receiver:
@@ -55,13 +64,13 @@ def test_a_sender_fills_its_window() -> None:
 
 
 def test_later_items_wait_for_the_window() -> None:
-    idle = Sender("s", "r", (), 1)
+    idle = Sender("s", "r", (), 1, compares=False)
     after, effects = idle.step(Receive("u", Give("a")))
-    assert (after.items, after.sent) == (("a",), 1)
+    assert (after.given, after.sent) == (1, 1)
     assert effects == (says(1), sends(1), RESEND)
     after, effects = after.step(Receive("u", Give("b")))
-    assert (after.items, after.sent) == (("a", "b"), 1)
-    assert effects == (says(2), RESEND)
+    assert (after.given, after.sent) == (2, 1)
+    assert effects == (says(2),)
 
 
 def test_an_acknowledgement_moves_the_window_on() -> None:
@@ -175,3 +184,9 @@ def test_with_a_large_window_all_items_take_one_delay(items: int) -> None:
     assert outcome.trace is not None
     delivered = [r.at_us for r in outcome.trace.records if "! Delivered" in r.line]
     assert delivered == [1_000] * items
+
+
+def test_a_sender_sends_nothing_before_it_knows_the_count_of_the_receiver() -> None:
+    waiting, effects = Sender("s", "r", ITEMS).step(Start())
+    assert sends(1) not in effects
+    assert sends(1) in waiting.step(Receive("r", Count(0, 0)))[1]

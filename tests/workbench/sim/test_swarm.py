@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from quorate.protocols import names
+from quorate.protocols import names, worlds_of
 from quorate.workbench.sim import Task, campaign, executor_for
 
 SHORT = {"unsafe_ms": 5_000}
@@ -22,6 +22,11 @@ VARIANTS = [
     Task(protocol="two_phase_commit", settings={"participants": 5}, fault_settings=SHORT),
 ]
 WORLDS = [*(Task(protocol=name, fault_settings=SHORT) for name in names()), *VARIANTS]
+EQUAL = [
+    Task(protocol=name, world="equal", fault_settings=SHORT)
+    for name in names()
+    if "equal" in worlds_of(name)
+]
 
 
 @pytest.mark.nightly(
@@ -48,10 +53,13 @@ def test_a_few_seeds_hold(task: Task) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("task", VARIANTS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
+@pytest.mark.parametrize(
+    "task", VARIANTS + EQUAL, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}"
+)
 def test_many_more_seeds_hold(task: Task, seeds: Callable[[int], int]) -> None:
     """`make nightly PART=campaigns` does the same for the default world of each protocol."""
+    count = 5 * MANY if task in EQUAL else seeds(MANY)  # their runs are long
     with executor_for(jobs=2) as executor:
-        result = campaign(task, first=1_000, count=seeds(MANY), executor=executor)
+        result = campaign(task, first=1_000, count=count, executor=executor)
     assert [task.command(run.seed) for run in result.failures] == []
     assert result.bounded == 0

@@ -9,7 +9,8 @@ Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed
 1996, figure 10, with pings in place of heartbeats.
 
 Differences: nodes recover, and announce it; a timeout doubles after each mistake, so that there
-are few mistakes whatever the bound is.
+are few mistakes whatever the bound is; a node that has lost its disk is told its last incarnation
+number; nodes outside the configured group are not monitored.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Context, Map, Message, NodeId, Stable, Threshold, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least, require_member
 from quorate.properties.detection import (
     ACCURATE,
     EVENTUALLY_PERFECT,
@@ -56,6 +58,14 @@ class Back(Message, frozen=True):
     incarnation: int
 
 
+class Outdated(Message, frozen=True):
+    """Node → suspected node: its messages are ignored, because this incarnation of it is known,
+    with this number of a heartbeat."""
+
+    incarnation: int
+    number: int = 0
+
+
 class Patience(enum.StrEnum):
     """How the timeout changes, which determines the class of the detector."""
 
@@ -86,8 +96,10 @@ class Monitor(Detector):
     watches: Map[NodeId, Watch] = Map()
 
     def __post_init__(self) -> None:
-        if self.wait_ms < 1:
-            raise UsageError(f"wait_ms must be at least 1, got {self.wait_ms}")
+        require_at_least(1, wait_ms=self.wait_ms)
+        require_member(self.me, self.group.nodes)
+        if not isinstance(self.patience, Patience):
+            raise UsageError(f"patience must be a member of Patience, got {self.patience!r}")
 
     def monitored(self) -> tuple[NodeId, ...]:
         return tuple(node for node in self.group.nodes if node != self.me)
@@ -116,9 +128,19 @@ class Monitor(Detector):
         raise NotImplementedError
 
     def on_back(self, ctx: Context, src: NodeId, m: Back) -> None:
+        if src not in self.watches:
+            return ctx.ignore("an unknown node")
         if m.incarnation <= self.watches[src].incarnation:
             return ctx.ignore("already heard")
         self.hear(ctx, src, m.incarnation)
+
+    def supersede(self, ctx: Context, incarnation: int) -> None:
+        """Begin an incarnation above one that the others know, and that the disk has lost.
+
+        They would otherwise ignore this node, and suspect it forever.
+        """
+        self.incarnation = incarnation + 1
+        ctx.output(Began(self.incarnation))
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
         """Trust a node from which a message arrived; a higher incarnation shows that it had
@@ -148,6 +170,10 @@ class Node(Monitor):
     """Pings the others, and answers their pings."""
 
     probes_max: int = 0
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        require_at_least(0, probes_max=self.probes_max)
 
     def begin(self, ctx: Context) -> None:
         for node in self.monitored():
@@ -192,7 +218,11 @@ class Node(Monitor):
         ctx.send(src, Pong(m.probe, self.incarnation))
 
     def on_pong(self, ctx: Context, src: NodeId, m: Pong) -> None:
+        if src not in self.watches:
+            return ctx.ignore("an unknown node")
         if m.incarnation < self.watches[src].incarnation:
+            if self.suspects(src) and not self.probes_max:  # a bounded run loses no disk
+                ctx.send(src, Outdated(self.knows(src)))
             return ctx.ignore("an earlier incarnation")
         self.hear(ctx, src, m.incarnation)
         watch = self.watches[src]
@@ -200,6 +230,11 @@ class Node(Monitor):
             return ctx.ignore("not the current probe")
         self.note(src, answered=watch.answered + 1)
         self.pause(ctx, src)
+
+    def on_outdated(self, ctx: Context, src: NodeId, m: Outdated) -> None:
+        if m.incarnation <= self.incarnation:
+            return ctx.ignore("already heard")
+        self.supersede(ctx, m.incarnation)
 
 
 def world(

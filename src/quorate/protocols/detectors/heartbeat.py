@@ -7,7 +7,8 @@ Source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed
 1996, figure 10.
 
 Differences: nodes recover, and announce it; a timeout doubles after each mistake, so that there
-are few mistakes whatever the bound is.
+are few mistakes whatever the bound is; a node that has lost its disk is told its last incarnation
+number; nodes outside the configured group are not monitored.
 """
 
 from __future__ import annotations
@@ -16,9 +17,10 @@ import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Threshold, Timer, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.detection import ACCURATE, EVENTUALLY_PERFECT, LIVE
 from quorate.protocols import Protocol
-from quorate.protocols.detectors.failure_detector import Back, Monitor, Patience
+from quorate.protocols.detectors.failure_detector import Back, Monitor, Outdated, Patience
 
 BEAT_MS = (80, 120)
 BEAT = "beat"
@@ -38,6 +40,10 @@ class Node(Monitor):
     beats_max: int = 0
     beats: int = 0
 
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        require_at_least(0, beats_max=self.beats_max)
+
     def begin(self, ctx: Context) -> None:
         self.beat(ctx)
         for node in self.monitored():
@@ -56,7 +62,12 @@ class Node(Monitor):
             self.suspect(ctx, timer[1])
 
     def on_beat(self, ctx: Context, src: NodeId, m: Beat) -> None:
+        if src not in self.watches:
+            return ctx.ignore("an unknown node")
         watch = self.watches[src]
+        is_old = (m.incarnation, m.number) < (watch.incarnation, watch.number)
+        if is_old and watch.suspected and not self.beats_max:  # a bounded run loses no disk
+            ctx.send(src, Outdated(watch.incarnation, watch.number))
         if m.incarnation < watch.incarnation:
             return ctx.ignore("an earlier incarnation")
         if m.incarnation == watch.incarnation and m.number <= watch.number:
@@ -66,9 +77,16 @@ class Node(Monitor):
         self.expect(ctx, src)
 
     def on_back(self, ctx: Context, src: NodeId, m: Back) -> None:
+        if src not in self.watches:
+            return ctx.ignore("an unknown node")
         Monitor.on_back(self, ctx, src, m)
         if not self.watches[src].number:  # a node may fail before its first heartbeat arrives
             self.expect(ctx, src)
+
+    def on_outdated(self, ctx: Context, src: NodeId, m: Outdated) -> None:
+        if (m.incarnation, m.number) <= (self.incarnation, self.beats):
+            return ctx.ignore("an earlier heartbeat")
+        self.supersede(ctx, m.incarnation)
 
     def hear(self, ctx: Context, node: NodeId, incarnation: int) -> None:
         if incarnation > self.watches[node].incarnation:

@@ -20,6 +20,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Clocks, Context, Map, NodeId, Threshold, Timed, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.detection import EVENTUALLY_PERFECT, LIVE
 from quorate.protocols import Protocol
 from quorate.protocols.detectors import heartbeat
@@ -53,6 +54,15 @@ class Node(heartbeat.Node, Timed):
     deviation_min_ms: float = 10.0
     arrived_ms: Map[NodeId, int] = Map()  # by its own clock
     intervals_ms: Map[NodeId, tuple[int, ...]] = Map()  # the last `window_max`
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        require_at_least(1, window_max=self.window_max)
+        if not (self.threshold > 0 and self.deviation_min_ms > 0):
+            raise UsageError(
+                "threshold and deviation_min_ms must be positive, "
+                f"got {self.threshold} and {self.deviation_min_ms}"
+            )
 
     def expect(self, ctx: Context, node: NodeId) -> None:
         if self.watches[node].number:  # called for a heartbeat
@@ -114,11 +124,6 @@ def world(
     `deviation_ms`: their minimum deviation; `first_ms`: their initial estimate; `beats`: the
     maximum; 0: unlimited.
     """
-    if threshold <= 0 or window < 1 or deviation_ms <= 0 or first_ms < 1:
-        raise UsageError(
-            "threshold, window, deviation_ms and first_ms must be positive, "
-            f"got {threshold}, {window}, {deviation_ms} and {first_ms}"
-        )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     initial = Node(
         names[0],

@@ -8,7 +8,8 @@ Membership Protocol, DSN 2002, sections 3 and 4.
 
 Differences: a faulty node is still pinged, and may return with a higher incarnation number, of
 which it is told; an incarnation number is the number of restarts, then of refuted suspicions;
-suspicions last longer after a mistake; proxies are chosen in turn.
+suspicions last longer after a mistake; proxies are chosen in turn; the group is configured, so a
+node outside it gets responses, but is not monitored.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Context, Map, Message, NodeId, Threshold, Timer, World
 from quorate.kernel.cost import Cost
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.detection import EVENTUALLY_PERFECT
 from quorate.protocols import Protocol
 from quorate.protocols.detectors.failure_detector import Back, Monitor, Patience
@@ -86,6 +88,16 @@ class Node(Monitor):
     known: Map[NodeId, News] = Map()
     fresh: Map[NodeId, int] = Map()  # fresh updates: how often each is still to be gossiped
 
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        require_at_least(2, nodes=len(self.group.nodes))
+        require_at_least(0, proxies=self.proxies, periods_max=self.periods_max)
+        if not 0 < self.ask_ms < self.period_ms:
+            raise UsageError(
+                f"ask_ms must be positive and less than period_ms ({self.period_ms}), "
+                f"got {self.ask_ms}"
+            )
+
     def begin(self, ctx: Context) -> None:
         self.known = Map((node, News(node)) for node in self.monitored())
         self.next(ctx)
@@ -110,7 +122,7 @@ class Node(Monitor):
     def on_timer(self, ctx: Context, timer: Timer) -> None:
         if timer == "through others":
             others = tuple(node for node in self.monitored() if node != self.asked)
-            first = self.periods % len(others)
+            first = self.periods % max(len(others), 1)
             for node in (*others[first:], *others[:first])[: self.proxies]:
                 ctx.send(node, PingReq(self.periods, self.asked, self.news(node)))
         elif timer == "period":
@@ -125,6 +137,8 @@ class Node(Monitor):
         self.learn(ctx, m.news)
         if m.origin != self.me:
             return ctx.send(m.origin, m)
+        if m.node not in self.watches:
+            return ctx.ignore("an unknown node")
         watch = self.watches[m.node]
         if m.number > watch.number and not watch.suspected:
             self.note(m.node, number=m.number, answered=watch.answered + 1)
@@ -156,7 +170,7 @@ class Node(Monitor):
         for node in nodes:
             more = self.fresh[node] - 1
             self.fresh = self.fresh.put(node, more) if more else self.fresh.drop((node,))
-        if self.known[to].status is not Status.ALIVE:
+        if to in self.known and self.known[to].status is not Status.ALIVE:
             nodes.append(to)
         own = News(self.me, self.incarnation, self.refuted)
         return (own, *(self.known[node] for node in sorted(set(nodes))))
@@ -164,8 +178,10 @@ class Node(Monitor):
     def learn(self, ctx: Context, news: tuple[News, ...]) -> None:
         for update in news:
             if update.node == self.me:
+                if (update.incarnation, update.refuted) > (self.incarnation, self.refuted):
+                    self.supersede(ctx, update.incarnation)
                 self.refute(update)
-            elif update > self.known[update.node]:
+            elif update.node in self.known and update > self.known[update.node]:
                 self.believe(ctx, update)
 
     def refute(self, news: News) -> None:
@@ -205,10 +221,6 @@ def world(
     any is pinged again; 0 `periods`: unlimited."""
     if nodes < 3:
         raise UsageError(f"nodes must be at least 3, got {nodes}")
-    if not 0 < ask_ms < period_ms:
-        raise UsageError(
-            f"ask_ms must be positive and less than period_ms ({period_ms}), got {ask_ms}"
-        )
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
     first = Node(
         names[0],

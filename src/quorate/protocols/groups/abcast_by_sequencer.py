@@ -79,7 +79,7 @@ class Member(Speaker[Payload | Next]):
         if isinstance(said, Next):
             self.take(self.sequencer, said)
             self.chosen(sender)
-        self.deliver(ctx, payload.message)
+        self.deliver(ctx, sender, payload.message)
         return True
 
     def chosen(self, sender: NodeId) -> None:
@@ -98,7 +98,7 @@ class Member(Speaker[Payload | Next]):
         for sender in self.view.members:
             for src, payload in self.waiting:
                 if src == sender and isinstance(payload, Payload):
-                    self.deliver(ctx, payload.message)
+                    self.deliver(ctx, sender, payload.message)
 
     def installed(self, ctx: Context, view: View) -> None:
         self.sequencer = view.members[0]

@@ -12,6 +12,8 @@ order of the messages.
 
 from __future__ import annotations
 
+from bisect import bisect_left
+
 import msgspec
 
 from quorate.kernel import Context, Map, Message, NodeId
@@ -28,109 +30,128 @@ class Time(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
     by: NodeId
 
 
-class Place(Message, frozen=True):
-    """Sets the final timestamp of a message."""
+Key = tuple[NodeId, int]
+"""Identifies a message in a view: its sender and its number. Texts may be equal."""
 
-    message: str
+
+class Numbered(Payload, frozen=True):
+    """A message, with its number among those of its sender."""
+
+    number: int
+
+
+class Place(Message, frozen=True):
+    """Sets the final timestamp of the sender's message with this number."""
+
+    number: int
     time: Time
 
 
 class Offer(Message, frozen=True):
     """Member → sender: proposes a timestamp for the sender's message."""
 
-    message: str
+    view: int
+    number: int
     time: Time
 
 
 class Entry(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """An undelivered message with its timestamp: proposed, or `is_final`; it `deliverable` once its
-    final timestamp is stable."""
+    """An undelivered message with its timestamp: proposed, or `is_final`; it is `deliverable` once
+    its final timestamp is stable."""
 
-    sender: NodeId
+    message: str
     time: Time
     is_final: bool = False
     deliverable: bool = False
 
 
-class Member(Speaker[Payload | Place]):
+class Member(Speaker[Numbered | Place]):
     """Proposes timestamps for messages of others, and sets the final ones for its own.
 
     `clock`: the latest time proposed or received; `waiting`: messages received and not delivered;
-    `offers`: timestamps proposed for this member's own messages.
+    `queue`: their keys by timestamp; `unplaced`: the numbers of this member's own messages without
+    a final timestamp; `offers`: the timestamps proposed for those.
     """
 
     clock: int = 0
-    waiting: Map[str, Entry] = Map()
-    offers: Map[tuple[str, NodeId], Time] = Map()
+    numbered: int = 0
+    waiting: Map[Key, Entry] = Map()
+    queue: tuple[tuple[Time, Key], ...] = ()
+    unplaced: tuple[int, ...] = ()
+    offers: Map[tuple[int, NodeId], Time] = Map()
 
     def say(self, ctx: Context, message: str) -> None:
-        self.multicast(ctx, Payload(message))
+        self.numbered += 1
+        self.multicast(ctx, Numbered(message, self.numbered))
 
-    def arrived(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
-        if isinstance(payload, Payload):
-            self.offer(ctx, payload.message, self.add(src, payload.message))
-        else:
-            self.place(payload)
+    def arrived(self, ctx: Context, src: NodeId, payload: Numbered | Place) -> None:
+        if isinstance(payload, Place):
+            return self.place(src, payload)
+        self.add(src, payload)
+        if src == self.me:
+            self.unplaced += (payload.number,)
+        self.offer(ctx, src, payload.number)
 
-    def add(self, sender: NodeId, message: str) -> Entry:
+    def add(self, sender: NodeId, payload: Numbered) -> None:
         self.clock += 1
-        entry = Entry(sender, Time(self.clock, self.me))
-        self.waiting = self.waiting.put(message, entry)
-        return entry
+        self.enqueue((sender, payload.number), Entry(payload.message, Time(self.clock, self.me)))
 
-    def offer(self, ctx: Context, message: str, entry: Entry) -> None:
-        if entry.sender == self.me:
-            self.on_offer(ctx, self.me, Offer(message, entry.time))
+    def enqueue(self, key: Key, entry: Entry) -> None:
+        at = bisect_left(self.queue, (entry.time, key))
+        self.queue = (*self.queue[:at], (entry.time, key), *self.queue[at:])
+        self.waiting = self.waiting.put(key, entry)
+
+    def dequeue(self, key: Key) -> str:
+        entry = self.waiting[key]
+        at = bisect_left(self.queue, (entry.time, key))
+        self.queue = self.queue[:at] + self.queue[at + 1 :]
+        self.waiting = self.waiting.drop([key])
+        return entry.message
+
+    def offer(self, ctx: Context, sender: NodeId, number: int) -> None:
+        offer = Offer(self.reached, number, self.waiting[sender, number].time)
+        if sender == self.me:
+            self.on_offer(ctx, self.me, offer)
         else:
-            ctx.send(entry.sender, Offer(message, entry.time))
+            ctx.send(sender, offer)
 
     def on_offer(self, ctx: Context, src: NodeId, m: Offer) -> None:
-        entry = self.waiting.get(m.message)
-        if self.view is None or self.is_wedged or entry is None or entry.is_final:
+        # A restarted sender uses the same numbers again. An offer from an earlier view could give
+        # the new message a timestamp below one that the offering member has already delivered.
+        view = self.view
+        if view is None or view.number != m.view or self.is_wedged or m.number not in self.unplaced:
             return ctx.ignore("its position is final, or it gets none in this view")
-        self.offers = self.offers.put((m.message, src), m.time)
-        # A member that is alone in its view gets its offers while it is still sending its outbox.
-        queued = {queued.message for queued in self.outbox if isinstance(queued, Place)}
-        mine = (
-            (message, entry)
-            for message, entry in self.waiting.items()
-            if entry.sender == self.me and message not in queued
-        )
-        for _, message in sorted(
-            (entry.time, message) for message, entry in mine if not entry.is_final
-        ):
-            offers = [self.offers.get((message, node)) for node in self.view.members]
-            if None in offers:
-                break
-            self.multicast(ctx, Place(message, max(filter(None, offers))))
+        self.offers = self.offers.put((m.number, src), m.time)
+        while self.unplaced:
+            number = self.unplaced[0]
+            needed = [(number, node) for node in view.members]
+            if not all(offer in self.offers for offer in needed):
+                return
+            final = max(self.offers[offer] for offer in needed)
+            self.offers = self.offers.drop(needed)
+            self.unplaced = self.unplaced[1:]
+            self.multicast(ctx, Place(number, final))
 
-    def place(self, payload: Place, deliverable: bool = False) -> None:
+    def place(self, sender: NodeId, payload: Place, deliverable: bool = False) -> None:
         """Set a message's final timestamp; timestamps proposed from now on are higher."""
         self.clock = max(self.clock, payload.time.count)
-        self.offers = self.offers.drop(
-            [offer for offer in self.offers if offer[0] == payload.message]
-        )
-        sender = self.waiting[payload.message].sender
-        entry = Entry(sender, payload.time, is_final=True, deliverable=deliverable)
-        self.waiting = self.waiting.put(payload.message, entry)
+        key = sender, payload.number
+        message = self.dequeue(key)
+        self.enqueue(key, Entry(message, payload.time, is_final=True, deliverable=deliverable))
 
-    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Numbered | Place) -> None:
         if isinstance(payload, Place):
-            self.place(payload, deliverable=True)
-        elif payload.message not in self.waiting:
-            self.add(src, payload.message)
-        while self.waiting:
-            message, entry = min(self.waiting.items(), key=lambda item: item[1].time)
-            if not entry.deliverable:
-                return
-            self.waiting = self.waiting.drop([message])
-            self.deliver(ctx, message)
+            self.place(src, payload, deliverable=True)
+        elif (src, payload.number) not in self.waiting:
+            self.add(src, payload)
+        while self.queue and self.waiting[key := self.queue[0][1]].deliverable:
+            self.deliver(ctx, key[0], self.dequeue(key))
 
     def beat(self, ctx: Context) -> None:
         super().beat(ctx)
-        for message, entry in self.waiting.sorted():
-            if entry.sender != self.me and not entry.is_final:
-                self.offer(ctx, message, entry)
+        for (sender, number), entry in self.waiting.sorted():
+            if sender != self.me and not entry.is_final:
+                self.offer(ctx, sender, number)
 
     def ended(self, ctx: Context) -> None:
         """Deliver messages with a final timestamp first, then the others by rank of their
@@ -138,15 +159,17 @@ class Member(Speaker[Payload | Place]):
         assert self.view is not None
         rank = self.view.members.index
         left = [
-            ((0, entry.time) if entry.is_final else (1 + rank(entry.sender), entry.time), message)
-            for message, entry in self.waiting.items()
+            (0 if entry.is_final else 1 + rank(sender), entry.time, sender, entry.message)
+            for (sender, _), entry in self.waiting.items()
         ]
-        for _, message in sorted(left):
-            self.deliver(ctx, message)
+        for _, _, sender, message in sorted(left):
+            self.deliver(ctx, sender, message)
 
     def installed(self, ctx: Context, view: View) -> None:
         self.clock = 0
         self.waiting = Map()
+        self.queue = ()
+        self.unplaced = ()
         self.offers = Map()
         self.outbox = tuple(queued for queued in self.outbox if isinstance(queued, Payload))
         super().installed(ctx, view)

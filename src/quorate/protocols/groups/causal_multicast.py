@@ -11,7 +11,7 @@ the messages of each sender in FIFO order.
 
 from __future__ import annotations
 
-from quorate.kernel import Context, Message, NodeId, Property
+from quorate.kernel import Context, NodeId, Property
 from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (
     agreement,
@@ -23,14 +23,13 @@ from quorate.properties.delivery import (
     uniform_agreement,
 )
 from quorate.protocols import Protocol
-from quorate.protocols.groups.views import Ack, Data, Settled, Speaker, View, worlds
+from quorate.protocols.groups.views import Ack, Data, Payload, Settled, Speaker, View, worlds
 
 
-class Stamped(Message, frozen=True):
+class Stamped(Payload, frozen=True):
     """A message with its vector timestamp: how many messages of each member its sender had
     delivered."""
 
-    message: str
     vector: tuple[int, ...]
 
 
@@ -51,12 +50,13 @@ class Member(Speaker[Stamped]):
         self.waiting += ((src, payload),)
         while ready := next((stamped for stamped in self.waiting if self.is_ready(*stamped)), None):
             sender, stamped = ready
-            self.waiting = tuple(stamped for stamped in self.waiting if stamped != ready)
+            at = self.waiting.index(ready)  # only this one: a later message may be equal to it
+            self.waiting = self.waiting[:at] + self.waiting[at + 1 :]
             self.vector = tuple(
                 count + (node == sender)
                 for node, count in zip(self.members, self.vector, strict=True)
             )
-            self.deliver(ctx, stamped.message)
+            self.deliver(ctx, sender, stamped.message)
 
     def is_ready(self, sender: NodeId, stamped: Stamped) -> bool:
         """Return whether everything that the sender had delivered is delivered here."""

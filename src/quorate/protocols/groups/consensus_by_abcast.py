@@ -30,6 +30,7 @@ from quorate.properties.consensus import (
 )
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import Protocol
+from quorate.protocols.groups import views
 from quorate.protocols.groups.abcast_by_sequencer import Member
 from quorate.protocols.groups.views import Ack, Data, Group, Settled, crash_tolerant_votes
 
@@ -45,6 +46,10 @@ class Orderer(Member):
 
     def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         self.say(ctx, m.value)
+
+    def state_after_total_failure(self) -> views.Log:
+        """Stop, because an empty history would let the nodes decide a second value."""
+        return views.Member.state_after_total_failure(self)
 
 
 class Node(Actor):
@@ -93,7 +98,9 @@ def world(
     processes = []
     for at, (name, member) in enumerate(zip(votes.nodes, members, strict=True), 1):
         initial_value = f"v{at}" if at <= (proposers or nodes) else ""
-        processes.append(Process(name, (Node(name, initial_value), Orderer(member, group))))
+        processes.append(
+            Process(name, (Node(name, initial_value), Orderer(member, group, keep=None)))
+        )
     return World(
         processes=tuple(processes),
         properties=PROPERTIES if beats or views == 1 else PROPERTIES[:-1],

@@ -133,7 +133,9 @@ def world(
         others = tuple(name for name in names if name != me)
         node = Node(me, others, balance, transfers, index < initiators)
         # A channel leads from n1.n2, n1's end of it, to n2.n2, where all channels to n2 end.
-        ends = [Sender(instance(me, to), instance(to, to), (), window) for to in others]
+        ends = [
+            Sender(instance(me, to), instance(to, to), (), window, compares=False) for to in others
+        ]
         processes.append(Process(me, (node, *ends, Receiver(instance(me, me)))))
     return World(processes=tuple(processes), properties=PROPERTIES, crashable=frozenset())
 

@@ -11,13 +11,16 @@ Replicated Data, SOSP 1979.
 Differences: replicas answer a query with the file itself, where Coda fetches it from one of them;
 entries of a version vector are numbers of writes, not counts; of conflicting versions the later one
 is kept and the client is informed, where Coda makes the file inaccessible until it is repaired; a
-version overwritten before its vector is known may be reported as a conflict.
+version overwritten before its vector is known may be reported as a conflict; each operation waits
+for the timeout of a silent replica. As in the papers, a replica with an empty disk passes for an
+outdated one: reads repair it, but with voting, one may miss a write in the meantime.
 """
 
 from __future__ import annotations
 
 import enum
 from collections.abc import Iterable
+from itertools import zip_longest
 
 import msgspec
 
@@ -38,6 +41,7 @@ from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import Conflict, atomic, finished, seen, undisputed
 from quorate.protocols import Protocol
+from quorate.protocols.replication._caller import Caller
 
 # A version vector says which write each replica has received. Of two versions, one is newer if its
 # vector is at least as high in every entry; if neither is, they are in conflict: each was written
@@ -58,12 +62,19 @@ class Copy(msgspec.Struct, frozen=True, order=True, cache_hash=True):
 
 def joined(vectors: Iterable[Vector]) -> Vector:
     """The least vector that is at least as high as all of these."""
-    return tuple(map(max, zip(*filter(None, vectors), strict=True)))
+    return tuple(map(max, zip_longest(*vectors, fillvalue=0)))
 
 
 def in_conflict(one: Copy, other: Copy) -> bool:
     """Return whether neither version is newer than the other."""
     return joined((one.vector, other.vector)) not in (one.vector, other.vector)
+
+
+class Call(Message, frozen=True):
+    """Program → client, within the node: writes a value to a file; None reads the file."""
+
+    file: str
+    value: str | None = None
 
 
 class Query(Message, frozen=True):
@@ -139,11 +150,11 @@ class Phase(enum.Enum):
     STORE = "store"
 
 
-class Client(Actor):
+class Client(Caller[Task]):
     """Queries all replicas, then has the available ones store the latest version, or a new one."""
 
     quorum: QuorumSystem
-    tasks: tuple[Task, ...]
+    tasks: tuple[Task, ...] = ()
     patience_ms: tuple[int, int] = TIMEOUT_MS
     number: int = 0
     phase: Phase = Phase.IDLE
@@ -152,12 +163,34 @@ class Client(Actor):
     found: frozenset[Copy] = frozenset()
     copy: Copy = Copy()
 
+    def __post_init__(self) -> None:
+        if not 0 < self.patience_ms[0] <= self.patience_ms[1]:
+            raise UsageError(f"patience_ms must be a positive range, got {self.patience_ms}")
+
+    @property
+    def task(self) -> Task:
+        return self.tasks[self.number - self.offset - 1]
+
+    @property
+    def is_idle(self) -> bool:
+        return self.phase is Phase.IDLE and self.number >= len(self.tasks)
+
     def on_start(self, ctx: Context, recovered: bool) -> None:
+        if self.tasks:
+            self.call(ctx)
+
+    def on_call(self, ctx: Context, src: NodeId, m: Call) -> None:
+        self.enqueue(ctx, (m.file, m.value))
+
+    def perform(self, ctx: Context, task: Task) -> None:
+        self.tasks = (task,)
+        self.number = self.offset = max(self.number, self.origin)
         self.call(ctx)
 
     def pause(self, ctx: Context) -> None:
         if self.number < len(self.tasks):
             ctx.set_timer("call", PAUSE_MS)
+        self.call_next(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "call":
@@ -165,11 +198,12 @@ class Client(Actor):
         elif self.quorum.won(self.heard):
             self.advance(ctx)  # silent replicas are not available
         else:
+            self.count_retry(ctx, "a quorum")
             self.ask(ctx, frozenset(self.quorum.nodes) - self.heard)
 
     def call(self, ctx: Context) -> None:
-        file, value = self.tasks[self.number]
         self.number += 1
+        file, value = self.task
         self.found = frozenset()
         ctx.output(Called("read" if value is None else "write", value, file))
         self.begin(ctx, Phase.QUERY, frozenset(self.quorum.nodes))
@@ -181,20 +215,20 @@ class Client(Actor):
         self.ask(ctx, nodes)
 
     def ask(self, ctx: Context, nodes: frozenset[NodeId]) -> None:
-        file, _ = self.tasks[self.number - 1]
+        file, _ = self.task
         query = Query(self.number, file)
         store = Store(self.number, file, self.copy)
         ctx.broadcast(nodes, query if self.phase is Phase.QUERY else store)
         ctx.set_timer("patience", self.patience_ms)
 
     def on_latest(self, ctx: Context, src: NodeId, m: Latest) -> None:
-        if self.phase is not Phase.QUERY or m.number != self.number:
+        if self.phase is not Phase.QUERY or m.number != self.number or src not in self.quorum.nodes:
             return ctx.ignore("not the current query")
         self.found |= {m.copy}
         self.hear(ctx, src)
 
     def on_stored(self, ctx: Context, src: NodeId, m: Stored) -> None:
-        if self.phase is not Phase.STORE or m.number != self.number:
+        if self.phase is not Phase.STORE or m.number != self.number or src not in self.quorum.nodes:
             return ctx.ignore("not the current store")
         self.hear(ctx, src)
 
@@ -207,11 +241,13 @@ class Client(Actor):
         if self.phase is Phase.STORE:
             self.settle(ctx)
             return self.end(ctx)
-        file, value = self.tasks[self.number - 1]
+        file, value = self.task
         self.copy = max(self.found)
         self.compare(ctx, file)
         if value is not None:
-            self.copy = Copy((self.copy.stamp[0] + 1, self.me), (), value)
+            # A write that a crash of this client cut short may have the same number.
+            writer = f"{self.me}/{self.origin:x}" if self.origin else self.me
+            self.copy = Copy((self.copy.stamp[0] + 1, writer), (), value)
         elif len({copy.stamp for copy in self.found}) == 1:
             return self.end(ctx)  # all available replicas have this version
         self.begin(ctx, Phase.STORE, self.heard)
@@ -227,14 +263,14 @@ class Client(Actor):
         nodes = self.quorum.nodes
         number = self.copy.stamp[0]
         known = joined(((0,) * len(nodes), *(copy.vector for copy in self.found)))
-        pairs = zip(nodes, known, strict=True)
+        pairs = zip_longest(nodes, known)  # another client may know of added replicas
         vector = tuple(number if node in self.heard else old for node, old in pairs)
         self.copy = msgspec.structs.replace(self.copy, vector=vector)
-        ctx.broadcast(self.heard, Settle(self.tasks[self.number - 1][0], self.copy))
+        ctx.broadcast(self.heard, Settle(self.task[0], self.copy))
 
     def end(self, ctx: Context) -> None:
         self.phase = Phase.IDLE
-        written = self.tasks[self.number - 1][1]
+        written = self.task[1]
         ctx.output(Returned(self.copy.value if written is None else None))
         ctx.cancel_timer("patience")
         self.pause(ctx)
@@ -276,6 +312,14 @@ def small(tasks: str = "wr r", replicas: int = 2, votes: int = 1) -> World:
     return msgspec.structs.replace(base, network=network)
 
 
+def equal(replicas: int = 3, votes: int = 2) -> World:
+    """Two clients write the same values, again and again."""
+    base = world("w w", replicas, votes)
+    tasks = (("x", "a"), ("x", None), ("x", "a"), ("x", "b"), ("x", None)) * 2
+    clients = (msgspec.structs.replace(client, tasks=tasks) for client in base.processes[:2])
+    return msgspec.structs.replace(base, processes=(*clients, *base.processes[2:]))
+
+
 def cost(replicas: int) -> Cost:
     """until a write returns"""
     return Cost(
@@ -299,7 +343,7 @@ PROTOCOL = Protocol(
     ),
     roles=(Client, Replica),
     properties=PROPERTIES,
-    worlds={"main": world, "small": small},
+    worlds={"main": world, "small": small, "equal": equal},
     cost=cost,
     failure_free={"tasks": "w"},
 )

@@ -58,7 +58,9 @@ def dots(log: Log) -> list[Dot]:
 
 
 def replica(log: Log, primary: bool = False, keep: int = 9) -> Replica:
-    return Replica("s2", ("s1", "s3"), primary, keep, 9, log)
+    new = Replica("s2", ("s1", "s3"), primary, keep, 9)
+    new.store(log)
+    return new
 
 
 def sends(effects: tuple[object, ...]) -> list[Send]:
@@ -101,7 +103,24 @@ def test_a_request_accepted_by_two_replicas_is_done_once() -> None:
     twice = msgspec.structs.replace(write((2, "s2"), *BOOKING), request=("c", 1))
     first = msgspec.structs.replace(write((1, "s1"), *BOOKING), request=("c", 1))
     assert items(first, twice) == {"9:00": "bob"}
-    assert dict(log(first, twice).outcome.done) == {("c", 1): (1, "s1")}
+    assert [span.dot for span in log(first, twice).outcome.done["c"]] == [(1, "s1")]
+
+
+def test_writes_of_a_session_take_effect_in_any_order_and_leave_one_span() -> None:
+    later = Write((1, "s1"), ("c", 4), (Change("a", "4"),), reads=2)
+    earlier = Write((2, "s2"), ("c", 1), (Change("b", "1"),))
+    assert items(later, earlier) == {"a": "4", "b": "1"}
+    assert len(log(later, earlier).outcome.done["c"]) == 1
+
+
+def test_an_unknown_replica_is_ignored() -> None:
+    for message in (Have((("s2", 9),), 9), Update(None, 0, (A1,), ())):
+        assert replica(log()).step(Receive("s9", message))[1] == (Ignore("an unknown node"),)
+
+
+def test_an_update_for_a_lost_disk_is_ignored() -> None:
+    update = Receive("s1", Update(None, 1, (A2,), ()))
+    assert replica(log()).step(update)[1] == (Ignore("it would leave a gap"),)
 
 
 # Accepting.
@@ -117,7 +136,7 @@ def test_a_write_is_on_disk_before_it_is_acknowledged() -> None:
     before = replica(log())
     after, effects = before.step(Receive("c", Put(1, (), (X,))))
     assert isinstance(effects[0], Persist)
-    assert after.restart(before).log == after.log
+    assert after.restart(before).step(Start(recovered=True))[0].log == after.log
 
 
 def test_a_repeated_request_gets_the_same_response() -> None:
@@ -134,7 +153,7 @@ def test_only_the_primary_commits_and_it_does_so_at_once() -> None:
 
 
 def test_the_primary_commits_in_the_order_of_its_log() -> None:
-    after, _ = replica(log(), primary=True).step(Receive("s3", Update(None, 0, (), (C2, B3, A1))))
+    after, _ = replica(log(B3), primary=True).step(Receive("s3", Update(None, 0, (), (C2, A1))))
     assert dots(after.log) == [(1, "s1"), (2, "s3"), (3, "s2")]
     assert after.log.committed == 3
 
@@ -249,7 +268,7 @@ def test_a_base_replaces_the_writes_that_it_includes() -> None:
 
 def test_a_request_whose_write_was_truncated_is_not_repeated() -> None:
     asked = Receive("c", Put(1, (), (X,)))
-    before = replica(log().accept("s2", ("c", 1), (X,)).commit().omit(0))
+    before = replica(log().accept(Write((1, "s2"), ("c", 1), (X,))).commit().omit(0))
     after, effects = before.step(asked)
     assert (after, sends(effects)) == (before, [Send("c", Accepted(1, (1, "s2")))])
 

@@ -111,7 +111,7 @@ def link_roles(choose: Choose) -> dict[str, Any]:
         return Deliver(output.src, output.item) if isinstance(output, link.Delivered) else None
 
     return {
-        "sender": lambda me, receiver: Sender(me, receiver, (), window=window),
+        "sender": lambda me, receiver: Sender(me, receiver, (), window=window, compares=False),
         "receiver": translating(choose(reliable_link.Receiver), translate),
     }
 

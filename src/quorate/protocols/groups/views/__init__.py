@@ -9,7 +9,9 @@ and Birman, Using Process Groups to Implement Failure Detection in Asynchronous 
 1991; the agreement: Lamport, Paxos Made Simple, 2001.
 
 Differences: the flush and the next view are one value, agreed on by Paxos; members that were
-removed by mistake join again, as do those of one side when a partition heals.
+removed by mistake join again, as do those of one side when a partition heals. As in the papers,
+messages are only in memory: after a restart of all nodes, the group waits for every node, and
+begins with an empty history. A new member gets only the latest `keep` messages.
 """
 
 from __future__ import annotations
@@ -42,6 +44,7 @@ from quorate.protocols.groups.views.messages import (
     Propose,
     Report,
     Settled,
+    Stateless,
     Vote,
     Wedge,
     Welcome,
@@ -49,6 +52,7 @@ from quorate.protocols.groups.views.messages import (
 from quorate.protocols.groups.views.ordered_base import (
     Log,
     Payload,
+    Say,
     Speaker,
     crash_tolerant_votes,
     multicast_world,
@@ -57,20 +61,19 @@ from quorate.protocols.groups.views.ordered_base import (
 
 __all__ = [
     "Ack", "Agree", "Alive", "Change", "Data", "Group", "Held", "Install", "Join", "Log", "Member",
-    "Payload", "Pledge", "Propose", "Report", "Settled", "Speaker", "Talker", "View", "Vote",
-    "Wedge", "Welcome", "outweighed", "talking", "worlds",
+    "Payload", "Pledge", "Propose", "Report", "Say", "Settled", "Speaker", "Stateless", "Talker",
+    "View", "Vote", "Wedge", "Welcome", "crash_tolerant_votes", "multicast_world", "worlds",
 ]  # fmt: skip
 
 
 class Talker(Speaker[Payload]):
-    """A member that multicasts messages of its own, and records all that it delivers; it may
-    leave."""
+    """A member that delivers the messages of each sender in their order (FBCAST)."""
 
     def say(self, ctx: Context, message: str) -> None:
         self.multicast(ctx, Payload(message))
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload) -> None:
-        self.deliver(ctx, payload.message)
+        self.deliver(ctx, src, payload.message)
 
 
 PROPERTIES: tuple[Property, ...] = (
@@ -156,7 +159,7 @@ PROTOCOL = Protocol(
     ),
     roles=(Talker,),
     properties=PROPERTIES,
-    worlds={"main": world, "small": small},
+    worlds={**worlds(Talker, PROPERTIES), "main": world, "small": small},
     cost=cost,
     failure_free={"messages": 1, "speakers": 1, "crashing": 0, "beats": False, "views": 1},
 )

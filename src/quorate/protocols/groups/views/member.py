@@ -14,7 +14,10 @@ from collections.abc import Collection
 from functools import reduce
 from typing import Generic
 
+from quorate.errors import StateLost
 from quorate.kernel import Actor, Ballot, Context, Map, NodeId, Stable, Timer
+from quorate.kernel.parameters import require_member
+from quorate.properties.progress import Blocked
 from quorate.properties.views import Installed, View
 from quorate.protocols.groups.views.messages import (
     Ack,
@@ -32,6 +35,7 @@ from quorate.protocols.groups.views.messages import (
     Report,
     S,
     Settled,
+    Stateless,
     Vote,
     Wedge,
     Welcome,
@@ -41,6 +45,10 @@ BEAT_MS = (40, 60)
 SILENCE_MS = (400, 600)
 """How long a member may be silent before it is suspected."""
 SILENCE = "silence"
+BLOCKED_BEATS = 40
+"""After this many heartbeats without an open view, a node reports that it is blocked."""
+RESEND_MAX = 512
+"""The most multicasts that are resent in response to one heartbeat."""
 
 
 class Member(Actor, Generic[P, S]):
@@ -67,6 +75,9 @@ class Member(Actor, Generic[P, S]):
     leaving: bool = False
     suspects: frozenset[NodeId] = frozenset()
     joining: Map[NodeId, int] = Map()  # the nodes that want to join, with their incarnations
+    stateless: Map[NodeId, Stateless] = Map()  # at the first node, after a total failure
+    misconfigured: frozenset[NodeId] = frozenset()  # nodes whose first view has another size
+    blocked_beats: int = 0
 
     # As the leader of a view change.
     ballot: Ballot = Ballot()
@@ -75,6 +86,9 @@ class Member(Actor, Generic[P, S]):
     agreed: frozenset[NodeId] = frozenset()  # the members that have accepted the proposal
 
     entry: S | None = None  # the state at the start of the current view, for new members
+
+    def __post_init__(self) -> None:
+        require_member(self.me, self.group.nodes)
 
     @property
     def is_wedged(self) -> bool:
@@ -88,7 +102,22 @@ class Member(Actor, Generic[P, S]):
     @property
     def nodes(self) -> tuple[NodeId, ...]:
         """All other nodes of the group, members or not."""
-        return tuple(node for node in self.group.nodes if node != self.me)
+        members = () if self.view is None else self.view.members
+        return tuple(node for node in dict.fromkeys(self.group.nodes + members) if node != self.me)
+
+    def knows(self, node: NodeId) -> bool:
+        """Return whether a node belongs to the same group."""
+        return node == self.me or (node in self.nodes and node not in self.misconfigured)
+
+    @property
+    def obstacle(self) -> str | None:
+        """Why a multicast of this node would not reach the group; None if no reason is known."""
+        if self.view is None:
+            return f"{self.me} is not a member of any view"
+        if self.suspects and not self.may_continue({*self.view.members} - self.suspects):
+            silent = ", ".join(sorted(self.suspects))
+            return f"{self.me} has no majority of view {self.view.number} without {silent}"
+        return None
 
     @property
     def reached(self) -> int:
@@ -133,6 +162,17 @@ class Member(Actor, Generic[P, S]):
         next."""
         raise NotImplementedError
 
+    def excluded(self, ctx: Context) -> None:
+        """Called before this node joins again, because the group has gone on without it. Its outbox
+        is then dropped, and its multicasts that are not stable may be lost."""
+
+    def state_after_total_failure(self) -> S:
+        """The state with which the group begins again once all nodes have lost theirs."""
+        raise StateLost(
+            "all nodes of the group have restarted, and its state was only in their memory: "
+            "start a new group, with new directories"
+        )
+
     # Starting, and entering a view.
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -159,6 +199,8 @@ class Member(Actor, Generic[P, S]):
         self.settled = Map()
         self.passed = Map()
         self.joining = Map()
+        self.stateless = Map()
+        self.blocked_beats = 0
         self.suspects = frozenset()
         self.use_ballot(Ballot())
         ctx.output(Installed(view))
@@ -178,6 +220,8 @@ class Member(Actor, Generic[P, S]):
         """Return whether a message of `src` belongs to the open view; if not, ignore it."""
         if self.view is None or self.view.number != number or src not in self.view.members:
             ctx.ignore("from another view")
+        elif src in self.misconfigured:
+            ctx.ignore("an unknown node")
         elif self.is_wedged:
             ctx.ignore("wedged: missing messages come with the next view, or never")
         else:
@@ -244,8 +288,19 @@ class Member(Actor, Generic[P, S]):
 
     def on_settled(self, ctx: Context, src: NodeId, m: Settled) -> None:
         if self.is_open(ctx, src, m.view):
+            self.require_held(src, m.number)
             self.settled = self.settled.put(src, max(m.number, self.settled.get(src) or 0))
             self.pump(ctx)
+
+    def require_held(self, sender: NodeId, count: int) -> None:
+        """Stop unless this member has the multicasts that another member knows it to have had."""
+        # With an empty disk, a node takes itself for its first incarnation. It would wait forever
+        # for multicasts that the others have dropped, and they would ignore its own as duplicates.
+        if count > self.held_of(sender).count:
+            raise StateLost(
+                f"{self.me} has been in this view before, but its disk does not say so, and its "
+                "multicasts since this start may be lost: start it again, to join as a new member"
+            )
 
     def settle(self, ctx: Context, sender: NodeId) -> None:
         """Update the number of stable multicasts of a sender, and announce it if that is this
@@ -288,6 +343,7 @@ class Member(Actor, Generic[P, S]):
         if self.view is None:
             if not self.leaving:
                 ctx.broadcast(self.nodes, Join(self.incarnation, self.reached))
+                self.announce_stateless(ctx)
         elif self.is_wedged:
             ctx.broadcast(self.others, Wedge(self.view.number, self.pledge.ballot))
             if self.leads and self.proposal is not None:
@@ -297,6 +353,17 @@ class Member(Actor, Generic[P, S]):
             ctx.broadcast(self.nodes, Alive(self.view.number, counts))
         if self.group.beats:
             ctx.set_timer("beat", BEAT_MS)
+            self.report_if_blocked(ctx)
+
+    def report_if_blocked(self, ctx: Context) -> None:
+        if self.leaving or not (self.obstacle or self.is_wedged):
+            self.blocked_beats = 0
+        elif self.blocked_beats < BLOCKED_BEATS:
+            self.blocked_beats += 1
+            if self.blocked_beats == BLOCKED_BEATS:
+                cause = self.obstacle or f"{self.me} cannot complete a view change"
+                remedy = "start or reconnect the other nodes; if all are up, restart them together"
+                ctx.output(Blocked(f"{cause}: {remedy}"))
 
     def hears(self, ctx: Context, src: NodeId, number: int) -> bool:
         """Restart the timeout of a member. Return False if its view is later than this node's,
@@ -314,18 +381,30 @@ class Member(Actor, Generic[P, S]):
 
     def on_alive(self, ctx: Context, src: NodeId, m: Alive) -> None:
         """Resend this node's multicasts that the sender of a heartbeat lacks."""
+        if self.knows(src) and m.view == 1 and len(m.counts) != self.group.members:
+            self.misconfigured |= {src}
+            sizes = f"{self.group.members} at {self.me} and {len(m.counts)} at {src}"
+            ctx.output(Blocked(f"Group.members must be equal at all nodes, got {sizes}"))
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if not self.hears(ctx, src, m.view) or not self.is_open(ctx, src, m.view):
             return
         assert self.view is not None
-        mine = self.held_of(self.me)
         for sender, count in zip(self.view.members, m.counts, strict=True):
             if self.note(src, sender, count):
                 self.settle(ctx, sender)
             if sender == self.me:
-                for number in range(max(count, mine.base) + 1, mine.count + 1):
-                    payload = mine.messages[number - mine.base - 1]
-                    ctx.send(src, Data(m.view, number, payload))
+                self.require_held(sender, count)
+                self.resend(ctx, src, m.view, count)
         self.pump(ctx)
+
+    def resend(self, ctx: Context, to: NodeId, view: int, count: int) -> None:
+        """Send this node's multicasts after the first `count`."""
+        missing = self.held_of(self.me).without(count)
+        if count < missing.base:  # the heartbeat is late, or its sender has lost its disk
+            ctx.send(to, Settled(view, missing.base))
+        for number, payload in enumerate(missing.messages[:RESEND_MAX], start=missing.base + 1):
+            ctx.send(to, Data(view, number, payload))
 
     # View changes.
 
@@ -375,6 +454,8 @@ class Member(Actor, Generic[P, S]):
         self.agreed = frozenset()
 
     def on_wedge(self, ctx: Context, src: NodeId, m: Wedge) -> None:
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if not self.hears(ctx, src, m.view):
             return
         if self.view is not None and self.view.number != m.view:
@@ -399,6 +480,8 @@ class Member(Actor, Generic[P, S]):
         return Report(m.view, m.ballot, self.incarnation, held, vote, self.leaving)
 
     def on_report(self, ctx: Context, src: NodeId, m: Report[P]) -> None:
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if not self.answers_ballot(m) or self.proposal is not None:
             return ctx.ignore("not the current ballot")
         self.reports = self.reports.put(src, m)
@@ -444,6 +527,8 @@ class Member(Actor, Generic[P, S]):
         return Change(rest, self.group.next(view, self.me, incarnations))
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose[P]) -> None:
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if self.view is not None and self.view.number != m.view:
             return ctx.ignore("from another view")
         if (m.view, m.ballot) < (self.pledge.view, self.pledge.ballot):
@@ -466,6 +551,8 @@ class Member(Actor, Generic[P, S]):
     # Phase 3: all members that go on end the view in the same way.
 
     def on_install(self, ctx: Context, src: NodeId, m: Install[P]) -> None:
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if self.view is None or m.view != self.view.number:
             return ctx.ignore("from another view")
         self.install(ctx, m.change)
@@ -489,7 +576,12 @@ class Member(Actor, Generic[P, S]):
     # Joining and leaving.
 
     def on_join(self, ctx: Context, src: NodeId, m: Join) -> None:
+        if src not in self.nodes:
+            return ctx.ignore("an unknown node")
+        self.misconfigured -= {src}  # a node that joins does not use its first view
         if self.view is None:
+            if self.group.beats:
+                self.joining = self.joining.put(src, max(m.incarnation, self.joining.get(src) or 0))
             return ctx.ignore("not a member")
         listed = self.view.incarnation(src) if src in self.view.members else -1
         if m.incarnation < listed:
@@ -507,12 +599,17 @@ class Member(Actor, Generic[P, S]):
             ctx.broadcast(nodes, Welcome(self.view, self.entry))
 
     def on_welcome(self, ctx: Context, src: NodeId, m: Welcome[S]) -> None:
+        if not self.knows(src):
+            return ctx.ignore("an unknown node")
         if (
             self.leaving
             or m.view.number <= self.reached
             or m.view.incarnation(self.me) != self.incarnation
+            or (self.view is None and m.view.incarnation(src) < (self.joining.get(src) or 0))
         ):
             return ctx.ignore("too late to begin in that view")
+        if self.view is not None:
+            self.excluded(ctx)
         self.entry = m.state
         self.outbox = ()
         self.adopt(ctx, m.state)
@@ -523,3 +620,27 @@ class Member(Actor, Generic[P, S]):
         self.leaving = True
         if self.view is not None:
             self.begin(ctx)
+
+    # Total failure: no node has a view, so nobody can admit the others.
+
+    def announce_stateless(self, ctx: Context) -> None:
+        known = self.joining.put(self.me, self.incarnation)
+        if all(node in known for node in self.group.nodes):
+            incarnations = tuple(known[node] for node in self.group.nodes)
+            ctx.send(self.group.nodes[0], Stateless(incarnations, self.reached))
+
+    def on_stateless(self, ctx: Context, src: NodeId, m: Stateless) -> None:
+        """Form a new view once all nodes have announced the same incarnations."""
+        # A majority is not enough, because a silent node may still have a view. Nor is a Join of
+        # each node: A may be welcomed by B after its Join, and B may then crash and send its own.
+        # But a node that announces B's new incarnation rejects a Welcome of the old one. So if all
+        # announce the same incarnations, none of these can ever enter an old view.
+        if self.view is not None or not self.knows(src) or m.incarnations[0] != self.incarnation:
+            return ctx.ignore("from another view")
+        self.stateless = self.stateless.put(src, m)
+        alike = [other for other in self.stateless.values() if other.incarnations == m.incarnations]
+        if len(alike) == len(self.group.nodes):
+            reached = max(other.after for other in alike)
+            view = self.group.after_total_failure(reached, m.incarnations)
+            self.pledge = Pledge(view.number - 1)  # or the next failure would reuse the number
+            self.on_welcome(ctx, self.me, Welcome(view, self.state_after_total_failure()))

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Generic, TypeVar
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import Ballot, Message, NodeId, Weighted
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.views import View
 
 P = TypeVar("P", bound=Message)
@@ -34,6 +37,20 @@ class Group(msgspec.Struct, frozen=True):
     rounds: int = 0
     primary: bool = True
 
+    def __post_init__(self) -> None:
+        require_at_least(0, views=self.views, rounds=self.rounds)
+        if not 1 <= self.members <= len(self.nodes):
+            raise UsageError(
+                f"members must be between 1 and the number of nodes ({len(self.nodes)}), "
+                f"got {self.members}"
+            )
+
+    @classmethod
+    def of(cls, nodes: Iterable[NodeId], *, uniform: bool = False) -> Group:
+        """A group in which all nodes are members from the start, with one vote each."""
+        names = tuple(nodes)
+        return cls(Weighted(names, (1,) * len(names), len(names) // 2 + 1), len(names), uniform)
+
     @property
     def nodes(self) -> tuple[NodeId, ...]:
         return self.quorum.nodes
@@ -49,11 +66,19 @@ class Group(msgspec.Struct, frozen=True):
         count = len(self.nodes)
         if not self.primary:
             number = (view.number // count + 1) * count + self.nodes.index(leader)
-        weights = dict(zip(self.nodes, self.quorum.weights, strict=True))
+        weights = dict(zip(view.members, view.weights, strict=True))  # some may be new to this node
+        weights |= dict(zip(self.nodes, self.quorum.weights, strict=True))
         members = tuple(incarnations)
         return View(
             number, members, tuple(incarnations.values()), tuple(weights[m] for m in members)
         )
+
+    def after_total_failure(self, reached: int, incarnations: tuple[int, ...]) -> View:
+        """A view of all nodes, later than any that was installed. `reached`: the latest view whose
+        change a node remembers; one more view may have followed that."""
+        everyone = dict(zip(self.nodes, incarnations, strict=True))
+        last = self.next(View(reached, (), (), ()), self.nodes[0], everyone)
+        return self.next(last, self.nodes[0], everyone)
 
 
 class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
@@ -175,6 +200,14 @@ class Join(Message, frozen=True):
     """Node → nodes: asks to join, with its incarnation and the last view that it knows."""
 
     incarnation: int
+    after: int
+
+
+class Stateless(Message, frozen=True):
+    """Node → first node: it is in no view, and all nodes have asked to join, with these
+    incarnations. `after`: the last view that it knows."""
+
+    incarnations: tuple[int, ...]
     after: int
 
 

@@ -5,10 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from quorate.kernel import Context, Message, NodeId, Property, Timer, Weighted, World, WorldMaker
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.delivery import (
     Delivered,
     Entered,
     Multicast,
+    Rejected,
+    Unconfirmed,
     delivery,
     uniform_agreement,
     uniform_total_order,
@@ -18,6 +21,14 @@ from quorate.protocols.groups.views.member import Member
 from quorate.protocols.groups.views.messages import Group, P
 
 SAY_MS = (0, 2_000)
+OUTBOX_MAX = 10_000
+"""The most messages that wait for the end of a view change."""
+
+
+class Say(Message, frozen=True):
+    """Program → member, within the node: a message to multicast."""
+
+    message: str
 
 
 class Payload(Message, frozen=True):
@@ -27,9 +38,10 @@ class Payload(Message, frozen=True):
 
 
 class Log(Message, frozen=True):
-    """The messages that a member has delivered: the state transferred to a new one."""
+    """The state transferred to a new member: the latest messages, after `omitted` earlier ones."""
 
     messages: tuple[str, ...]
+    omitted: int = 0
 
 
 class Speaker(Member[P, Log]):
@@ -38,8 +50,28 @@ class Speaker(Member[P, Log]):
 
     messages: tuple[str, ...] = ()  # messages still to be sent
     leaves: bool = False
+    keep: int | None = 32  # how many of the latest messages a new member gets; None: all
     log: tuple[str, ...] = ()
+    omitted: int = 0  # delivered messages before those in the log
+    said: int = 0
     joins: bool = False
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        require_at_least(0, keep=self.keep or 0)
+
+    def on_say(self, ctx: Context, src: NodeId, m: Say) -> None:
+        if reason := self.obstacle:
+            ctx.output(Rejected(m.message, reason))
+        elif len(self.outbox) >= OUTBOX_MAX:
+            ctx.output(Rejected(m.message, f"{OUTBOX_MAX:,} messages wait for a view change"))
+        else:
+            self.accept(ctx, m.message)
+
+    def accept(self, ctx: Context, message: str) -> None:
+        self.said += 1
+        ctx.output(Multicast(message, self.said))
+        self.say(ctx, message)
 
     def say(self, ctx: Context, message: str) -> None:
         """Multicast a message."""
@@ -61,25 +93,41 @@ class Speaker(Member[P, Log]):
         self.messages = tuple(rest)
         if self.incarnation:
             message = f"{message}/{self.incarnation}"  # unlike those before the crash
-        ctx.output(Multicast(message))
-        self.say(ctx, message)
+        self.accept(ctx, message)
         if rest or self.leaves:
             ctx.set_timer("say", SAY_MS)
 
-    def deliver(self, ctx: Context, message: str) -> None:
+    def deliver(self, ctx: Context, sender: NodeId, message: str) -> None:
         assert self.view is not None
         self.log += (message,)
-        ctx.output(Delivered(self.view.number, len(self.log), message))
+        ctx.output(Delivered(self.view.number, self.omitted + len(self.log), message, sender))
+        if self.keep is not None and len(self.log) > self.keep:
+            self.log = self.log[1:]
+            self.omitted += 1
+
+    def excluded(self, ctx: Context) -> None:
+        if not self.group.beats:  # the checker's worlds: no property reads these outputs
+            return
+        for payload in self.held_of(self.me).messages:
+            if isinstance(payload, Payload):
+                ctx.output(Unconfirmed(payload.message))
+        for payload in self.outbox:
+            if isinstance(payload, Payload):
+                ctx.output(Rejected(payload.message, f"the group has gone on without {self.me}"))
 
     def installed(self, ctx: Context, view: View) -> None:
-        ctx.output(Entered(view.number, self.log, self.joins))
+        ctx.output(Entered(view.number, self.log, self.joins, self.omitted))
         self.joins = False
 
     def state(self) -> Log:
-        return Log(self.log)
+        return Log(self.log, self.omitted)
+
+    def state_after_total_failure(self) -> Log:
+        return Log(())
 
     def adopt(self, ctx: Context, state: Log) -> None:
         self.log = state.messages
+        self.omitted = state.omitted
         self.joins = True
 
 
@@ -100,14 +148,16 @@ def multicast_world(
     crashing: int,
     crashes: int = 0,
     leavers: int = 0,
+    text: str = "",
 ) -> World:
     """A world in which `speakers` members multicast `messages` each: the first ones, the last
-    ones if negative, all if 0. The first `crashing` may crash, and the first `leavers` leave."""
-    members = tuple(role(name, group) for name in group.nodes)
+    ones if negative, all if 0. The first `crashing` may crash, and the first `leavers` leave.
+    `text`: that of every message; by default, all differ."""
+    members = tuple(role(name, group, keep=None) for name in group.nodes)
     for member in members[:leavers]:
         member.leaves = True
     for member in members[:speakers] if speakers > 0 else members[speakers:]:
-        member.messages = tuple(f"{member.me}.{i}" for i in range(1, messages + 1))
+        member.messages = tuple(text or f"{member.me}.{i}" for i in range(1, messages + 1))
     broken = {succeeded.name} if group.views == 1 else set()
     if not (group.uniform and group.primary) and group.views != 1:
         # Each side of a partition is unaware of the other's deliveries.
@@ -124,7 +174,7 @@ def multicast_world(
 
 
 def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[str, WorldMaker]:
-    """The worlds of an ordered multicast: `main`, and `small` for the checker."""
+    """The worlds of an ordered multicast: `main`, `small` for the checker, and `equal`."""
 
     def main(
         nodes: int = 3,
@@ -153,4 +203,17 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         group = Group(votes, members, uniform, beats=False, views=views, rounds=1)
         return multicast_world(role, properties, group, messages, speakers, crashing, crashes)
 
-    return {"main": main, "small": small}
+    def equal(
+        nodes: int = 3,
+        messages: int = 8,
+        speakers: int = 0,
+        uniform: bool = True,
+        beats: bool = True,
+    ) -> World:
+        """All messages have the same text. Without `beats`, there is one view and no crash."""
+        crashing = 1 if beats else 0
+        votes = crash_tolerant_votes(nodes, crashing)
+        group = Group(votes, nodes, uniform, beats=beats, views=0 if beats else 1)
+        return multicast_world(role, properties, group, messages, speakers, crashing, text="+1")
+
+    return {"main": main, "small": small, "equal": equal}

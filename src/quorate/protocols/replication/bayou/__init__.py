@@ -10,7 +10,9 @@ SOSP 1997; Terry et al., Session Guarantees for Weakly Consistent Replicated Dat
 
 Differences: a merge procedure is a list of changes, each with its check; anti-entropy is pulled,
 from all others at once; an update is one message; a write repeated at another replica takes effect
-once; the primary never changes.
+once; the primary never changes. As in the papers, tentative writes are kept for as long as the
+primary is unreachable, and a replica that has lost its disk needs a new name: under the old one, it
+stops with `StateLost` when it notices. A restarted session is a new session.
 """
 
 from __future__ import annotations
@@ -122,6 +124,13 @@ def rooms(
     return msgspec.structs.replace(base, properties=properties)
 
 
+def equal(sessions: int = 2, replicas: int = 3, keep: int = 1, batch: int = 2) -> World:
+    """All sessions write the same value, again and again."""
+    write = Task("x", (Change("x", "+1"),))
+    tasks = [(write, write, Task("x")) * 2] * sessions
+    return store(tasks, replicas, keep=keep, batch=batch, drains=True)
+
+
 def store(
     tasks: Sequence[tuple[Task, ...]],
     replicas: int = 3,
@@ -129,17 +138,18 @@ def store(
     keep: int = 4,
     batch: int = 8,
     guarantees: Guarantees = ALL,
+    drains: bool = False,
 ) -> World:
     """A world with a session for each of these lists of tasks."""
     if replicas < 2:
         raise UsageError(f"replicas must be at least 2, got {replicas}")
-    if batch < 1:
-        raise UsageError(f"batch must be at least 1, got {batch}")
     names = tuple(f"s{i}" for i in range(1, replicas + 1))
     processes: list[Replica | Session] = []
     for name in names:
         peers = tuple(other for other in names if other != name)
-        processes.append(Replica(name, peers, name == names[0], keep, batch))
+        processes.append(
+            Replica(name, peers, name == names[0], keep, batch, drains, tells_each_change=True)
+        )
     for index, mine in enumerate(tasks):
         turned = names[index % replicas :] + names[: index % replicas]
         processes.append(Session(f"c{index + 1}", turned[: near or None], mine, guarantees))
@@ -164,7 +174,7 @@ PROTOCOL = Protocol(
     quorum="none: one replica answers; the primary commits",
     roles=(Replica, Session),
     properties=PROPERTIES,
-    worlds={"main": world, "small": small, "rooms": rooms},
+    worlds={"main": world, "small": small, "equal": equal, "rooms": rooms},
     cost=cost,
     failure_free={"tasks": "w"},
 )

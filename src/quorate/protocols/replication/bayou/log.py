@@ -15,8 +15,8 @@ from typing import Self
 
 import msgspec
 
-from quorate.kernel import Message, NodeId
-from quorate.properties.convergence import Dot, Items
+from quorate.kernel import Map, Message, NodeId
+from quorate.properties.convergence import Dot
 
 Vector = tuple[tuple[NodeId, int], ...]
 """A version vector: for each replica, the time of the last write held of those that it accepted.
@@ -40,11 +40,33 @@ class Change(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
 class Write(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """A write. The first of `changes` is the update, with its dependency check; the others are the
-    merge procedure, of which the first whose check succeeds is applied on a conflict."""
+    merge procedure, of which the first whose check succeeds is applied on a conflict. `reads`: how
+    many operations of the session just before this one were reads."""
 
     dot: Dot
     request: Request
     changes: tuple[Change, ...]
+    reads: int = 0
+
+
+class Span(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
+    """Consecutive operations of a session that have taken effect, and the stamp of the last."""
+
+    first: int
+    last: int
+    dot: Dot
+
+
+def merged(spans: Iterable[Span]) -> tuple[Span, ...]:
+    """The same operations in as few spans as possible: usually one."""
+    # The latest number alone is not enough. Without monotonic writes, write 2 may be ordered before
+    # write 1, which would then be dropped as a duplicate, although it was acknowledged.
+    result: list[Span] = []
+    for span in sorted(spans):
+        if result and result[-1].last + 1 == span.first:
+            span = Span(result.pop().first, span.last, span.dot)
+        result.append(span)
+    return tuple(result)
 
 
 class Base(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -52,8 +74,19 @@ class Base(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     count: int = 0
     vector: Vector = ()
-    items: Items = ()
-    done: tuple[tuple[Request, Dot], ...] = ()
+    items: Map[str, str] = Map()
+    done: Map[NodeId, tuple[Span, ...]] = Map()
+
+    def span_of(self, request: Request) -> Span | None:
+        """The span that includes an operation, if that has taken effect."""
+        return _span_of(self.done, request)
+
+
+def _span_of(done: Map[NodeId, tuple[Span, ...]], request: Request) -> Span | None:
+    session, number = request
+    return next(
+        (span for span in done.get(session) or () if span.first <= number <= span.last), None
+    )
 
 
 class Have(Message, frozen=True):
@@ -102,21 +135,23 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     @staticmethod
     def replay(base: Base, writes: Sequence[Write]) -> Base:
         """The state after applying `writes`, in this order, to `base`."""
-        items = dict(base.items)
-        done = dict(base.done)
+        items = base.items
+        done = base.done
         for write in writes:
-            if write.request in done:
+            if _span_of(done, write.request):
                 continue  # the same operation, accepted by another replica as well
-            done[write.request] = write.dot
+            session, number = write.request
+            span = Span(number - write.reads, number, write.dot)
+            done = done.put(session, merged((*(done.get(session) or ()), span)))
             for change in write.changes:
                 if change.query is None or items.get(change.query) == change.expected:
-                    items[change.key] = change.value
+                    items = items.put(change.key, change.value)
                     break
         return Base(
             count=base.count + len(writes),
             vector=joined(base.vector, ((node, time) for time, node in (w.dot for w in writes))),
-            items=tuple(sorted(items.items())),
-            done=tuple(sorted(done.items())),
+            items=items,
+            done=done,
         )
 
     @property
@@ -134,10 +169,8 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """The version vector of the log."""
         return joined(self.base.vector, ((write.dot[1], write.dot[0]) for write in self.writes))
 
-    def accept(self, me: NodeId, request: Request, changes: tuple[Change, ...]) -> Self:
-        """This log with a new write, stamped later than all others."""
-        clock = max((time for _, time in self.vector), default=0)
-        write = Write((clock + 1, me), request, changes)
+    def accept(self, write: Write) -> Self:
+        """This log with a new write, which is stamped later than all others."""
         return msgspec.structs.replace(self, writes=(*self.writes, write))
 
     def commit(self) -> Self:
@@ -147,6 +180,8 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def omit(self, keep: int) -> Self:
         """This log without committed writes except the last `keep`."""
         gone = max(self.committed - keep, 0)
+        if not gone:
+            return self
         base = self.replay(self.base, self.writes[:gone])
         return self._with(base, self.writes[gone:], self.committed - gone)
 

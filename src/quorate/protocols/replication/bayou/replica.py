@@ -2,9 +2,23 @@
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, NodeId, Stable
+import msgspec
+
+from quorate.errors import StateLost
+from quorate.kernel import Actor, Context, Map, Message, NodeId, Stable
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.convergence import Dot, Held
-from quorate.protocols.replication.bayou.log import Change, Have, Log, Update, Vector, covers
+from quorate.protocols.replication.bayou.log import (
+    Base,
+    Change,
+    Have,
+    Log,
+    Update,
+    Vector,
+    Write,
+    covers,
+    holds,
+)
 
 GOSSIP_MS = (150, 300)
 
@@ -28,11 +42,13 @@ class Got(Message, frozen=True):
 
 
 class Put(Message, frozen=True):
-    """Session → replica: a write with its dependency check and merge procedure."""
+    """Session → replica: a write with its dependency check and merge procedure. `reads`: how many
+    numbers just before this one the session has used for reads."""
 
     number: int
     needs: Vector
     changes: tuple[Change, ...]
+    reads: int = 0
 
 
 class Accepted(Message, frozen=True):
@@ -49,61 +65,141 @@ class Refused(Message, frozen=True):
 
 
 class Replica(Actor):
-    """Accepts writes, orders them, and exchanges them with other replicas (anti-entropy)."""
+    """Accepts writes, orders them, and exchanges them with other replicas (anti-entropy).
+
+    `keep`: committed writes kept in the log; `batch`: writes in an update; `drains`: after a full
+    update, it asks for the next at once. `tells_each_change`: it outputs `Held`, which has the
+    whole database, for each change, as the properties need; otherwise once in a round of
+    anti-entropy.
+    """
 
     peers: tuple[NodeId, ...]
     primary: bool
-    keep: int
-    batch: int
-    log: Stable[Log] = Log()  # otherwise accepted writes, perhaps propagated, would be lost
+    keep: int = 256
+    batch: int = 1024
+    drains: bool = True
+    tells_each_change: bool = False
+    log: Log = Log()
+    now: Base = Base()  # the outcome of the log
+    is_told: bool = True
+
+    # The log on disk, in parts, so that a write does not rewrite the others or the database.
+    base: Stable[Base] = Base()  # otherwise omitted writes could take effect again
+    items: Stable[Map[str, str]] = Map()  # otherwise the database of the base would be lost
+    writes: Stable[Map[int, Write]] = Map()  # otherwise accepted writes would be lost
+    committed: Stable[int] = 0  # otherwise commitments would be reversed
+
+    def __post_init__(self) -> None:
+        require_at_least(0, keep=self.keep)
+        require_at_least(1, batch=self.batch)
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
+        base = msgspec.structs.replace(self.base, items=Map(self.items.sorted()))
+        self.log = type(self.log)(base, tuple(self.writes.values()), self.committed)
+        self.now = self.log.outcome
         self.tell(ctx)
         ctx.set_timer("gossip", GOSSIP_MS)
+
+    def store(self, log: Log) -> None:
+        """Replace the log, roll the database back, and apply the writes again."""
+        if log.base is not self.log.base:
+            self.base = msgspec.structs.replace(log.base, items=Map())
+            self.items = Map(log.base.items.sorted())
+        self.writes = Map(enumerate(log.writes, start=log.base.count + 1))
+        self.committed = log.committed
+        self.log = log
+        self.now = log.outcome
+
+    def append(self, write: Write) -> None:
+        """Add a write to the end of the log, which needs no rollback."""
+        self.log = self.log.accept(write)
+        self.now = self.log.replay(self.now, (write,))
+        self.writes = self.writes.put(self.now.count, write)
+
+    def grown(self, ctx: Context) -> None:
+        if self.primary:
+            self.log = self.log.commit()
+            self.committed = self.log.committed
+        self.is_told = False
+        if self.tells_each_change:
+            self.tell(ctx)
 
     def tell(self, ctx: Context) -> None:
         log = self.log
         dots = tuple(write.dot for write in log.writes)
-        ctx.output(Held(log.base.count, dots, log.csn, log.outcome.items))
-
-    def grow(self, ctx: Context, log: Log) -> None:
-        self.log = log.commit() if self.primary else log
-        self.tell(ctx)
+        ctx.output(Held(log.base.count, dots, log.csn, tuple(self.now.items.sorted())))
+        self.is_told = True
 
     # Sessions.
 
     def on_get(self, ctx: Context, src: NodeId, m: Get) -> None:
-        if not covers(self.log.vector, m.needs):
+        now = self.now
+        if not covers(now.vector, m.needs):
             return ctx.send(src, Refused(m.number))
-        log = self.log
-        now = self.log.outcome
-        value = dict(now.items).get(m.key)
-        ctx.send(src, Got(m.number, value, now.vector, now.count, log.csn))
+        ctx.send(src, Got(m.number, now.items.get(m.key), now.vector, now.count, self.log.csn))
 
     def on_put(self, ctx: Context, src: NodeId, m: Put) -> None:
-        if not covers(self.log.vector, m.needs):
+        if not covers(self.now.vector, m.needs):
             return ctx.send(src, Refused(m.number))
-        done = dict(self.log.outcome.done)
-        if (src, m.number) not in done:
-            self.grow(ctx, self.log.accept(self.me, (src, m.number), m.changes))
-            done = dict(self.log.outcome.done)
-        ctx.send(src, Accepted(m.number, done[src, m.number]))
+        span = self.now.span_of((src, m.number))
+        if span is None:
+            dot = self.clock() + 1, self.me
+            self.append(Write(dot, (src, m.number), m.changes, m.reads))
+            self.grown(ctx)
+            ctx.send(src, Accepted(m.number, dot))
+        elif span.last == m.number:
+            ctx.send(src, Accepted(m.number, span.dot))
+        else:
+            ctx.ignore("not the current operation")
+
+    def clock(self) -> int:
+        """The latest time of any write that this replica holds."""
+        return max((time for _, time in self.now.vector), default=0)
 
     # Anti-entropy.
 
     def on_timer(self, ctx: Context, timer: str) -> None:
-        self.log = self.log.omit(self.keep)
-        ctx.broadcast(self.peers, Have(self.log.vector, self.log.csn))
+        if not self.is_told:
+            self.tell(ctx)
+        if (shorter := self.log.omit(self.keep)) is not self.log:
+            self.store(shorter)
+        ctx.broadcast(self.peers, Have(self.now.vector, self.log.csn))
         ctx.set_timer("gossip", GOSSIP_MS)
 
     def on_have(self, ctx: Context, src: NodeId, m: Have) -> None:
+        if src not in self.peers:
+            return ctx.ignore("an unknown node")
+        self.require_own_past(src, m)
         update = self.log.missing(m, self.batch)
         if update is None:
             return ctx.ignore("the sender lacks nothing")
         ctx.send(src, update)
 
     def on_update(self, ctx: Context, src: NodeId, m: Update) -> None:
+        if src not in self.peers:
+            return ctx.ignore("an unknown node")
+        if m.base is None and m.after > self.log.csn:  # asked for before the disk was lost
+            return ctx.ignore("it would leave a gap")
         log = self.log.learn(m)
         if log == self.log:
             return ctx.ignore("nothing new")
-        self.grow(ctx, log)
+        self.require_own_past(src, Have(log.vector, log.csn))
+        self.store(log)
+        self.grown(ctx)
+        if self.drains and len(m.committed) + len(m.tentative) >= self.batch:
+            ctx.send(src, Have(self.now.vector, self.log.csn))
+
+    def require_own_past(self, other: NodeId, has: Have) -> None:
+        """Stop if another replica has stamps or commitments of this one that this one lacks."""
+        # With an empty disk, a replica would use its stamps again. The others would believe that
+        # they hold the new writes, and never ask for them.
+        if not holds(self.now.vector, (dict(has.vector).get(self.me, 0), self.me)):
+            raise StateLost(
+                f"{self.me} has lost writes that it had accepted, and that {other} holds: replace "
+                "it by a replica with a new name, and repeat the writes since its start there"
+            )
+        if self.primary and has.committed > self.log.csn:
+            raise StateLost(
+                f"the primary {self.me} lacks commitments that {other} holds: it has lost its disk "
+                "or is a second primary, so make the replica with the most commitments the only one"
+            )

@@ -13,9 +13,11 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Actor, Context, NodeId
+from quorate.kernel import Context, Message, NodeId
+from quorate.kernel.parameters import require_at_least
 from quorate.properties.linearizable import Called
 from quorate.properties.sessions import Read, Wrote
+from quorate.protocols.replication._caller import Caller
 from quorate.protocols.replication.bayou.log import Change, Vector, joined
 from quorate.protocols.replication.bayou.replica import Accepted, Get, Got, Put, Refused
 
@@ -24,9 +26,9 @@ TIMEOUT_MS = (80, 120)
 BEHIND_MS = (20, 60)
 
 
-class Task(msgspec.Struct, frozen=True, cache_hash=True):
-    """A read of `key`, or a write: the first of `changes`, which is of that key, whose check
-    succeeds."""
+class Task(Message, frozen=True):
+    """Program → session, within the node: a read of `key`, or a write: the first of `changes`,
+    which is of that key, whose check succeeds."""
 
     key: str
     changes: tuple[Change, ...] = ()
@@ -44,17 +46,37 @@ class Guarantees(msgspec.Struct, frozen=True, cache_hash=True):
 ALL = Guarantees()
 
 
-class Session(Actor):
+class Session(Caller[Task]):
     """Runs a client's operations in order, at replicas that satisfy its session guarantees."""
 
     replicas: tuple[NodeId, ...]
-    tasks: tuple[Task, ...]
+    tasks: tuple[Task, ...] = ()
     guarantees: Guarantees = ALL
     number: int = 0
     open: bool = False
     at: int = 0
     written: Vector = ()
     read: Vector = ()
+    reads: int = 0  # since its last write
+
+    def __post_init__(self) -> None:
+        require_at_least(1, replicas=len(self.replicas))
+
+    @property
+    def task(self) -> Task:
+        return self.tasks[self.number - self.offset - 1]
+
+    @property
+    def is_idle(self) -> bool:
+        return not self.open and self.number >= len(self.tasks)
+
+    def on_task(self, ctx: Context, src: NodeId, m: Task) -> None:
+        self.enqueue(ctx, m)
+
+    def perform(self, ctx: Context, task: Task) -> None:
+        self.tasks = (task,)
+        self.number = self.offset = max(self.number, self.origin)
+        self.on_timer(ctx, "call")
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.pause(ctx)
@@ -62,20 +84,24 @@ class Session(Actor):
     def pause(self, ctx: Context) -> None:
         if self.number < len(self.tasks):
             ctx.set_timer("call", PAUSE_MS)
+        self.call_next(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "call":
+            if self.open:  # the operation is abandoned, and may be a write
+                self.reads = 0
             self.number += 1
             self.open = True
-            task = self.tasks[self.number - 1]
+            task = self.task
             written = task.changes[0].value if task.changes else None
             ctx.output(Called("write" if task.changes else "read", written, task.key))
         else:
+            self.count_retry(ctx, "a replica that has the writes which it has made or read")
             self.at = (self.at + 1) % len(self.replicas)
         self.ask(ctx)
 
     def ask(self, ctx: Context) -> None:
-        task = self.tasks[self.number - 1]
+        task = self.task
         of = self.guarantees
         reads = of.monotonic_reads
         writes = of.read_your_writes
@@ -83,7 +109,7 @@ class Session(Actor):
             reads = of.writes_follow_reads
             writes = of.monotonic_writes
         needs = joined(self.read if reads else (), self.written if writes else ())
-        ask = Put(self.number, needs, task.changes) if task.changes else None
+        ask = Put(self.number, needs, task.changes, self.reads) if task.changes else None
         ctx.send(self.replicas[self.at], ask or Get(self.number, needs, task.key))
         ctx.set_timer("elsewhere", TIMEOUT_MS)
 
@@ -112,5 +138,6 @@ class Session(Actor):
 
     def end(self, ctx: Context) -> None:
         self.open = False
+        self.reads = 0 if self.task.changes else self.reads + 1
         ctx.cancel_timer("elsewhere")
         self.pause(ctx)

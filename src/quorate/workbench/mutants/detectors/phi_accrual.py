@@ -18,7 +18,7 @@ class LearnsNothing(Node):
     """A node keeps the initial guess at the interval between heartbeats."""
 
     def window(self, node: NodeId) -> tuple[int, ...]:
-        return Node("", self.group, self.patience, self.wait_ms).window(node)
+        return Node(self.me, self.group, self.patience, self.wait_ms).window(node)
 
 
 @mutant(breaks="eventual strong accuracy", window=1)

@@ -4,53 +4,52 @@ from __future__ import annotations
 
 from functools import partial
 
-from quorate.kernel import Context, NodeId, Output
-from quorate.properties.consensus import Decided
+from quorate.kernel import Context, NodeId
 from quorate.protocols.consensus.chandra_toueg import Node
-from quorate.protocols.groups.abcast_by_consensus import Estimate, Instance, Orderer, Propose
+from quorate.protocols.groups.abcast_by_consensus import (
+    Entry,
+    Estimate,
+    InSlot,
+    Instance,
+    Orderer,
+    Propose,
+    decode_batch,
+)
 from quorate.workbench import mutants
 
 mutant = partial(mutants.mutant, at_large={"nodes": 3, "messages": 3, "rounds": 0})
 
 
-class DeliversOnce(Orderer):
-    """Delivers no message twice, whatever its mutants hand to it."""
-
-    def deliver(self, ctx: Context, message: str) -> None:
-        if message not in self.log:
-            Orderer.deliver(self, ctx, message)
-
-
 @mutant(breaks="uniform total order", nodes=3, messages=2, senders=1)
-class DeliversAsDecided(DeliversOnce):
+class DeliversAsDecided(Orderer):
     """The batch of an instance is delivered before those of earlier instances."""
 
-    def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        if isinstance(output, Decided):
-            for message in sorted(output.value.split()):
-                self.deliver(ctx, message)
-        Orderer.on_instance_output(self, ctx, role, output)
+    done: frozenset[Entry] = frozenset()
+
+    def on_in_slot(self, ctx: Context, src: NodeId, m: InSlot) -> None:
+        Orderer.on_in_slot(self, ctx, src, m)
+        self.deliver_batch(ctx, decode_batch(self.instance(m.slot).decided or ""))
+
+    def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:
+        Orderer.deliver_batch(self, ctx, [entry for entry in batch if entry not in self.done])
+        self.done |= {*batch}
 
 
 @mutant(breaks="uniform total order", messages=2)
-class DeliversItsOwnFirst(DeliversOnce):
+class DeliversItsOwnFirst(Orderer):
     """Each node delivers its own messages of a batch first."""
 
-    def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        if isinstance(output, Decided) and role == self.slots[self.slot]:
-            for message in output.value.split():
-                if message in self.messages:
-                    self.deliver(ctx, message)
-        Orderer.on_instance_output(self, ctx, role, output)
+    def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:
+        Orderer.deliver_batch(self, ctx, sorted(batch, key=lambda entry: entry[0] != self.me))
 
 
 @mutant(breaks="no duplication")
 class ProposesAgain(Orderer):
     """A node proposes messages again that it has delivered."""
 
-    def deliver(self, ctx: Context, message: str) -> None:
+    def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:
         told = self.told
-        Orderer.deliver(self, ctx, message)
+        Orderer.deliver_batch(self, ctx, batch)
         self.told = told
 
 
@@ -69,6 +68,5 @@ class BeginsWithNothing(Instance):
 class DropsTheBatch(Orderer):
     """A node does not deliver decided messages that it had not received before."""
 
-    def deliver(self, ctx: Context, message: str) -> None:
-        if message in self.told:
-            Orderer.deliver(self, ctx, message)
+    def deliver_batch(self, ctx: Context, batch: list[Entry]) -> None:
+        Orderer.deliver_batch(self, ctx, [entry for entry in batch if entry in self.told])

@@ -18,7 +18,7 @@ class DeliversAsItComes(Member):
 
     def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
         if isinstance(payload, Payload):
-            self.deliver(ctx, payload.message)
+            self.deliver(ctx, src, payload.message)
 
 
 @mutant(breaks="uniform total order")
@@ -54,6 +54,6 @@ class EndsAsItCame(Member):
     """At the end of a view, messages without a place are delivered in order of arrival."""
 
     def ended(self, ctx: Context) -> None:
-        for _, payload in self.waiting:
+        for src, payload in self.waiting:
             if isinstance(payload, Payload):
-                self.deliver(ctx, payload.message)
+                self.deliver(ctx, src, payload.message)

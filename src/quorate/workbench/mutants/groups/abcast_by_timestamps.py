@@ -6,7 +6,7 @@ from functools import partial
 
 from quorate.kernel import Context, NodeId
 from quorate.protocols.groups.abcast_by_sequencer import PROPERTIES
-from quorate.protocols.groups.abcast_by_timestamps import Member, Offer, Payload, Place
+from quorate.protocols.groups.abcast_by_timestamps import Member, Numbered, Offer, Place
 from quorate.workbench import mutants
 from quorate.workbench.mutants.groups.causal_multicast import CHANGING, meeting
 
@@ -20,8 +20,8 @@ class TakesTheFirstOffer(Member):
     def on_offer(self, ctx: Context, src: NodeId, m: Offer) -> None:
         assert self.view is not None
         for node in self.view.members:
-            if src != self.me and (m.message, node) not in self.offers:
-                self.offers = self.offers.put((m.message, node), m.time)
+            if src != self.me and (m.number, node) not in self.offers:
+                self.offers = self.offers.put((m.number, node), m.time)
         Member.on_offer(self, ctx, src, m)
 
 
@@ -29,19 +29,18 @@ class TakesTheFirstOffer(Member):
 class DeliversWhatHasAPlace(Member):
     """A message is delivered although others may still get an earlier timestamp."""
 
-    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Numbered | Place) -> None:
         if isinstance(payload, Place):
-            self.waiting = self.waiting.drop([payload.message])
-            self.deliver(ctx, payload.message)
+            self.deliver(ctx, src, self.dequeue((src, payload.number)))
 
 
 @mutant(breaks="uniform total order")
 class KeepsItsClock(Member):
     """A final timestamp does not advance a member's clock."""
 
-    def place(self, payload: Place, deliverable: bool = False) -> None:
+    def place(self, sender: NodeId, payload: Place, deliverable: bool = False) -> None:
         clock = self.clock
-        Member.place(self, payload, deliverable)
+        Member.place(self, sender, payload, deliverable)
         self.clock = clock
 
 
@@ -51,5 +50,5 @@ class EndsByItsOwnOffers(Member):
     proposals."""
 
     def ended(self, ctx: Context) -> None:
-        for _, message in sorted((entry.time, message) for message, entry in self.waiting.items()):
-            self.deliver(ctx, message)
+        for _, key in self.queue:
+            self.deliver(ctx, key[0], self.waiting[key].message)

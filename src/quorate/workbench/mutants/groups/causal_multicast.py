@@ -95,6 +95,6 @@ class DeliversWhatIsLeft(Member):
     """At the end of a view, messages are delivered although those that they depend on are lost."""
 
     def installed(self, ctx: Context, view: View) -> None:
-        for _, stamped in self.waiting:
-            self.deliver(ctx, stamped.message)
+        for sender, stamped in self.waiting:
+            self.deliver(ctx, sender, stamped.message)
         Member.installed(self, ctx, view)

@@ -29,13 +29,14 @@ class DeliversAgain(Receiver):
 class DeliversInAnyOrder(Receiver):
     """The receiver delivers items in order of arrival."""
 
-    seen: frozenset[Data] = frozenset()
+    seen: frozenset[tuple[NodeId, int]] = frozenset()
 
     def on_data(self, ctx: Context, src: NodeId, m: Data) -> None:
-        if m not in self.seen:
-            self.seen |= {m}
-            ctx.output(Delivered(src, len(self.seen), m.item))
-            ctx.send(src, Ack(len(self.seen)))
+        if (src, m.number) not in self.seen:
+            self.seen |= {(src, m.number)}
+            count = sum(sender == src for sender, _ in self.seen)
+            ctx.output(Delivered(src, count, m.item))
+            ctx.send(src, Ack(count))
 
 
 @mutant(breaks="delivery")
@@ -90,7 +91,7 @@ class WrapsAround(Sender):
     """Sequence numbers are reused while messages may still be in transit (the alternating bit)."""
 
     def send(self, ctx: Context, number: int) -> None:
-        ctx.send(self.to, Data(number % (self.window + 1), self.items[number - 1]))
+        ctx.send(self.to, Data(number % (self.window + 1), self.unacknowledged[number]))
 
 
 @mutant(breaks="delivery", found_by="seeds")

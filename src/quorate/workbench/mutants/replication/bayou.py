@@ -8,11 +8,10 @@ from typing import Self
 
 import msgspec
 
-from quorate.kernel import Context, NodeId
+from quorate.kernel import Context, Map, NodeId
 from quorate.protocols.replication import bayou
 from quorate.protocols.replication.bayou import (
     Base,
-    Change,
     Log,
     Put,
     Replica,
@@ -20,7 +19,6 @@ from quorate.protocols.replication.bayou import (
     Update,
     Write,
 )
-from quorate.protocols.replication.bayou.log import Request
 from quorate.workbench import mutants
 
 REGISTER = {"tasks": "wrwr wrwr wrwr", "replicas": 3, "near": 0, "keep": 2, "batch": 4}
@@ -34,24 +32,30 @@ rooms = partial(mutants.mutant, world=bayou.rooms, replicas=2, hours=2, near=1, 
 class Forgets(Replica):
     """A replica's log does not survive a crash."""
 
-    log: Log = Log()
+    base: Base = Base()
+    items: Map[str, str] = Map()
+    writes: Map[int, Write] = Map()
+    committed: int = 0
 
 
 @mutant(breaks="one commit order", tasks="w w")
 class EveryoneCommits(Replica):
     """Replicas other than the primary commit writes."""
 
-    def grow(self, ctx: Context, log: Log) -> None:
-        Replica.grow(self, ctx, log.commit())
+    def grown(self, ctx: Context) -> None:
+        self.store(self.log.commit())
+        Replica.grown(self, ctx)
+
+    def require_own_past(self, other: NodeId, has: bayou.Have) -> None:
+        """The primary accepts the commitments of others."""
 
 
 @mutant(breaks="writes follow reads", found_by="seeds", tasks="r ww rw", replicas=3)
-class OwnClock(Log, frozen=True):
+class OwnClock(Replica):
     """The timestamp of a new write ignores those of writes that the replica already has."""
 
-    def accept(self, me: NodeId, request: Request, changes: tuple[Change, ...]) -> Self:
-        write = Write((dict(self.vector).get(me, 0) + 1, me), request, changes)
-        return msgspec.structs.replace(self, writes=(*self.writes, write))
+    def clock(self) -> int:
+        return dict(self.now.vector).get(self.me, 0)
 
 
 @mutant(breaks="strong convergence", tasks="r w w", replicas=3)
@@ -164,18 +168,18 @@ class DoesItTwice(Log, frozen=True):
     @staticmethod
     def replay(base: Base, writes: Sequence[Write]) -> Base:
         for write in writes:
-            others = tuple(entry for entry in base.done if entry[0] != write.request)
+            others = base.done.drop([write.request[0]])
             base = Log.replay(msgspec.structs.replace(base, done=others), (write,))
         return base
 
 
 @rooms(breaks="every booking has one place")
-class IgnoresChecks(Log, frozen=True):
+class IgnoresChecks(Replica):
     """Dependency checks are ignored."""
 
-    def accept(self, me: NodeId, request: Request, changes: tuple[Change, ...]) -> Self:
-        first = msgspec.structs.replace(changes[0], query=None)
-        return Log.accept(self, me, request, (first,))
+    def append(self, write: Write) -> None:
+        first = msgspec.structs.replace(write.changes[0], query=None)
+        Replica.append(self, msgspec.structs.replace(write, changes=(first,)))
 
 
 @mutant(breaks="read your writes", tasks="wr", near=2)
