@@ -144,6 +144,14 @@ def nightly_rest(session: Session) -> None:
 
 
 @part
+def nightly_offline(session: Session) -> None:
+    """After changing tentative calls. ARGS: the numbers of seeds and of live calls."""
+    seeds, calls = sized(session, "1000", "10000")
+    record(session, "offline-seeds", "-m", "campaigns.offline.seeded", seeds)
+    record(session, "offline-live", "-m", "campaigns.offline.live", calls)
+
+
+@part
 def nightly_conformance(session: Session) -> None:
     """After changing a recipe or a transport."""
     pytest(session, CONFORMANCE)

@@ -97,6 +97,7 @@ if TYPE_CHECKING:
     from quorate.service.recipes.replicated.commands import command as command
     from quorate.service.recipes.replicated.commands import command_random as command_random
     from quorate.service.recipes.replicated.commands import command_time as command_time
+    from quorate.service.recipes.replicated.tentative_call import TentativeCall as TentativeCall
     from quorate.service.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.sql.fence import create_fence as create_fence
     from quorate.service.sql.fence import fence as fence
@@ -107,6 +108,7 @@ _EXPORTS = {
     "quorate.service.client.async_replicated": ("AsyncReplicated",),
     "quorate.service.client.blocking.replicated": ("Replicated",),
     "quorate.service.recipes.replicated.commands": ("command", "command_random", "command_time"),
+    "quorate.service.recipes.replicated.tentative_call": ("TentativeCall",),
     "quorate.service.sql.fence": ("create_fence", "fence"),
     "quorate.service.recipes.fencing.files": ("fence_file",),
     "quorate.service.recipes.fencing.middleware": ("FenceMiddleware",),

@@ -50,6 +50,7 @@ from quorate.service.recipes.jobs.roster import Version
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.recipes.locks.lock_queue import Holder, holder_in
+from quorate.service.recipes.replicated import log as object_log
 from quorate.service.recipes.replicated.definition import definition_of
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.execution import Executor, _decode_requests
@@ -525,7 +526,7 @@ def state_of_an_object(data: bytes, _: Path) -> None:
     IncompatibleVersion,
 )
 def call_of_an_object(data: bytes, _: Path) -> None:
-    definition_of(Bank).prepare(data)
+    definition_of(Bank).prepare(object_log.decode(data, object_log.Call))
 
 
 @fuzzed("service/api/values.py", lambda _: [b'{"a":[1]}'], msgspec.ValidationError)

@@ -9,8 +9,10 @@ import asyncio
 import contextlib
 import functools
 import inspect
+import os
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from datetime import datetime
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
 
@@ -907,7 +909,12 @@ class AsyncClient:
     # Replicated objects and consensus.
 
     def replicated(
-        self, name: str, kind: type[T], *, timeout: Duration | None = None
+        self,
+        name: str,
+        kind: type[T],
+        *,
+        directory: str | os.PathLike[str] | None = None,
+        timeout: Duration | None = None,
     ) -> AsyncReplicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
 
@@ -918,6 +925,8 @@ class AsyncClient:
             name: The name of the object. If it does not exist, it is created as `kind()`.
             kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
                 change it are marked with `quorate.command`.
+            directory: A local directory for this copy alone, which allows tentative calls. Once it
+                has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -945,7 +954,8 @@ class AsyncClient:
             ...     print(await bank.read(Bank.balance, "ada"))
             5
         """
-        return AsyncReplicated(self._core, name, kind, optional_seconds(timeout))
+        path = None if directory is None else Path(directory).absolute()
+        return AsyncReplicated(self._core, name, kind, path, optional_seconds(timeout))
 
     async def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
         """Propose a value, and return the one value that is decided for this name.

@@ -5,14 +5,16 @@ from __future__ import annotations
 import functools
 import weakref
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Concatenate, Generic, ParamSpec, Self, TypeVar
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, Self, TypeVar
 
 from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
-from quorate.service.api.values import Duration, optional_seconds, require_callable
+from quorate.service.api.values import Duration, as_int, optional_seconds, require_callable
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.replicated.commands import MARK
+from quorate.service.recipes.replicated.tentative_call import TentativeCall
 
 if TYPE_CHECKING:
     from quorate.service.recipes.replicated.local_copy import LocalCopy
@@ -36,7 +38,14 @@ class AsyncReplicated(Generic[T]):
         5
     """
 
-    def __init__(self, core: ClientCore, name: str, kind: type[T], timeout: float | None) -> None:
+    def __init__(
+        self,
+        core: ClientCore,
+        name: str,
+        kind: type[T],
+        directory: Path | None,
+        timeout: float | None,
+    ) -> None:
         # A program that only takes a lock should not pay for these imports.
         from quorate.service.recipes.replicated.definition import definition_of
         from quorate.service.recipes.replicated.local_copy import LocalCopy
@@ -44,7 +53,7 @@ class AsyncReplicated(Generic[T]):
 
         self._log = ObjectLog(core, name, timeout)
         self._definition = definition_of(kind)
-        self._new_copy = functools.partial(LocalCopy, self._log, self._definition)
+        self._new_copy = functools.partial(LocalCopy, self._log, self._definition, directory)
         self._copies = PerProcess[LocalCopy]()
         self._is_closed = False
         self._open_blocks = 0
@@ -138,7 +147,7 @@ class AsyncReplicated(Generic[T]):
         """
         _require_reader(function)
         copy = await self._loaded_copy()
-        await copy.follower.catch_up()
+        await copy.catch_up()
         result: R = await copy.read(function, args, kwargs)
         return result
 
@@ -147,7 +156,8 @@ class AsyncReplicated(Generic[T]):
     ) -> R:
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
-        The copy has all calls that have returned from it, but may lack those of other processes.
+        The copy has the effect of each `call` that has returned from it, but may lack those of
+        other processes. It has no tentative call that is not committed yet.
 
         Args:
             function: A method, or any function of the state. It must not change the state.
@@ -197,9 +207,113 @@ class AsyncReplicated(Generic[T]):
         _require_reader(condition)
         wait_s = optional_seconds(wait, "wait")
         copy = await self._loaded_copy()
-        await copy.follower.catch_up()
+        await copy.catch_up()
         result: R = await copy.wait_until(condition, wait_s)
         return result
+
+    # Tentative calls.
+
+    async def call_tentative(
+        self, command: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> TentativeCall[R]:
+        """Apply a command here without waiting for the store, and commit it when that is possible.
+
+        The call is in the object's `directory` when this returns. It is committed once, after the
+        earlier ones, even if the command has raised an exception here. The command then runs again
+        on top of what others have done, so its final result may differ.
+
+        Args:
+            command: A method that is marked with `quorate.command`. Its result must fit its
+                annotation, because the result is stored.
+            *args: Its arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            The call, with its number and its tentative result.
+
+        Raises:
+            UsageError: If the call is invalid, or the directory is missing, in use or a copy.
+            StorageError: If the directory cannot be written.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> async with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = await bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     final = await bank.wait_committed(call.number)
+            >>> call.result(), final.result()
+            (5, 5)
+        """
+        encoded = self._definition.command_for(command).encode(args, kwargs)
+        return await (await self._loaded_copy()).tentative.call(encoded)
+
+    async def read_tentative(
+        self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read the state with this copy's tentative calls on top. This does not need the store.
+
+        Args:
+            function: A method, or any function of the state. It must not change the state.
+            *args: Its further arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            A copy of the function's result.
+
+        Raises:
+            UsageError: If the object has no `directory`, or the function changes the state.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> async with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = await bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     print(await bank.read_tentative(Bank.balance, "ada"))
+            5
+        """
+        _require_reader(function)
+        result: R = await (await self._loaded_copy()).tentative.read(function, args, kwargs)
+        return result
+
+    async def wait_committed(
+        self, number: int, *, wait: Duration | None = None
+    ) -> TentativeCall[Any]:
+        """Wait until a tentative call is committed, also one from an earlier run of the program.
+
+        Args:
+            number: The number of the call.
+            wait: Seconds to wait. None waits forever.
+
+        Returns:
+            The call, with its final result or exception.
+
+        Raises:
+            TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
+            UsageError: If there is no such call, or the directory is a copy.
+            RequestFailed: If this copy has stopped.
+        """
+        number, wait_s = as_int(number, "number"), optional_seconds(wait, "wait")
+        return await (await self._loaded_copy()).tentative.wait_committed(number, wait_s)
+
+    async def tentative_calls(self) -> list[TentativeCall[Any]]:
+        """List the calls in the object's directory, committed or not, except forgotten ones.
+
+        Returns:
+            The calls, oldest first.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        return await (await self._loaded_copy()).tentative.calls()
+
+    async def forget_calls(self, through: int) -> None:
+        """Delete the results of committed calls from the directory. Other calls are kept.
+
+        Args:
+            through: The number of the last call whose result the program has handled.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        await (await self._loaded_copy()).tentative.forget(as_int(through, "through"))
 
     async def _loaded_copy(self) -> LocalCopy:
         if self._is_closed:

@@ -166,6 +166,12 @@ def describe(tokens: Iterator[Any], defaults: Defaults) -> Any:
         raise BadMessage(f"a value cannot be decoded: {error!r}") from None
 
 
+def describe_all(tokens: Tokens) -> list[Any]:
+    """Like `describe`, for several values in a row."""
+    rest = iter(tokens)
+    return [describe(chain([first], rest), {}) for first in rest]
+
+
 def is_record(kind: object) -> bool:
     """Whether `kind` is a dataclass, a `msgspec.Struct` or a named tuple."""
     return isinstance(kind, type) and (

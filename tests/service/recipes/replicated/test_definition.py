@@ -12,6 +12,7 @@ import pytest
 
 import quorate
 from quorate.errors import BadMessage
+from quorate.service.recipes.replicated import log as object_log
 from quorate.service.recipes.replicated.definition import definition_of
 from support.service.recipes.bank import Bank
 
@@ -139,7 +140,7 @@ class Echo:
 def test_all_kinds_of_parameter_arrive() -> None:
     definition = definition_of(Echo)
     call = definition.command_for(Echo.echo).encode((1, "a", "b", "c"), {"size": 2})
-    method, arguments = definition.prepare(call)
+    method, arguments = definition.prepare(object_log.decode(call, object_log.Call))
     assert method(Echo(), *arguments) == (1, ("a", "b", "c"), None, {"size": 2})
 
 

@@ -136,8 +136,9 @@ async def test_during_an_outage_only_local_reads_work(site: Site) -> None:
 
 @on_site
 async def test_opening_fails_if_the_store_falls_silent_before_it_lists_the_log(site: Site) -> None:
-    async def respond_and_stop(_read_head: Any) -> None:
+    async def respond_and_stop(_read_head: Any) -> tuple[int, None]:
         site.world.host("n1").pause()
+        return 0, None
 
     site.intercept_once(ObjectLog, "read_head", respond_and_stop)
     with pytest.raises(Unavailable):

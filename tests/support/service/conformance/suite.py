@@ -20,6 +20,7 @@ from support.service.conformance.scenarios import (
     locks,
     namespaces,
     objects,
+    tentative,
     watches,
     whole_store,
 )
@@ -40,7 +41,7 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
 def run_suite(backend: Backend, fault: ProcessFault | None, directory: Path) -> None:
     """Run the scenarios through one fault, and then those that need the whole store."""
     together = scenarios_of(
-        keys, watches, locks, jobs, databases, blocking, commands, namespaces, objects
+        keys, watches, locks, jobs, databases, blocking, commands, namespaces, objects, tentative
     )
     afterwards = scenarios_of(whole_store)
     assert together or afterwards

@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import functools
 import inspect
+import os
 from collections.abc import AsyncIterator, Callable, Iterable
 from datetime import datetime
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
@@ -926,7 +927,12 @@ class Client:
         return call(open_mirror(core_of(self._async), raw_prefix, kind, timeout_s, call))
 
     def replicated(
-        self, name: str, kind: type[T], *, timeout: Duration | None = None
+        self,
+        name: str,
+        kind: type[T],
+        *,
+        directory: str | os.PathLike[str] | None = None,
+        timeout: Duration | None = None,
     ) -> Replicated[T]:
         """Replicate an instance of your own class among all processes that open it by this name.
 
@@ -937,6 +943,8 @@ class Client:
             name: The name of the object. If it does not exist, it is created as `kind()`.
             kind: A dataclass or `msgspec.Struct` whose fields have defaults. The methods that
                 change it are marked with `quorate.command`.
+            directory: A local directory for this copy alone, which allows tentative calls. Once it
+                has been opened with the store, it can also be opened without.
             timeout: Seconds to wait for each call or read. None uses the client's timeout.
 
         Returns:
@@ -964,7 +972,9 @@ class Client:
             ...     print(bank.read(Bank.balance, "ada"))
             5
         """
-        return Replicated(self._loop, self._async.replicated(name, kind, timeout=timeout))
+        return Replicated(
+            self._loop, self._async.replicated(name, kind, directory=directory, timeout=timeout)
+        )
 
     def propose(self, name: str, value: T, *, timeout: Duration | None = None) -> T:
         """Propose a value, and return the one value that is decided for this name.

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable
-from typing import Concatenate, Generic, Self
+from typing import Any, Concatenate, Generic, Self
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.values import Duration
 from quorate.service.client.async_replicated import AsyncReplicated, P, R, T
 from quorate.service.client.blocking.loop_thread import LoopThread
+from quorate.service.recipes.replicated.tentative_call import TentativeCall
 
 
 class Replicated(Generic[T]):
@@ -109,7 +110,8 @@ class Replicated(Generic[T]):
     ) -> R:
         """Read this process's copy, without I/O once it is loaded. This works during an outage.
 
-        The copy has all calls that have returned from it, but may lack those of other processes.
+        The copy has the effect of each `call` that has returned from it, but may lack those of
+        other processes. It has no tentative call that is not committed yet.
 
         Args:
             function: A method, or any function of the state. It must not change the state.
@@ -154,3 +156,99 @@ class Replicated(Generic[T]):
             True
         """
         return self._loop.call(self._async.wait_until(condition, wait=wait))
+
+    def call_tentative(
+        self, command: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> TentativeCall[R]:
+        """Apply a command here without waiting for the store, and commit it when that is possible.
+
+        The call is in the object's `directory` when this returns. It is committed once, after the
+        earlier ones, even if the command has raised an exception here. The command then runs again
+        on top of what others have done, so its final result may differ.
+
+        Args:
+            command: A method that is marked with `quorate.command`. Its result must fit its
+                annotation, because the result is stored.
+            *args: Its arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            The call, with its number and its tentative result.
+
+        Raises:
+            UsageError: If the call is invalid, or the directory is missing, in use or a copy.
+            StorageError: If the directory cannot be written.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     final = bank.wait_committed(call.number)
+            >>> call.result(), final.result()
+            (5, 5)
+        """
+        return self._loop.call(self._async.call_tentative(command, *args, **kwargs))
+
+    def read_tentative(
+        self, function: Callable[Concatenate[T, P], R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Read the state with this copy's tentative calls on top. This does not need the store.
+
+        Args:
+            function: A method, or any function of the state. It must not change the state.
+            *args: Its further arguments.
+            **kwargs: Its keyword arguments.
+
+        Returns:
+            A copy of the function's result.
+
+        Raises:
+            UsageError: If the object has no `directory`, or the function changes the state.
+            RequestFailed: If this copy has never reached the store, or has stopped.
+
+        Example:
+            >>> with client.replicated("bank", Bank, directory="offline") as bank:
+            ...     call = bank.call_tentative(Bank.deposit, "ada", 5)
+            ...     print(bank.read_tentative(Bank.balance, "ada"))
+            5
+        """
+        return self._loop.call(self._async.read_tentative(function, *args, **kwargs))
+
+    def wait_committed(self, number: int, *, wait: Duration | None = None) -> TentativeCall[Any]:
+        """Wait until a tentative call is committed, also one from an earlier run of the program.
+
+        Args:
+            number: The number of the call.
+            wait: Seconds to wait. None waits forever.
+
+        Returns:
+            The call, with its final result or exception.
+
+        Raises:
+            TimeoutError: If the call was still tentative after `wait`. It stays in the directory.
+            UsageError: If there is no such call, or the directory is a copy.
+            RequestFailed: If this copy has stopped.
+        """
+        return self._loop.call(self._async.wait_committed(number, wait=wait))
+
+    def tentative_calls(self) -> list[TentativeCall[Any]]:
+        """List the calls in the object's directory, committed or not, except forgotten ones.
+
+        Returns:
+            The calls, oldest first.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        return self._loop.call(self._async.tentative_calls())
+
+    def forget_calls(self, through: int) -> None:
+        """Delete the results of committed calls from the directory. Other calls are kept.
+
+        Args:
+            through: The number of the last call whose result the program has handled.
+
+        Raises:
+            UsageError: If the object has no `directory`.
+        """
+        self._loop.call(self._async.forget_calls(through))

@@ -12,7 +12,8 @@ applies the calls to its own copy. No code of the user runs in a replica. Read `
 | `follower` | applies the log to the machine, and compares digests |
 | `appender` | batches calls into entries, and retries them |
 | `snapshotter` | writes snapshots, and deletes the entries that they cover |
-| `local_copy` | the three above, for one process |
+| `tentative`, `journal`, `outcomes` | Bayou: calls that are made offline, and committed later |
+| `local_copy` | all of the above, for one process |
 | `control` | what operators do, without the class |
 
 Invariants:

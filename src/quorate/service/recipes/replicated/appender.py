@@ -26,6 +26,7 @@ class _WaitingCall(NamedTuple):
     encoded: bytes
     deadline: float
     result: asyncio.Future[CallResult]
+    has_caller: bool
 
 
 class Appender:
@@ -40,11 +41,11 @@ class Appender:
         self._batch: list[_WaitingCall] = []
         self._may_be_logged = False
 
-    def submit(self, encoded: bytes) -> asyncio.Future[CallResult]:
+    def submit(self, encoded: bytes, *, has_caller: bool = True) -> asyncio.Future[CallResult]:
         """Queue a call. The result also carries the error if the call fails in the store."""
         result = self._loop.create_future()
         deadline = self._follower.clock() + self._log.timeout
-        self._queue.append(_WaitingCall(encoded, deadline, result))
+        self._queue.append(_WaitingCall(encoded, deadline, result, has_caller))
         self._has_calls.set()
         return result
 
@@ -62,7 +63,9 @@ class Appender:
                 self._has_calls.clear()
                 continue
             try:
-                self._follower.check()
+                # WritesLost is raised only once, so background work must leave it to the program.
+                if self._follower.error or any(call.has_caller for call in self._batch):
+                    self._follower.check()
                 with self._follower.submission(self._deliver) as submission:
                     await self._send(submission)
             except QuorateError as error:
@@ -75,7 +78,7 @@ class Appender:
         room = log_format.VALUE_BYTES
         now = self._follower.clock()
         while self._queue and len(self._batch) < ENTRY_CALLS_MAX:
-            if len(self._queue[0].encoded) > room:
+            if self._batch and len(self._queue[0].encoded) > room:
                 break
             call = self._queue.popleft()
             if call.deadline <= now:

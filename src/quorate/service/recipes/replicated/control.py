@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from itertools import chain
 from typing import Any
 
 import msgspec
@@ -12,7 +11,7 @@ from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import PermissionDenied
 from quorate.service.api.messages import OBJECTS_PREFIX, Range
 from quorate.service.api.values import prefix_end
-from quorate.service.recipes.codec import describe, tokens_in
+from quorate.service.recipes.codec import describe, describe_all, tokens_in
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.lease import name_in
 from quorate.service.recipes.prefix_snapshot import snapshot
@@ -95,13 +94,12 @@ async def inspect_object(log: ObjectLog) -> tuple[ObjectSummary, list[LoggedCall
     for stored, entry in entries:
         for index, encoded in enumerate(entry.calls):
             call = decode(encoded, Call)
-            tokens = iter(call.arguments)
             logged = LoggedCall(
                 id=call_id(stored.id, index),
                 time=datetime.fromtimestamp(entry.timestamp, UTC),
                 command=call.command,
                 version=call.version,
-                arguments=[describe(chain([first], tokens), {}) for first in tokens],
+                arguments=describe_all(call.arguments),
                 is_confirmed=len(calls) < confirmed,
                 is_skipped=call_id(stored.id, index) in contents.skipped,
                 segment=stored.segment,
@@ -114,7 +112,7 @@ async def snapshot_state(log: ObjectLog) -> Any:
     """The state in the latest snapshot, as plain data. Raises UsageError without the object."""
     while manifest := await log.read_manifest():
         if (state := await log.read_snapshot(manifest)) is not None:
-            return describe(tokens_in(state), manifest.defaults)
+            return describe(tokens_in(state[: manifest.state_size]), manifest.defaults)
     raise _not_found(log)
 
 

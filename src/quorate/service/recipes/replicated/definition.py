@@ -8,8 +8,6 @@ from collections.abc import Callable
 from types import FunctionType
 from typing import Any
 
-import msgspec
-
 from quorate.errors import BadMessage, InvalidType, InvalidValue, UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.recipes.codec import Codec, Tokens, annotations_of, is_record, pack
@@ -43,6 +41,11 @@ class CommandMethod:
             elif parameter.kind is parameter.VAR_KEYWORD:
                 hint = dict.__class_getitem__((str, hint))
             self._codecs.append(Codec(hint, f"{self._label} argument {parameter.name}"))
+
+    @functools.cached_property
+    def result_codec(self) -> Codec:
+        """Only tentative calls store their results, so others may return any type."""
+        return Codec(annotations_of(self.method).get("return", Any), f"{self._label} result")
 
     def encode(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
         """Return an encoded `log.Call`. Raises InvalidType and InvalidValue."""
@@ -122,9 +125,13 @@ class ObjectDefinition:
         example = next(iter(self.commands), "method")
         raise InvalidType(f"expected a command such as {owner}.{example}, got {method!r:.80}")
 
-    def prepare(self, encoded: bytes | msgspec.Raw) -> Invocation:
-        """Decode a logged call. Raises IncompatibleVersion and BadMessage."""
-        call = log.decode(encoded, log.Call)
+    def result_codec(self, call: log.Call) -> Codec:
+        """The encoding of a call's result, also if its command has been edited since."""
+        command = self._by_version.get(call.version) or self.commands.get(call.command)
+        return command.result_codec if command else Codec(Any, "the result")
+
+    def prepare(self, call: log.Call) -> Invocation:
+        """Decode the arguments of a logged call. Raises IncompatibleVersion and BadMessage."""
         if command := self._by_version.get(call.version):
             return command.decode(call.arguments)
         lacks = "has other code for" if call.command in self.commands else "lacks"

@@ -26,6 +26,7 @@ from quorate.service.api.items import Change
 from quorate.service.api.values import prefix_end
 from quorate.service.health.problems import HealthReason
 from quorate.service.recipes.replicated.definition import ObjectDefinition
+from quorate.service.recipes.replicated.journal import CallJournal
 from quorate.service.recipes.replicated.log import (
     Boundary,
     LogContents,
@@ -35,7 +36,6 @@ from quorate.service.recipes.replicated.log import (
     Segment,
     StoredEntry,
     decode,
-    digest_of,
     new_id,
 )
 from quorate.service.recipes.replicated.machine import CallResult, ObjectMachine
@@ -85,12 +85,14 @@ class UnfinishedSnapshot:
         began_at: The time of the checkpoint, on the follower's `clock`.
         attempt: How many checkpoints there have been since the latest snapshot.
         digest: That of this copy's state; None if the state could not be encoded.
+        snapshot: This copy's own, if it is to be saved in a directory.
     """
 
     segment: Segment
     began_at: float
     attempt: int
     digest: bytes | None = None
+    snapshot: tuple[Manifest, bytes] | None = None
 
 
 class _Resynchronize(Exception):
@@ -119,7 +121,9 @@ class ObjectFollower:
     machine: ObjectMachine
     manifest: Manifest
 
-    def __init__(self, log: ObjectLog, definition: ObjectDefinition) -> None:
+    def __init__(
+        self, log: ObjectLog, definition: ObjectDefinition, journal: CallJournal | None
+    ) -> None:
         self.is_loaded = False
         self.segment = Segment(0, "")
         self.entry_ids: list[str] = []
@@ -130,6 +134,8 @@ class ObjectFollower:
         self.invalid_state: UsageError | None = None
         self._log = log
         self._definition = definition
+        self._journal = journal
+        self._in_use_by_thread = asyncio.Lock()
         self._loop = asyncio.get_running_loop()
         self._health = log.core.health.indicator(str(log))
         self._progress = log.core.health.indicator(str(log))
@@ -205,6 +211,13 @@ class ObjectFollower:
             raise Unavailable(f"the copy of {self._log} has not caught up with the store in time")
         return has_arrived()
 
+    async def clone_machine(self) -> ObjectMachine:
+        """Return a copy of the state. Raises UsageError if the state cannot be encoded."""
+        try:
+            return await self._in_thread(lambda: self.machine.clone())
+        finally:
+            self._notify()
+
     def resynchronize(self) -> None:
         """Read the whole log again, because the store is not the one that the copy has followed."""
         if self._watch is not None:
@@ -234,6 +247,8 @@ class ObjectFollower:
     async def run(self) -> None:
         """Follow the log until the task is cancelled, or the copy can never serve again."""
         try:
+            if self._journal is not None:
+                await self._resume(self._journal)
             while True:
                 try:
                     await self._follow()
@@ -246,6 +261,8 @@ class ObjectFollower:
                         self._fail(error)
                     await asyncio.sleep(RETRY_S if error.retryable else 10 * RETRY_S)
         except _Deleted:
+            if self._journal is not None:
+                self._journal.discard_log()
             why = f"{self._log} was deleted; open it again to create a new one"
             self._fail(Unavailable(why, retryable=False))
         except QuorateError as error:
@@ -259,11 +276,33 @@ class ObjectFollower:
             if not isinstance(error, Exception):
                 raise
 
+    async def _resume(self, journal: CallJournal) -> None:
+        """Start from the state in a directory, without the store."""
+        saved = journal.saved_log()
+        if saved is None:
+            return
+        self._journal = None  # nothing needs to be saved again
+        try:
+            await self._install(saved.manifest, saved.snapshot)
+            self.manifest, self._skipped = saved.manifest, saved.skipped
+            for entry in saved.entries:
+                await self._apply(entry)
+        except (IncompatibleVersion, BadMessage) as error:
+            logger.warning("%s needs the store, because its code has changed: %s", self._log, error)
+            self.segment = Segment(0, "")
+        else:
+            self.store_id, self.is_loaded = saved.store_id, True
+            self._notify()
+        self._journal = journal
+
     async def _follow(self) -> None:
+        self._watch = None
+        store_id, head_revision = await self._log.read_head()
         prefix = self._log.watched
         with self._log.core.watching(prefix, prefix_end(prefix)) as watch:
-            self._watch = None
             change = await self._first_listing(watch)
+            if change.store_id == store_id and change.revision < (head_revision or 0):
+                raise Unavailable("a replica that lags has sent the log")
             try:
                 while True:
                     contents = self._log.parse(item for _, item, _ in change.events if item)
@@ -295,10 +334,10 @@ class ObjectFollower:
     async def _first_listing(self, watch: WatchBuffer) -> Change:
         """A long log may take longer than the timeout. Only a silent store raises Unavailable."""
         while True:
-            await self._log.read_head()
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(self._log.timeout):
                     return await watch.next()
+            await self._log.read_head()
 
     async def _advance(self, change: Change, contents: LogContents) -> None:
         if contents.skipped:
@@ -334,6 +373,8 @@ class ObjectFollower:
                 self._report_loss()
         self._skipped = contents.skipped
         self.store_id, self._revision = change.store_id, 0
+        if self._journal is not None:
+            self._journal.save_listing(self.store_id, self._skipped)
         self._compare(manifest)
         for entry in entries[applied or 0 :]:
             await self._apply(entry)
@@ -364,7 +405,7 @@ class ObjectFollower:
     async def _create(self) -> None:
         machine = ObjectMachine(self._definition, None, {}, 0)
         with contextlib.suppress(OutcomeUnknown):  # the next listing tells
-            await self._log.create(*_snapshot_of(machine, new_id(), Segment(0, new_id())))
+            await self._log.create(*machine.snapshot(new_id(), Segment(0, new_id())))
 
     async def _load(self, manifest: Manifest) -> None:
         name, commands = self._definition.kind.__name__, self._definition.commands
@@ -373,9 +414,15 @@ class ObjectFollower:
         state = await self._log.read_snapshot(manifest)
         if state is None:
             raise _Resynchronize
+        await self._install(manifest, state)
+
+    async def _install(self, manifest: Manifest, snapshot: bytes) -> None:
         self.machine = await self._in_thread(
-            lambda: ObjectMachine(self._definition, state, manifest.defaults, manifest.calls)
+            lambda: ObjectMachine.from_snapshot(self._definition, manifest, snapshot)
         )
+        if self._journal is not None:
+            self._journal.discard_log()
+            self._journal.save_snapshot(manifest, snapshot)
         # The snapshot does not say which entries it covers. An entry that was in flight must not
         # be sent again in the new segment, where the store could not recognize it as a retry.
         while self._submissions:
@@ -387,6 +434,9 @@ class ObjectFollower:
         if self._loop.time() > self._slice_ends_at:
             await asyncio.sleep(0)
             self._slice_ends_at = self._loop.time() + SLICE_S
+        if self._in_use_by_thread.locked():  # a clone must not get half of this entry
+            async with self._in_use_by_thread:
+                pass
         entry = decode(stored.value, ObjectEntry)
         own = self._submissions.get(stored.id)
         self._progress.expect_progress(
@@ -396,6 +446,8 @@ class ObjectFollower:
         )
         with contextlib.closing(self._progress):
             results = self.machine.apply(stored.id, entry, self._skipped, has_callers=bool(own))
+        if self._journal is not None:
+            self._journal.save_entry(stored)
         self.entry_ids.append(stored.id)
         self.log_bytes += len(stored.value) + ENTRY_OVERHEAD_BYTES
         if entry.boundary:
@@ -419,38 +471,43 @@ class ObjectFollower:
         self.log_bytes = 0
         try:
             snapshot = await self._in_thread(
-                lambda: _snapshot_of(self.machine, self.manifest.object_id, segment)
+                lambda: self.machine.snapshot(self.manifest.object_id, segment)
             )
         except UsageError as error:
             self.invalid_state = error
             return
         self.invalid_state = None
-        self.unfinished.digest = snapshot[0].digest
+        self.unfinished.digest = snapshot[0].state_digest
+        if self._journal is not None:
+            self.unfinished.snapshot = snapshot
         if own is not None:
             own.snapshot = snapshot
 
     def _compare(self, manifest: Manifest) -> None:
         """Adopt a new manifest. Raises Diverged if this copy had another state at that point."""
         if self.unfinished is not None and self.unfinished.segment == manifest.segment:
-            if self.unfinished.digest != manifest.digest:
+            if self.unfinished.digest != manifest.state_digest:
                 raise Diverged(
                     f"this copy of {self._log} differs from another after {manifest.calls} calls. "
                     "The usual causes: a command iterates over a set, or uses a clock, random "
                     "numbers, I/O or a global variable; a read changes the state; or processes "
                     "have different versions of a module that a command calls"
                 )
+            if self._journal is not None and self.unfinished.snapshot is not None:
+                self._journal.save_snapshot(*self.unfinished.snapshot)
             self.unfinished = None
         self.manifest = manifest
         self.machine.defaults.update(manifest.defaults)
 
     async def _in_thread(self, work: Callable[[], T]) -> T:
         """Encode or decode a state, which can take seconds, while the event loop renews leases."""
-        self._busy_since = self._loop.time()
-        try:
-            return await self._loop.run_in_executor(THREADS, work)
-        finally:
-            self._busy_s += self._loop.time() - self._busy_since
-            self._busy_since = None
+        async with self._in_use_by_thread:
+            self._busy_since = self._loop.time()
+            try:
+                return await self._loop.run_in_executor(THREADS, work)
+            finally:
+                self._busy_s += self._loop.time() - self._busy_since
+                self._busy_since = None
 
     def _fail(self, error: QuorateError) -> None:
         self.error = error
@@ -468,21 +525,3 @@ class ObjectFollower:
 def _wake(woken: asyncio.Future[None]) -> None:
     if not woken.done():
         woken.set_result(None)
-
-
-def _snapshot_of(
-    machine: ObjectMachine, object_id: str, segment: Segment
-) -> tuple[Manifest, bytes]:
-    state = machine.encode()
-    definition = machine.definition
-    manifest = Manifest(
-        object_id=object_id,
-        segment=segment,
-        calls=machine.calls,
-        size=len(state),
-        digest=digest_of(state),
-        defaults=dict(machine.defaults),
-        class_name=definition.kind.__name__,
-        versions={name: command.version for name, command in definition.commands.items()},
-    )
-    return manifest, state

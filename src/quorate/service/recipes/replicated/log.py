@@ -54,12 +54,50 @@ TIMESTAMP_MAX = 1 << 34
 """A time in the year 2514. Some systems cannot convert much later ones to a `datetime`."""
 
 
-class Call(msgspec.Struct, array_like=True, gc=False, forbid_unknown_fields=True):
+class CallOrigin(msgspec.Struct, array_like=True, gc=False):
+    """Where and when a tentative call was made.
+
+    Attributes:
+        directory: The id of the caller's directory.
+        number: The position of the call among those of the directory, from 1.
+        token: A random id of the call, which is also the seed of its random numbers.
+        after: The token of the directory's call that must have been the last to be applied.
+        timestamp: The time of the call, in seconds since 1970.
+        saved: The number up to which the directory has the final outcomes.
+    """
+
+    directory: str
+    number: int
+    token: str
+    after: str
+    timestamp: float
+    saved: int
+
+
+class StoredOutcome(msgspec.Struct, array_like=True, gc=False):
+    """An encoded result; or the details of an exception, and the module and name of its class."""
+
+    encoded: bytes
+    error_class: tuple[str, str] | None = None
+
+
+class OriginProgress(msgspec.Struct, array_like=True):
+    """The latest committed call of a directory, and the outcomes up to it that may be unsaved."""
+
+    number: int = 0
+    token: str = ""
+    outcomes: list[StoredOutcome] = []
+
+
+class Call(
+    msgspec.Struct, array_like=True, gc=False, omit_defaults=True, forbid_unknown_fields=True
+):
     """A call of one version of a command, with the tokens of all its arguments in order."""
 
     command: str
     version: str
     arguments: Tokens
+    origin: CallOrigin | None = None
 
 
 class Boundary(enum.IntEnum):
@@ -103,8 +141,11 @@ class Manifest(msgspec.Struct, frozen=True):
         object_id: Tells the object from a deleted one with the same name.
         segment: The first segment that the snapshot does not cover.
         calls: How many calls the snapshot covers.
-        size: The length of the encoded state, in bytes.
-        digest: The hash of the encoded state.
+        size: The length of the snapshot: the encoded state, and then each `OriginProgress`.
+        digest: The hash of the snapshot.
+        state_size: The length of the encoded state.
+        state_digest: The hash of the encoded state, which copies compare. Outcomes are left out,
+            because the message of an exception may differ between versions of Python.
         defaults: The values of the fields that the encoded state leaves out.
         class_name: The writer's class.
         versions: The version of each of the writer's commands.
@@ -115,6 +156,8 @@ class Manifest(msgspec.Struct, frozen=True):
     calls: int
     size: int
     digest: bytes
+    state_size: int
+    state_digest: bytes
     defaults: Defaults
     class_name: str
     versions: dict[str, str]

@@ -6,13 +6,27 @@ import contextlib
 from collections import Counter
 from collections.abc import Callable, Collection
 from copy import deepcopy
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
+
+from msgspec import msgpack
 
 from quorate.errors import InvalidType, UsageError
 from quorate.service.recipes.codec import Defaults
 from quorate.service.recipes.replicated.commands import CallContext, current_call
 from quorate.service.recipes.replicated.definition import Invocation, ObjectDefinition
-from quorate.service.recipes.replicated.log import ObjectEntry, call_id
+from quorate.service.recipes.replicated.log import (
+    Call,
+    CallOrigin,
+    Manifest,
+    ObjectEntry,
+    OriginProgress,
+    Segment,
+    StoredOutcome,
+    call_id,
+    decode,
+    digest_of,
+)
+from quorate.service.recipes.replicated.outcomes import outcome_of_error, outcome_of_value
 
 CHECKED_BYTES_MAX = 256 << 10
 """The largest state in which reads are checked for changes. Digests reveal those in larger ones."""
@@ -43,6 +57,7 @@ class ObjectMachine:
         defaults: The values that an encoding of the state leaves out.
         calls: How many calls have been applied or skipped since the object was created.
         size: The length of the latest encoding of the state, in bytes.
+        origins: What has been committed of the tentative calls of each directory.
     """
 
     def __init__(
@@ -52,10 +67,46 @@ class ObjectMachine:
         self.defaults = dict(defaults)
         self.calls = calls
         self.size = len(encoded or b"")
+        self.origins: dict[str, OriginProgress] = {}
         self._reads = Counter[object]()
         self._state = (
             definition.kind() if encoded is None else definition.codec.decode(encoded, defaults)
         )
+
+    @classmethod
+    def from_snapshot(
+        cls, definition: ObjectDefinition, manifest: Manifest, snapshot: bytes
+    ) -> Self:
+        """Decode a snapshot. Raises BadMessage if it does not fit the class."""
+        machine = cls(
+            definition, snapshot[: manifest.state_size], manifest.defaults, manifest.calls
+        )
+        machine.origins = decode(snapshot[manifest.state_size :], dict[str, OriginProgress])
+        return machine
+
+    def snapshot(self, object_id: str, segment: Segment) -> tuple[Manifest, bytes]:
+        """Encode the machine as it is at the start of a segment. Raises UsageError."""
+        state = self.encode()
+        snapshot = state + msgpack.encode(self.origins)
+        manifest = Manifest(
+            object_id=object_id,
+            segment=segment,
+            calls=self.calls,
+            size=len(snapshot),
+            digest=digest_of(snapshot),
+            state_size=len(state),
+            state_digest=digest_of(state),
+            defaults=dict(self.defaults),
+            class_name=self.definition.kind.__name__,
+            versions={name: command.version for name, command in self.definition.commands.items()},
+        )
+        return manifest, snapshot
+
+    def clone(self) -> Self:
+        """Return a machine that shares nothing mutable with this one. Raises UsageError."""
+        machine = type(self)(self.definition, self.encode(), self.defaults, self.calls)
+        machine.origins = deepcopy(self.origins)
+        return machine
 
     def encode(self) -> bytes:
         """Encode the state. Raises UsageError if it would not come back the same."""
@@ -71,19 +122,48 @@ class ObjectMachine:
         Raises IncompatibleVersion or BadMessage before it has changed anything.
         """
         prepare = self.definition.prepare
+        calls = [decode(call, Call) for call in entry.calls]
         invocations: list[Invocation] = [
             (_skipped, []) if skipped and call_id(entry_id, index) in skipped else prepare(call)
-            for index, call in enumerate(entry.calls)
+            for index, call in enumerate(calls)
         ]
         results = []
         for index, invocation in enumerate(invocations):
-            value, error = self.run(invocation, CallContext(entry.timestamp, entry_id, index))
+            value = error = None
+            if (origin := calls[index].origin) is None:
+                value, error = self._run(invocation, CallContext(entry.timestamp, entry_id, index))
+            else:
+                self._commit_tentative(calls[index], origin, invocation)
             if has_callers:  # copy the result now, before the next call changes it
                 results.append(detached_result(value, error))
         self.calls += len(invocations)
         return results
 
-    def run(self, invocation: Invocation, context: CallContext) -> tuple[Any, BaseException | None]:
+    def _commit_tentative(self, call: Call, origin: CallOrigin, invocation: Invocation) -> None:
+        # A program that is killed while it reconnects sends its calls again after the restart, in
+        # new entries. A call counts only directly after its predecessor, so a repeated call is
+        # ignored, and so is one that has overtaken an earlier call whose entry was lost.
+        progress = self.origins.setdefault(origin.directory, OriginProgress())
+        if origin.after == progress.token:
+            context = CallContext(origin.timestamp, origin.token, 0)
+            progress.outcomes.append(self._outcome(call, invocation, context))
+            del progress.outcomes[: origin.saved - origin.number]
+            progress.number, progress.token = origin.number, origin.token
+
+    def run_tentative(self, call: Call, token: str, timestamp: float) -> StoredOutcome:
+        """Apply a call that is not in the log yet, with the time and seed that it will have
+        there."""
+        return self._outcome(call, self.definition.prepare(call), CallContext(timestamp, token, 0))
+
+    def _outcome(self, call: Call, invocation: Invocation, context: CallContext) -> StoredOutcome:
+        value, error = self._run(invocation, context)
+        if error is not None:
+            return outcome_of_error(error)
+        return outcome_of_value(lambda: self.definition.result_codec(call), value)
+
+    def _run(
+        self, invocation: Invocation, context: CallContext
+    ) -> tuple[Any, BaseException | None]:
         """Run a command. Returns its value and its exception, which may be parts of the state."""
         method, arguments = invocation
         token = current_call.set(context)

@@ -1,0 +1,37 @@
+"""What a program learns about a tentative call."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any, Generic, TypeVar
+
+R = TypeVar("R")
+
+
+@dataclass(frozen=True)
+class TentativeCall(Generic[R]):
+    """A call that was made without waiting for the store, as it stood when this was returned.
+
+    Created by `call_tentative`, `wait_committed` and `tentative_calls` of a replicated object.
+
+    Attributes:
+        number: Identifies the call within its directory, also after a restart. The first is 1.
+        command: The name of the command.
+        arguments: Its arguments, as plain data for display.
+        is_committed: Whether the store has ordered the call, which makes its result final.
+    """
+
+    number: int
+    command: str
+    arguments: list[Any]
+    is_committed: bool
+    _result: Callable[[], R] = field(repr=False, compare=False)
+
+    def result(self) -> R:
+        """Return what the command has returned, or raise what it has raised.
+
+        Returns:
+            The final result if `is_committed`. Otherwise the one from when the call was made.
+        """
+        return self._result()

@@ -1,0 +1,111 @@
+"""Three programs make calls while their cluster is down, and are killed while they reconnect.
+
+Usage: python -m campaigns.offline.live CALLS
+"""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+import tempfile
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import quorate
+from quorate.service.recipes.replicated import tentative
+
+PROGRAMS = ("a", "b", "c")
+TIMEOUT_S = 120
+
+
+@dataclass
+class Register:
+    calls: list[str] = field(default_factory=list)
+
+    @quorate.command
+    def add(self, name: str, number: int) -> int:
+        self.calls.append(f"{name} {number}")
+        return len(self.calls) - 1
+
+
+def work(where: str, directory: str, calls: int, report_at: int) -> None:
+    """Make the calls, or else commit them up to `report_at`. Then print, and wait to be killed."""
+    tentative.BATCH_CALLS = min(tentative.BATCH_CALLS, calls // 50)
+    register = quorate.Client(where).replicated("register", Register, directory=directory)
+    times = []
+    if report_at:
+        register.wait_committed(report_at, wait=TIMEOUT_S)
+    else:
+        for number in range(calls):
+            register.call_tentative(Register.add, Path(directory).name, number)
+            times.append(time.process_time())
+    tenth = calls // 10
+    spans = [times[tenth] - times[0], times[-1] - times[-1 - tenth]] if times else []
+    print(json.dumps([round(1000 * span / tenth, 2) for span in spans]), flush=True)
+    sys.stdin.read()
+
+
+def campaign(folder: Path, calls: int, kills: int, nodes: int) -> dict[str, Any]:
+    """Raises AssertionError if a call is lost, doubled or out of order, or has a wrong result."""
+
+    def run_and_kill(name: str, report_at: int) -> list[float]:
+        words = [where, str(folder / name), str(calls), str(report_at)]
+        command = [sys.executable, "-m", "campaigns.offline.live", *words]
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+        with subprocess.Popen(command, cwd=Path(__file__).parents[2], **pipes) as process:
+            line = process.stdout.readline()
+            process.kill()
+        return json.loads(line)
+
+    def open_each() -> dict[str, list[int]]:
+        results = {}
+        for name in PROGRAMS:
+            with (
+                cluster.client(timeout=TIMEOUT_S) as client,
+                client.replicated("register", Register, directory=folder / name) as register,
+            ):
+                order[:] = register.read(lambda state: state.calls)
+                results[name] = [call.result() for call in register.tentative_calls()]
+        return results
+
+    order: list[str] = []
+    committed_at_kills = []
+    with (
+        quorate.LocalCluster(folder / "cluster", nodes=nodes, port=0) as cluster,
+        ThreadPoolExecutor(3) as pool,
+    ):
+        where = cluster.connection_string
+        open_each()
+        cluster.stop()
+        costs = list(pool.map(run_and_kill, PROGRAMS, [0] * 3))
+        cluster.start()
+        for kill in range(1, kills + 1):
+            list(pool.map(run_and_kill, PROGRAMS, [kill * calls // (kills + 2)] * 3))
+            with cluster.client(timeout=TIMEOUT_S) as client:
+                register = client.replicated("register", Register)
+                committed_at_kills.append(register.read(lambda state: len(state.calls)))
+        results = open_each()
+    assert len(order) == len(PROGRAMS) * calls
+    for name, positions in results.items():
+        assert positions == sorted(positions)
+        assert [order[at] for at in positions] == [f"{name} {number}" for number in range(calls)]
+    return {
+        "committed": len(order),
+        "kills": kills * len(PROGRAMS),
+        "committed_at_kills": committed_at_kills,
+        "first_and_last_processor_ms": costs,
+    }
+
+
+if __name__ == "__main__":
+    if len(sys.argv) > 2:
+        work(sys.argv[1], sys.argv[2], int(sys.argv[3]), int(sys.argv[4]))
+    else:
+        with tempfile.TemporaryDirectory() as temporary:
+            print(
+                json.dumps(campaign(Path(temporary), int(sys.argv[1]), kills=4, nodes=3), indent=1)
+            )
