@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from pathlib import Path
+from typing import NamedTuple
 
 _CLOCK = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTONIC", None))
 
@@ -18,6 +19,34 @@ def now() -> float:
     left, and both would act as the holder.
     """
     return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
+
+
+class Instant(NamedTuple):
+    """A moment on two clocks, whose difference tells a machine that slept from code that hung.
+
+    Sleep counts as time awake on Windows, and so does the pause of a virtual machine anywhere.
+
+    Attributes:
+        boot: The reading of `now`.
+        monotonic: The reading of `time.monotonic`, which stops while the machine is asleep.
+    """
+
+    boot: float
+    monotonic: float
+
+    @classmethod
+    def now(cls) -> Instant:
+        """Read both clocks."""
+        return cls(now(), time.monotonic())
+
+    def awake_s(self) -> float:
+        """For how long the machine has been awake since this moment."""
+        # A test that freezes `time` makes `time.monotonic` jump by decades.
+        return min(time.monotonic() - self.monotonic, now() - self.boot)
+
+    def asleep_s(self) -> float:
+        """For how long the machine has been asleep since this moment."""
+        return now() - self.boot - self.awake_s()
 
 
 def boot_id() -> str | None:

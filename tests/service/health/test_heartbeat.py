@@ -8,6 +8,7 @@ import msgspec
 
 from quorate import Health, HealthReason
 from quorate.service.health.heartbeat import HeartbeatFile, read_reports
+from support.sleep import after_sleep
 from support.waiting import HANG_S
 
 
@@ -28,3 +29,9 @@ def test_a_later_process_with_the_same_id_is_not_taken_for_the_worker(tmp_path: 
     path.write_bytes(msgspec.json.encode(msgspec.json.decode(path.read_bytes()) | {"started": "0"}))
     (report,) = read_reports(tmp_path, HANG_S)
     assert [problem.reason for problem in report.problems] == [HealthReason.PROCESS_DIED]
+
+
+def test_a_worker_is_live_just_after_its_machine_has_slept(tmp_path: Path) -> None:
+    HeartbeatFile(tmp_path).write(Health(()))
+    with after_sleep(7200):
+        assert [report.live for report in read_reports(tmp_path, 3600)] == [True]

@@ -13,6 +13,7 @@ from quorate.service.health.registry import (
 )
 from quorate.testing import World, simulate
 from support.service.client.helpers import logged_problems
+from support.sleep import after_sleep
 
 
 @simulate(seeds=1)
@@ -71,3 +72,16 @@ async def test_work_that_misses_its_deadline_is_reported_until_it_resumes(world:
         assert [each.reason for each in registry.snapshot().problems] == [HealthReason.STALLED]
     relay.close()
     assert registry.snapshot().problems == ()
+
+
+@simulate(seeds=1)
+async def test_time_asleep_does_not_count_towards_a_deadline(world: World) -> None:
+    registry = HealthRegistry()
+    relay = registry.indicator("outbox 'a'")
+    relay.expect_progress(HealthReason.STALLED, "hangs", "restart it")
+    with after_sleep(3600), logged_problems() as logged:
+        assert registry.snapshot().ok
+        relay.expect_progress(HealthReason.STALLED, "hangs", "restart it")
+        assert logged == []
+        await asyncio.sleep(STALL_S + 1)
+        assert not registry.snapshot().ok

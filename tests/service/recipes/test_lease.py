@@ -21,6 +21,7 @@ from quorate.testing import World, simulate
 from support.service.client.helpers import spy
 from support.service.recipes.scripted_core import KEY, LEASE, deletion, item, never, scripted_core
 from support.service.simulated import ENDPOINTS, NAMES, start_replicas
+from support.sleep import after_sleep
 
 
 @simulate(seeds=1)
@@ -553,3 +554,16 @@ async def test_a_lease_that_has_moved_leaves_its_new_batch_when_it_stops(world: 
     assert set(other._batch._members) == {moved, other}
     moved.stop()
     assert set(other._batch._members) == {other}
+
+
+@simulate(seeds=1)
+async def test_a_loss_is_explained_by_sleep_only_until_the_next_renewal(world: World) -> None:
+    lease = await granted(scripted_core())
+    assert lease.explain_loss("lost") == "lost"
+    with after_sleep(2 * TTL_S):
+        assert "asleep" in lease.explain_loss("lost")
+    with after_sleep(TTL_S / 4):
+        await asyncio.sleep(TTL_S)
+        assert lease.explain_loss("lost") == "lost"
+        time.sleep(2 * TTL_S)
+        assert "blocked" in lease.explain_loss("lost")

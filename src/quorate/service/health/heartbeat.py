@@ -17,7 +17,6 @@ from pathlib import Path
 import msgspec
 
 from quorate._platform.process_info import start_time
-from quorate._util import clock
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage
 from quorate.service.health.problems import Health, HealthProblem, HealthReason
@@ -34,7 +33,8 @@ class Heartbeat(msgspec.Struct, frozen=True):
     Attributes:
         pid: The id of the process.
         started: The start time of the process, which tells it from a later one with the same id.
-        written_at: When the file was written, on the boot clock.
+        written_at: When the file was written, by `time.monotonic`. That clock stops while the
+            machine is asleep, so a probe just after waking does not take the worker for hung.
         health: The client's problems at that time.
         has_stopped: Whether an error has stopped the jobs, although the process may live on.
     """
@@ -79,7 +79,7 @@ class HeartbeatFile:
     def write(self, health: Health, *, has_stopped: bool = False) -> None:
         """Replace the file atomically. Raises OSError."""
         self._path.parent.mkdir(parents=True, exist_ok=True)
-        heartbeat = Heartbeat(self._pid, self._started, clock.now(), health, has_stopped)
+        heartbeat = Heartbeat(self._pid, self._started, time.monotonic(), health, has_stopped)
         temporary = self._path.with_suffix(".tmp")
         temporary.write_bytes(msgspec.json.encode(heartbeat))
         temporary.replace(self._path)
@@ -108,7 +108,7 @@ def read_reports(directory: Path, max_age_s: float) -> list[WorkerReport]:
 
 def _report(heartbeat: Heartbeat, max_age_s: float) -> WorkerReport:
     pid, health = heartbeat.pid, heartbeat.health
-    age_s = max(clock.now() - heartbeat.written_at, 0)
+    age_s = max(time.monotonic() - heartbeat.written_at, 0)
     if heartbeat.has_stopped:
         return WorkerReport(pid, live=False, ready=False, problems=health.problems)
     if heartbeat.has_died:

@@ -188,7 +188,7 @@ _DIAGNOSES: list[tuple[type[Exception] | tuple[type[Exception], ...], HealthReas
     (
         errors.LockLost,
         HealthReason.LOCK_LOST,
-        "if this recurs, raise the ttl, and check for code that blocks the event loop",
+        "if this recurs, raise the ttl above the longest interruption of this process or the store",
     ),
     (
         errors.Fenced,

@@ -39,10 +39,17 @@ _STORE_WIDE = frozenset(
 
 
 class _Deadline(NamedTuple):
-    at: float
+    set_at: clock.Instant
+    within_s: float
     reason: HealthReason
     cause: str
     remedy: str
+
+    @property
+    def has_passed(self) -> bool:
+        # No work makes progress while a laptop's lid is closed. If that time counted, each morning
+        # would begin with an error that blames the program or its database.
+        return self.set_at.awake_s() > self.within_s
 
 
 class _Logged(NamedTuple):
@@ -102,7 +109,7 @@ class HealthRegistry:
     def review(self) -> None:
         """Report work that has stalled and so cannot do that itself, and log due reminders."""
         for indicator, deadline in self._state.deadlines.copy().items():
-            if clock.now() > deadline.at:
+            if deadline.has_passed:
                 indicator.report(deadline.reason, deadline.cause, deadline.remedy)
         for problem in self._state.problems.copy().values():
             self._log_problem(problem, None)
@@ -214,8 +221,8 @@ class HealthIndicator:
         """Record progress, and set this problem unless the next call comes within `within_s`."""
         deadlines = self._registry._state.deadlines
         missed = deadlines.get(self)
-        deadlines[self] = _Deadline(clock.now() + within_s, reason, cause, remedy)
-        if missed is not None and clock.now() > missed.at:  # perhaps nobody has noticed
+        deadlines[self] = _Deadline(clock.Instant.now(), within_s, reason, cause, remedy)
+        if missed is not None and missed.has_passed:  # perhaps nobody has noticed
             self.report(missed.reason, missed.cause, missed.remedy)
         self.recover()
 

@@ -125,6 +125,7 @@ class Renewal:
         self._is_stopped = False
         self._request: asyncio.Future[WriteResult] | None = None
         self._sent_at = sent_at
+        self._confirmed_at = clock.Instant.now()
         self._timer: asyncio.TimerHandle | None = None  # only after a slow or failed renewal
         self._batch = _Batch.join(self, ttl_s, self._deadline - RENEW_FRACTION * ttl_s)
 
@@ -135,6 +136,12 @@ class Renewal:
         # sets. A process that resumes after a 60 s pause runs user code before any timer fires, and
         # must already see that its lease has expired. `clock.now()` also counts system suspend.
         return self._deadline - clock.now()
+
+    @property
+    def has_slept(self) -> bool:
+        """Whether the machine has slept for longer than the safety margin since the last
+        renewal."""
+        return self._confirmed_at.asleep_s() > (1 - SAFE_FRACTION) * self._ttl_s
 
     def stop(self) -> None:
         """Stop renewing the lease, and stop relying on it."""
@@ -192,6 +199,7 @@ class Renewal:
         if not request.result().succeeded:
             return self._expire()
         self._deadline = self._sent_at + SAFE_FRACTION * self._ttl_s
+        self._confirmed_at = clock.Instant.now()
         if self._health is not None:
             self._health.recover()
             self._health = None
@@ -357,6 +365,15 @@ class LeasedKey:
             return False
         unnoticed = self._revocation is None and not self.expired.is_set()
         return self._renewal.noticed_late or (unnoticed and self.remaining_s < 0)
+
+    def explain_loss(self, message: str) -> str:
+        """Add the cause to the message about a lost lock, if the cause lies in this process."""
+        if self._renewal is not None and self._renewal.has_slept:
+            return f"{message}: its lease was not renewed while the machine was asleep"
+        if self.was_starved:
+            cause = "the event loop was blocked or the process paused"
+            return f"{message}: its lease expired while {cause}"
+        return message
 
     async def begin(self, prefix: bytes, value: bytes) -> WriteResult:
         """Grant the lease and append its key to the queue at `prefix`.

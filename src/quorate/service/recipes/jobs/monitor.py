@@ -70,8 +70,8 @@ class JobMonitor:
         while True:
             self._progress.expect_progress(
                 HealthReason.STALLED,
-                f"the event loop or the process has been blocked for more than {STALL_S:g} s",
-                "move blocking calls out of `async def` functions",
+                f"the process was paused, or its event loop blocked, for more than {STALL_S:g} s",
+                "unless the process was paused, move blocking calls out of `async def` functions",
             )
             may_recover = bool(self._core.health.snapshot().problems)
             for worker in list(self._workers if may_recover else self._to_check):

@@ -124,7 +124,9 @@ class Singleton:
         error = await self._worker.call(hold, context, *monitors)
         reason = hold.interruption
         if reason is StopReason.LOCK_LOST or (error is not None and not context.held):
-            raise LockLost(f"lock {self._name!r} was lost while in use") from error
+            raise LockLost(
+                hold.explain_loss(f"lock {self._name!r} was lost while in use")
+            ) from error
         if reason is None and error is not None:
             log.error("singleton %r failed and will be restarted", self._name, exc_info=error)
             await self._record_end(hold, RunOutcome.FAILED, describe(error))

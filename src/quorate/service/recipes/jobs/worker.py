@@ -69,6 +69,11 @@ class LockHold:
         if self.call is not None and self.call.cancel():
             self.signal.is_delivered = True
 
+    def explain_loss(self, message: str) -> str:
+        """Add the cause to a message about the loss of the lock, if this process knows it."""
+        assert self.contender.lease is not None
+        return self.contender.lease.explain_loss(message)
+
     async def lock_lost(self) -> None:
         """Wait until the lease of the lock has expired."""
         assert self.contender.lease is not None

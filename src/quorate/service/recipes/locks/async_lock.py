@@ -143,9 +143,7 @@ class AsyncLock(BaseLock):
         # that computes for longer than the TTL without an `await` finishes before the watchdog can
         # run, and would return normally although another process has held the lock in between.
         was_held = hold.contender.held
-        message = f"lock {self.name!r} was lost while in use"
-        if watchdog.lease.was_starved:
-            message += ": its lease expired while the event loop was blocked or the process paused"
+        message = watchdog.lease.explain_loss(f"lock {self.name!r} was lost while in use")
 
         if not watchdog.has_fired:
             await hold.contender.release()
