@@ -44,6 +44,7 @@ class HealthReason(enum.StrEnum):
         JOB_NAME_CLASH: Another program has a job of the same name, and they share that job.
         NO_JOBS: `run`, `start` or `lifespan` was called on a client that has no jobs.
         JOB_PAUSED: An operator has paused the job.
+        JOB_POSTPONED: Changes of `start_at` have postponed the same run of a job more than once.
         LOCK_LOST: A worker has lost the lock of a job.
         LOCK_HELD: A job is due, but a process that is not running the job holds its lock.
         RUN_FAILED: The latest run of a scheduled job failed in this process, after all attempts.
@@ -77,6 +78,7 @@ class HealthReason(enum.StrEnum):
     JOB_NAME_CLASH = enum.auto()
     NO_JOBS = enum.auto()
     JOB_PAUSED = enum.auto()
+    JOB_POSTPONED = enum.auto()
     LOCK_LOST = enum.auto()
     LOCK_HELD = enum.auto()
     RUN_FAILED = enum.auto()
@@ -91,6 +93,7 @@ _WARNINGS = frozenset(
         HealthReason.JOB_NAME_CLASH,
         HealthReason.NO_JOBS,
         HealthReason.JOB_PAUSED,
+        HealthReason.JOB_POSTPONED,
         HealthReason.LOCK_LOST,
         HealthReason.LOCK_HELD,
         HealthReason.RUN_FAILED,

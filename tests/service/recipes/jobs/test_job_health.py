@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
+import time
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from typing import Any
 from unittest import mock
 
@@ -16,6 +19,8 @@ from quorate.service.recipes.jobs import job_health
 from quorate.service.recipes.jobs.job_health import SETTLE_S, STABLE_S, JobHealth
 from quorate.service.recipes.jobs.state import Attempt, Definition, DueRun, JobState
 from quorate.service.recipes.jobs.status import job_argument
+from quorate.testing import World, simulate
+from support.service.recipes.jobs.workers import Workers
 
 SINGLETON = Definition(JobKind.SINGLETON)
 SCHEDULE = Definition(JobKind.SCHEDULE, interval_s=1)
@@ -179,3 +184,27 @@ def test_a_remedy_names_the_namespace_and_all_problems_end_with_the_worker() -> 
 
 def test_a_remedy_has_no_option_for_an_empty_namespace() -> None:
     assert job_argument("job", "") == "job"
+
+
+@pytest.mark.parametrize(("moves_s", "is_postponed"), [(3, True), (0, False), (-3, False)])
+@pytest.mark.parametrize("ahead_s", [-1, 20])
+@simulate(seeds=1)
+async def test_a_start_that_each_restart_postpones_is_reported_until_the_job_runs(
+    world: World, ahead_s: float, moves_s: float, is_postponed: bool
+) -> None:
+    workers = Workers(world)
+    start = time.time() + ahead_s
+    reasons, warnings = [], []
+    for number in range(3):
+        host = f"w{number}"
+        start_at = datetime.fromtimestamp(start + number * moves_s, UTC)
+        workers.start(host, period_s=20, start_at=start_at)
+        await asyncio.sleep(3)
+        reasons.append([problem.reason for problem in workers.clients[host].health().problems])
+        warnings.append(sum("start_at" in event.what for event in world.events))
+        if number < 2:
+            world.host(host).terminate()
+    assert reasons == [[], [], [HealthReason.JOB_POSTPONED] * is_postponed]
+    assert warnings == ([0, 1, 2] if is_postponed else [0, 0, 0])
+    await asyncio.sleep(20)
+    assert (workers.hosts["report"], workers.clients["w2"].health().problems) == (["w2"], ())

@@ -13,7 +13,7 @@ from quorate.service.health.problems import HealthReason, diagnose, missing_tabl
 from quorate.service.health.registry import STALL_S, HealthRegistry
 from quorate.service.recipes.jobs.invocation import describe
 from quorate.service.recipes.jobs.name_clash import CLASH_REMEDY, describe_clash
-from quorate.service.recipes.jobs.state import Definition, JobState
+from quorate.service.recipes.jobs.state import POSTPONED_REMEDY, Definition, JobState
 from quorate.service.recipes.jobs.status import JobKind, job_argument
 from quorate.service.recipes.jobs.supervisor import RETRY_S
 
@@ -136,6 +136,9 @@ class JobHealth:
                 "is due, but a process that is not running it holds the lock of the same name",
                 "find that process with `quorate locks`; rename the job if a lock has its name",
             )
+        elif state.postponements > 1:
+            cause = state.describe_postponement()
+            self._obstacle.report(HealthReason.JOB_POSTPONED, cause, POSTPONED_REMEDY)
         else:
             self._obstacle.recover()
 

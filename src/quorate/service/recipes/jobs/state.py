@@ -46,6 +46,10 @@ REASON_MAX = 500
 MISSED = "missed: no worker was available, or an earlier run had not finished"
 PAUSED = "the job was paused"
 WORKER_LOST = "the worker died or lost the lock"
+POSTPONED_REMEDY = (
+    "unless that is intended, give start_at a fixed time, or leave it out; "
+    "for a run whenever a worker starts, pass run_at_start=True"
+)
 
 
 class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -172,6 +176,8 @@ class JobState(msgspec.Struct, omit_defaults=True):
         last_success: The scheduled time of the last run that was done.
         owner: The id of the worker that goes first; see `placement`.
         is_held: Whether that worker has said that it holds the job's lock.
+        postponements: How often a new `start_at` has postponed the next run since the last
+            scheduled time.
     """
 
     name: str
@@ -193,6 +199,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     last_success: float | None = None
     owner: str = ""
     is_held: bool = False
+    postponements: int = 0
 
     @property
     def schedule(self) -> Schedule:
@@ -217,9 +224,25 @@ class JobState(msgspec.Struct, omit_defaults=True):
         if definition.kind is not self.definition.kind:
             self.runs.clear()
             self.is_held = False
+        has_new_start = definition.start not in (0, self.definition.start)
+        had_schedule = self.definition.kind is JobKind.SCHEDULE
+        was_due_at = self.next_scheduled() if has_new_start and had_schedule else math.inf
         self.definition = definition
         self.generation = generation
         self._start_from(now)
+        # With `start_at=datetime.now(UTC)`, each restart is a new schedule. A weekly job that is
+        # deployed daily never becomes due, and so does not even leave the record of a skipped run.
+        # Keeping the old time instead would start a run that a user has postponed on purpose.
+        if not definition.start:
+            self.postponements = 0
+        elif self.next_scheduled() > was_due_at:
+            self.postponements += 1
+
+    def describe_postponement(self) -> str:
+        """Say what the latest changes of `start_at` have done to the next run."""
+        time = as_datetime(self.next_scheduled()).isoformat(timespec="seconds")
+        times = f" {self.postponements} times in a row, now" if self.postponements > 1 else ""
+        return f"a new start_at has postponed the next run{times} to {time}"
 
     def _start_from(self, now: float) -> None:
         """Advance the cursor, so that past times of a new schedule do not count as missed."""
@@ -274,6 +297,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         latest = latest_times(schedule, keep + 1, self.cursor, until)
         if not latest:
             return
+        self.postponements = 0
         if len(latest) > keep:
             last_skipped = latest.pop(0)
             skipped = times_between(schedule, self.cursor, last_skipped)

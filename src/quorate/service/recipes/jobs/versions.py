@@ -22,7 +22,7 @@ from quorate.errors import BadMessage
 from quorate.service.api.items import Item
 from quorate.service.recipes.jobs.repository import JobRepository, decode_state
 from quorate.service.recipes.jobs.roster import Roster, Version
-from quorate.service.recipes.jobs.state import Definition, JobState
+from quorate.service.recipes.jobs.state import POSTPONED_REMEDY, Definition, JobState
 from quorate.service.recipes.jobs.wall_clock import WallClock
 
 log = logging.getLogger("quorate")
@@ -166,18 +166,24 @@ class JobVersions:
         seen, mine = self.stored_state, self._mine
         assert seen is not None
 
-        def redefine(state: JobState) -> None:
+        def redefine(state: JobState) -> JobState:
             # The decision was made from a watch, which may lag. If a third version has been
             # activated in the meantime, a delayed write must not replace it with an older one.
             if state.definition == seen.definition:
                 state.redefine(mine.definition, mine.generation, clock.now())
+            return state
 
         old, new = (msgspec.structs.asdict(version.definition) for version in (seen, mine))
         changes = (
             f"{name} from '{old[name]}' to '{new[name]}'" for name in new if old[name] != new[name]
         )
         log.info("job %r: changing %s", seen.name, ", ".join(changes))
-        await self.repository.update(redefine)
+        state = await self.repository.update(redefine)
+        # A repeated postponement is a health problem, which is logged as such.
+        if state.postponements == 1 and mine.definition.start != seen.definition.start:
+            log.warning(
+                "job %r: %s; %s", seen.name, state.describe_postponement(), POSTPONED_REMEDY
+            )
 
     def _is_newest(self) -> bool:
         """Whether this worker's definition is stored, and no live worker has a newer one."""
