@@ -256,6 +256,14 @@ class Txn(StrictStruct, frozen=True, tag=11):
     store_id: int = 0
 
 
+class QuietTxn(Txn, frozen=True):
+    """A Txn whose changes are not worth waking other processes for.
+
+    On PostgreSQL, their watches get the changes with their next request or poll. The hint never
+    leaves the client: the encoding is that of Txn, and the other stores treat both alike.
+    """
+
+
 Operation = Put | Delete | Range | Txn
 """A step of a transaction, from a method of `Key` or `KeyRange`, or from `nested_txn`."""
 
@@ -715,7 +723,7 @@ class Write(StrictStruct, frozen=True, tag="w"):
             raise InvalidArgument("write must contain at least one command, numbered from 1")
         parts = len(self.commands)
         for command in self.commands:
-            if type(command) is Txn:
+            if isinstance(command, Txn):
                 parts += _count_parts(command)
             elif type(command) is Enqueue and command.txn is not None:
                 parts += _count_parts(command.txn)

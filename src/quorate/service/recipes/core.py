@@ -289,11 +289,14 @@ class ClientCore:
         writes: Mapping[bytes, bytes | None],
         store_id: int,
         keep_lease: Container[bytes] = (),
+        *,
+        quiet: bool = False,
     ) -> bool:
         """Apply `writes` (None deletes) if each key in `reads` still has that `mod_revision` (0 if
         it is absent) in the store with this id. Returns whether they were applied.
 
         The keys in `keep_lease` keep their leases. `reads` must guarantee that these keys exist.
+        With `quiet`, the watches of other processes may get the writes late; see `QuietTxn`.
         """
         compares = [
             messages.Comparison(
@@ -307,8 +310,9 @@ class ClientCore:
             else messages.Put(key, value, keep_lease=key in keep_lease)
             for key, value in writes.items()
         ]
+        kind = messages.QuietTxn if quiet else messages.Txn
         try:
-            return (await self.write(messages.Txn(compares, operations, [], store_id))).succeeded
+            return (await self.write(kind(compares, operations, [], store_id))).succeeded
         except WrongStore:
             return False
 

@@ -11,15 +11,17 @@ from unittest import mock
 
 import pytest
 
+from campaigns.postgres.seeded import database
 from quorate import AsyncClient, JobKind, RunOutcome
 from quorate.service.recipes.jobs.placement import HEAD_STARTS_MAX, Placement
-from quorate.service.recipes.jobs.registration import STEP_IN_S
+from quorate.service.recipes.jobs.registration import STEP_IN_S, steps_to_wait
 from quorate.service.recipes.jobs.spec import JobSpec
 from quorate.service.recipes.jobs.state import Definition, JobState
 from quorate.testing import World, simulate
 from support.service.recipes.jobs.workers import PERIOD_S, Workers
 from support.waiting import eventually
 
+URL = "postgresql://db/shop"
 HOSTS = ("w1", "w2", "w3", "w4", "w5")
 JOBS = [f"job-{number}" for number in range(12)]
 
@@ -208,7 +210,8 @@ def placement_among(peers: set[str], owners: list[str]) -> tuple[Any, JobState]:
         id="me", workers_changed=asyncio.Event(), rejoined_at=-math.inf, rejoins=0
     )
     registration.jobs = dict(zip(["report", *JOBS], views, strict=False))
-    spec = JobSpec.checked(mock.Mock(), "report", definition, lambda: None, 10, None, False)
+    core = mock.Mock(read_queue=mock.AsyncMock(return_value=mock.Mock(items=[])))
+    spec = JobSpec.checked(core, "report", definition, lambda: None, 10, None, False)
     return Placement(spec, registration), states[0]
 
 
@@ -263,3 +266,113 @@ async def test_a_standby_does_not_queue_for_a_run_that_its_owner_has_finished(wo
     placement.versions.state = JobState("report", state.definition, 1, 1, 0)
     placement.versions.changed.set()
     assert not await waiting
+
+
+@pytest.mark.parametrize("count", [2, 3, 1000])
+def test_workers_step_in_one_after_another_within_two_steps(count: int) -> None:
+    steps = [steps_to_wait(rank, count) for rank in range(count)]
+    assert (steps[:2], steps[-1] < 2) == ([0, 1], True)
+    assert steps == sorted(set(steps))
+
+
+@pytest.mark.parametrize(("options", "late_s"), [({}, 2 * STEP_IN_S), ({"max_delay": 1}, 0.5)])
+@simulate(seeds=1)
+async def test_the_only_survivor_of_many_workers_starts_every_run_in_time(
+    world: World, options: dict[str, Any], late_s: float
+) -> None:
+    with database(world):
+        workers = Workers(world, URL)
+        workers.start(*HOSTS, "survivor", jobs=JOBS[:6], ttl=600, **options)
+        await eventually(lambda: workers.hosts)
+        await asyncio.sleep(1)
+        for host in HOSTS:
+            world.host(host).crash()
+        await asyncio.sleep(PERIOD_S + 1.5)
+    assert [hosts[1:] for hosts in workers.hosts.values()] == [["survivor"]] * 6
+    assert max(map(max, workers.lateness.values())) < late_s + 0.2
+
+
+@simulate(seeds=1)
+async def test_a_standby_on_postgresql_polls_once_for_several_runs_and_never_queues(
+    world: World,
+) -> None:
+    async def cost() -> tuple[int, int]:
+        await asyncio.sleep(2 * PERIOD_S)
+        before = server.requests
+        return await workers.writes_during(2 * PERIOD_S), server.requests - before
+
+    jobs, runs = JOBS[:8], 16
+    with database(world) as server, mock.patch.object(Placement, "share"):
+        workers = Workers(world, URL)
+        workers.start("w1", jobs=jobs, jitter=PERIOD_S)
+        _, alone = await cost()
+        workers.start("w2", "w3", jobs=jobs, jitter=PERIOD_S)
+        writes, requests = await cost()
+    assert writes == 4 * runs
+    assert (requests - alone) / 2 < 0.75 * runs  # each run has two writes that could notify
+
+
+@pytest.mark.parametrize(
+    ("period_s", "duration_s"),
+    [(0.75, 0), (2, 1.5), (2, 3.5)],
+    ids=["run not seen", "end not seen", "run overdue"],
+)
+@simulate(seeds=1)
+async def test_quiet_writes_do_not_delay_the_worker_that_steps_in(
+    world: World, period_s: float, duration_s: float
+) -> None:
+    with database(world):
+        workers = Workers(world, URL)
+        hosts = workers.hosts["report"]
+        workers.start("w1", "w2", period_s=period_s, ttl=600, catch_up=10)
+        await eventually(lambda: len(hosts) == 3)
+
+        async def hang(*_: object, **__: object) -> None:
+            await asyncio.Event().wait()
+
+        async def last_run(host: str) -> None:
+            running = workers.clients[host]._scheduler._running.get()
+            assert running is not None
+            running.workers[0].placement.wait_for_turn = hang  # type: ignore[method-assign, assignment]
+            await asyncio.sleep(duration_s)
+
+        workers.work = last_run
+        await eventually(lambda: len(hosts) == 5)
+    assert hosts[3] != hosts[4]
+    assert workers.lateness["report"][4] < max(duration_s - period_s, 0) + STEP_IN_S + 0.2
+
+
+@simulate(seeds=1)
+async def test_triggers_and_retries_reach_other_workers_on_postgresql_at_once(world: World) -> None:
+    with database(world):
+        workers = Workers(world, URL)
+        workers.work = mock.AsyncMock(side_effect=ConnectionError)
+        workers.start("w1", "w2", period_s=10**9, ttl=600, attempts=3, backoff=0)
+        await asyncio.sleep(2)
+        await workers.operator.jobs.trigger("report")
+        await asyncio.sleep(0.8)
+    first, second, third = workers.hosts["report"]
+    assert first == third != second
+
+
+@simulate(seeds=1)
+async def test_workers_that_start_long_after_the_scheduled_time_still_take_turns(
+    world: World,
+) -> None:
+    workers = Workers(world)
+    workers.start("w1", period_s=20, ttl=600)
+    await eventually(lambda: workers.hosts["report"])
+    await asyncio.sleep(1)
+    world.host("w1").crash()
+    await asyncio.sleep(25)
+    workers.start(*HOSTS[1:], period_s=20, ttl=600)
+    assert await workers.writes_during(3) == len(HOSTS[1:]) + 4
+
+
+@simulate(seeds=1)
+async def test_a_worker_far_back_seldom_looks_at_a_lock_that_is_taken(world: World) -> None:
+    placement, state = placement_among(set(JOBS), [JOBS[0]])
+    placement._rank = mock.Mock(return_value=10)
+    placement.poll = mock.AsyncMock(side_effect=[True, False])
+    assert await placement.wait_for_turn(state)
+    assert 11 * STEP_IN_S < world.now < 12 * STEP_IN_S

@@ -403,3 +403,19 @@ async def test_an_activation_is_retried_after_an_outage_but_not_for_a_bad_state(
         await followed.it._activate()
     await followed.it._activate()
     assert (job.error, job.notify.called, followed.it.health.recover.called) == (bad, True, True)
+
+
+@pytest.mark.parametrize("progress_s", [0, 1.5])
+@simulate(seeds=1)
+async def test_the_last_of_many_workers_stores_the_jobs_soon_after_the_others_stop_doing_so(
+    world: World, progress_s: float
+) -> None:
+    followed = Followed()
+    ids = [followed.it.id.encode(), *(b"!%d" % number for number in range(20))]
+    followed.apply({followed.workers + id + b"/2": b"" for id in ids}, is_snapshot=False)
+    waiting = asyncio.create_task(followed.it._wait_for_turn())
+    if progress_s:
+        await asyncio.sleep(progress_s)
+        followed.it._outdated.popitem()
+    await waiting
+    assert world.now == pytest.approx(4 if progress_s else 2, abs=0.2)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import msgspec
 import pytest
 
 from quorate import JobKind, LockLost, RunOutcome
@@ -241,3 +242,23 @@ def test_a_job_that_changes_its_kind_is_no_longer_held() -> None:
     state = JobState("job", Definition(JobKind.SINGLETON), 1, 0, 0, is_held=True)
     state.redefine(Definition(JobKind.SCHEDULE, interval_s=10), 2, 0)
     assert not state.is_held
+
+
+@pytest.mark.parametrize(
+    ("was_held", "changes", "is_routine"),
+    [
+        (False, {"is_held": True, "runs": [DueRun(0)]}, True),
+        (False, {"is_held": True, "owner": "b"}, False),
+        (False, {"is_paused": True}, False),
+        (True, {"is_held": False, "last_ended": 9}, True),
+        (True, {"is_held": False, "last_ended": 10}, False),
+        (True, {"is_held": False, "runs": [DueRun(0)]}, False),
+        (True, {"is_held": False, "definition": Definition(JobKind.SCHEDULE, interval_s=5)}, False),
+    ],
+)
+def test_only_the_start_and_the_timely_end_of_an_owners_run_are_routine(
+    was_held: bool, changes: dict[str, object], is_routine: bool
+) -> None:
+    definition = Definition(JobKind.SCHEDULE, interval_s=10)
+    former = JobState("report", definition, 1, 0, 0, owner="a", is_held=was_held)
+    assert msgspec.structs.replace(former, **changes).is_routine_after(former) == is_routine

@@ -94,6 +94,7 @@ class Job:
         self.repository = self.store.repository
         self.placement = mock.Mock(versions=self, wait_for_turn=mock.AsyncMock(return_value=True))
         self.placement.is_held_by_another.return_value = False
+        self.placement.least_wait_s.return_value = 0.0
         self.worker: Any = Worker(spec, self.clock, Hooks(), self.placement)
         self.run_once = ScheduledJob(self.worker).run_once
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from unittest import mock
+
 import pytest
 
 from quorate.service.api import messages
@@ -11,6 +13,7 @@ from quorate.service.transports.postgres.notifications import (
     channel_of_range,
     channel_of_waiter,
     channels_of_keys,
+    expected_keys,
     missed_channels,
 )
 
@@ -48,3 +51,12 @@ def test_an_entry_with_many_keys_notifies_everyone_once() -> None:
 def test_an_unexpected_key_is_notified_unless_it_has_joined_a_queue(sequential: bool) -> None:
     write = messages.Write(1, 1, 1, 0, [messages.Put(b"q/", b"", sequential=sequential)])
     assert bool(missed_channels([messages.sequential_key(b"q/", 1)], [write], ())) != sequential
+
+
+def test_a_quiet_transaction_is_encoded_like_any_other_but_notifies_nobody() -> None:
+    operations: list[messages.Operation] = [messages.Put(b"a", b""), messages.Delete(b"b")]
+    quiet = messages.QuietTxn([], operations)
+    assert messages.encode_body(quiet) == messages.encode_body(messages.Txn([], operations))
+    write = messages.Write(1, 1, 1, 0, [quiet, messages.Put(b"c", b"")])
+    assert list(expected_keys([write], mock.Mock())) == [b"c"]
+    assert missed_channels([b"a", b"b", b"d"], [write], ()) == channels_of_keys([b"d"])

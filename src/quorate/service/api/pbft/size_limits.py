@@ -19,7 +19,7 @@ def check_sizes(write: messages.Write) -> None:
     for command in write.commands:
         if type(command) is messages.Put:
             _check_value(command.value)
-        elif type(command) is messages.Txn:
+        elif isinstance(command, messages.Txn):
             for part in messages.parts_of(command):
                 if type(part) is messages.Put:
                     _check_value(part.value)

@@ -3,7 +3,11 @@
 The job's state names its *owner*: the worker that last started an attempt, or the one to which that
 worker has passed the job. The owner goes first. The others follow one at a time, in an order that
 differs by job, if the owner is gone or late. So a job stays with one worker, different jobs spread
-over the workers, and a run costs the same however many workers there are.
+over the workers, and a run takes the same writes however many workers there are.
+
+The owner records a run that goes as scheduled with quiet writes, which wake no other process on
+PostgreSQL. The others know the schedule, and poll only if their turn comes before they have
+learned of the run, as they do whenever they renew a lease.
 
 Placement only saves work. Two workers that disagree about the order both queue, and the lock and
 the job's state decide between them.
@@ -20,7 +24,7 @@ import zlib
 
 from quorate._util import clock
 from quorate._util.tasks import first_of
-from quorate.service.recipes.jobs.registration import STEP_IN_S, Registration
+from quorate.service.recipes.jobs.registration import STEP_IN_S, Registration, steps_to_wait
 from quorate.service.recipes.jobs.spec import JobSpec
 from quorate.service.recipes.jobs.state import JobState
 from quorate.service.recipes.jobs.status import JobKind
@@ -49,51 +53,65 @@ class Placement:
         self._lock = spec.lock
         self._me = registration.id
         self._seed = zlib.crc32(spec.name.encode())
-        # The first workers behind a dead owner get their turn before the run would be skipped.
+        # All workers behind a dead owner get their turn well before the run would be skipped.
         max_wait_s = min(spec.lock.ttl_s, spec.definition.max_delay_s or math.inf)
         self._step_in_s = min(STEP_IN_S, max_wait_s / 4)
 
     # Waiting.
 
-    async def wait_for_turn(self, state: JobState, backoff_s: float = 0.0) -> bool:
+    def least_wait_s(self, state: JobState) -> float:
+        """How long this worker leaves a due run to the owner, whichever other workers leave."""
+        has_other_owner = state.owner != self._me and state.owner in self.versions.peers()
+        return self._step_in_s if has_other_owner else 0.0
+
+    async def wait_for_turn(
+        self, state: JobState, backoff_s: float = 0.0, *, waited_s: float = 0.0
+    ) -> bool:
         """Wait until this worker should queue for the lock, given a state in which the job is due.
 
-        `backoff_s` is how long the first worker will hold the lock before it starts an attempt.
-        Returns False if the state has changed in the meantime.
+        `backoff_s` is how long the first worker will hold the lock before it starts an attempt, and
+        `waited_s` how long it has already had. Returns False if the state changes in the meantime.
         """
-        since = math.inf
+        since, earlier_rejoins = clock.now() - waited_s, self._registration.rejoins
+        has_seen_holder = False
         while self.versions.state is state:
             if state.owner == self._me:
                 return True
             if self.is_held_by_another(state):
-                since = math.inf
                 await self.versions.changed.wait()  # which includes that the owner leaves
-                continue
-            if since == math.inf:
                 since, earlier_rejoins = clock.now(), self._registration.rejoins
+                continue
             start = since
             if self._registration.rejoins - earlier_rejoins <= HEAD_STARTS_MAX:
                 start = max(since, self._registration.rejoined_at + HEAD_START_S)
-            if rank := self._rank(state):
-                start += backoff_s + rank * self._step_in_s
+            order = self._order()
+            if rank := self._rank(state, order):
+                # Once the lock is taken, frequent looks would only add load. If its holder dies,
+                # the lock lasts for a TTL, and by then the dead have left the order.
+                steps = rank if has_seen_holder else steps_to_wait(rank, len(order))
+                start += backoff_s + steps * self._step_in_s
             if (delay_s := start - clock.now()) > 0:
                 changes = self.versions.changed, self._registration.workers_changed
                 await first_of(*(change.wait() for change in changes), asyncio.sleep(delay_s))
             # When the store is overloaded, every worker is late. If each of them then queued, their
             # writes would keep the store overloaded. So only the first two queue behind a holder.
-            elif rank > 1 and await is_locked(self._lock):
-                since = math.inf
+            elif rank and await self.poll() and rank > 1:
+                since, earlier_rejoins = clock.now(), self._registration.rejoins
+                has_seen_holder = True
             else:
-                return True
-        return False
+                break
+        return self.versions.state is state
+
+    async def poll(self) -> bool:
+        """Learn of the quiet writes to all jobs. Returns whether this job's lock is taken."""
+        return await is_locked(self._lock)  # any read makes the watch catch up; see `QuietTxn`
 
     def is_held_by_another(self, state: JobState) -> bool:
         """Whether another live worker has said that it holds the lock."""
         return state.is_held and state.owner != self._me and state.owner in self.versions.peers()
 
-    def _rank(self, state: JobState) -> int:
+    def _rank(self, state: JobState, order: list[str]) -> int:
         """How many workers go before this one."""
-        order = self._order()
         return len({state.owner, *order[: order.index(self._me)]}.intersection(order))
 
     def _order(self) -> list[str]:

@@ -36,7 +36,19 @@ from quorate.service.transports.watch import WatchBuffer
 WRITES_MAX = 100
 """The writes in one transaction. etcd allows 128."""
 STEP_IN_S = 1.0
-"""How long each worker leaves work to the one before it, which may have died unnoticed."""
+"""How long the second worker leaves work to the first, which may have died unnoticed."""
+
+
+def steps_to_wait(rank: int, workers: int) -> float:
+    """How long a worker with `rank` others before it waits, in units of the second worker's wait.
+
+    The result is below 2, however many `workers` there are.
+    """
+    # Workers die together, with their machine, and stay registered for a TTL. With one step for
+    # each worker, the survivor behind eight dead ones would start a run eight seconds late.
+    # The gaps shrink with the rank: if the first 20 are dead, few of the next 20 are alive, so
+    # the first survivor still tends to be alone.
+    return 1 + math.log(rank, workers) if rank else 0.0
 
 
 class Registration:
@@ -209,15 +221,19 @@ class Registration:
         """Wait until there is work that the workers before this one have left undone."""
         # If all workers of a deployment wrote all definitions, a start would cost jobs × workers.
         loop = asyncio.get_running_loop()
-        since = math.inf
+        since, remaining = math.inf, 0
         while True:
             if not self._outdated or (rank := self._rank()) is None:
                 since = math.inf
                 self._has_work.clear()
                 await self._has_work.wait()
                 continue
-            since = min(since, loop.time())
-            if (delay_s := since + rank * STEP_IN_S - loop.time()) <= 0:
+            # Storing thousands of jobs takes a while, and needs no help as long as it advances.
+            if since == math.inf or len(self._outdated) < remaining:
+                since = loop.time()
+            remaining = len(self._outdated)
+            steps = steps_to_wait(rank, len(self._roster.workers_of(self._version) or ()))
+            if (delay_s := since + steps * STEP_IN_S - loop.time()) <= 0:
                 return
             await first_of(self.workers_changed.wait(), asyncio.sleep(delay_s))
 

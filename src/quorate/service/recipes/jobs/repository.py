@@ -108,7 +108,8 @@ class JobRepository:
                     # that was read. Two workers that both saw a run as due cannot both claim it,
                     # and a crash cannot remove a run from the queue without leaving its record.
                     reads = {self.state: item.mod_revision}
-                    if await self._core.commit(reads, writes, self._core.store_id):
+                    quiet = state.is_routine_after(decode_state(item.value))
+                    if await self._core.commit(reads, writes, self._core.store_id, quiet=quiet):
                         _log_skipped(state.name, records)
                         return result
                 except OutcomeUnknown:

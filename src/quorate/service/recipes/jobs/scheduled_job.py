@@ -46,8 +46,7 @@ class ScheduledJob:
         if self._start_to_serve is not None:
             await self._request_run_at_start(self._start_to_serve)
             self._start_to_serve = None
-        while not await self._worker.placement.wait_for_turn(await self._wait_until_due()):
-            pass
+        await self._wait_for_turn()
         async with self._worker.hold_lock() as hold:
             # The previous holder may have done the run. This check of the cached state only
             # saves requests: `_claim` decides on the stored state, atomically with its write.
@@ -78,14 +77,40 @@ class ScheduledJob:
             lambda state: state.request_at_start(started, self._clock.now())
         )
 
-    async def _wait_until_due(self) -> JobState:
-        versions = self._worker.versions
-        while not self._is_due(state := versions.state):
+    async def _wait_for_turn(self) -> None:
+        """Wait until something is due, and the workers before this one have left it undone."""
+        versions, placement = self._worker.versions, self._worker.placement
+        following_since = time.monotonic()
+        while True:
+            state = versions.state
             if state is None:
                 await versions.changed.wait()
+                following_since = time.monotonic()
+            elif placement.is_held_by_another(state):
+                await self._wait_for_holder(state)
+            elif not self._is_due(state):
+                wait_s = placement.least_wait_s(state) if state.is_on_schedule() else 0.0
+                await self._wait_for_change(_due_at(state) + wait_s)
             else:
-                await first_of(versions.changed.wait(), self._clock.sleep_until(_due_at(state)))
-        return state
+                # This worker may learn of one run only when the next is due. If its wait began
+                # then, and not at the scheduled time, a dead owner would cost two waits.
+                late_s = self._clock.now() - _due_at(state) if state.is_on_schedule() else 0.0
+                waited_s = max(min(late_s, time.monotonic() - following_since), 0.0)
+                if await placement.wait_for_turn(state, waited_s=waited_s):
+                    return
+
+    async def _wait_for_holder(self, state: JobState) -> None:
+        """Wait until the state changes, or the worker that holds the lock leaves."""
+        # The holder may end its run with a quiet write, and then die. So poll when the next run
+        # should have started. One poll is enough, because a run that ends later is not routine.
+        placement, changed = self._worker.placement, self._worker.versions.changed
+        await self._wait_for_change(state.next_scheduled() + placement.least_wait_s(state))
+        if not changed.is_set():
+            await placement.poll()
+            await changed.wait()
+
+    async def _wait_for_change(self, until: float) -> None:
+        await first_of(self._worker.versions.changed.wait(), self._clock.sleep_until(until))
 
     def _is_due(self, state: JobState | None) -> TypeGuard[JobState]:
         now = self._clock.now()

@@ -178,6 +178,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         is_held: Whether that worker has said that it holds the job's lock.
         postponements: How often a new `start_at` has postponed the next run since the last
             scheduled time.
+        last_ended: When the last run that was started got its outcome.
     """
 
     name: str
@@ -200,6 +201,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
     owner: str = ""
     is_held: bool = False
     postponements: int = 0
+    last_ended: float = 0.0
 
     @property
     def schedule(self) -> Schedule:
@@ -281,6 +283,10 @@ class JobState(msgspec.Struct, omit_defaults=True):
     def next_scheduled(self) -> float:
         """The first time beyond the cursor."""
         return next(self.schedule.times_after(self.cursor))
+
+    def is_on_schedule(self) -> bool:
+        """Whether the owner has been free to start the next run from its scheduled time on."""
+        return self.next_run() is None and self.last_ended < self.next_scheduled()
 
     def collect(self, now: float) -> None:
         """Advance the cursor to `now`. Each time passed is queued or recorded as skipped."""
@@ -367,6 +373,22 @@ class JobState(msgspec.Struct, omit_defaults=True):
 
     # From the queue to a record.
 
+    def is_routine_after(self, former: JobState) -> bool:
+        """Whether workers that still have the `former` state will look at the job in time.
+
+        That is so if the owner of a scheduled job has only started an attempt, or has ended one and
+        now waits for the next scheduled time.
+        """
+        # Any other change must reach the workers at once. A new owner would not know of its job.
+        # And if the owner died with a retry or a backlog due, the others would not step in before
+        # the next scheduled time.
+        return (
+            self.definition.kind is JobKind.SCHEDULE
+            and (self.definition, self.owner) == (former.definition, former.owner)
+            and self.is_held != former.is_held
+            and (self.is_held or self.is_on_schedule())
+        )
+
     def next_run(self) -> DueRun | None:
         """The run to execute next. While the job is paused, only triggered runs are executed."""
         return next((run for run in self.runs if run.trigger or not self.is_paused), None)
@@ -421,6 +443,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
         assert run.started is not None
         self._cancel_refund(run)
         self.runs.remove(run)
+        self.last_ended = now
         self.is_held = False
         self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
         if outcome is RunOutcome.DONE:

@@ -105,10 +105,13 @@ def expected_keys(writes: Iterable[messages.Write], leases: Leases) -> Iterator[
     """The keys that these writes will probably change, or for a queue their prefix.
 
     The author of an entry must name its channels before it knows the effects. It sends another
-    notification if it then finds that the entry has changed other keys.
+    notification if it then finds that the entry has changed other keys. The keys of a QuietTxn are
+    left out of both.
     """
     for write in writes:
         for command in write.commands:
+            if type(command) is messages.QuietTxn:
+                continue
             for part in messages.parts_of(command):
                 if isinstance(part, messages.Put | messages.Delete):
                     yield part.key
@@ -117,7 +120,7 @@ def expected_keys(writes: Iterable[messages.Write], leases: Leases) -> Iterator[
 
 
 def missed_channels(
-    changed: Iterable[bytes], writes: Iterable[messages.Write], sent: Collection[str]
+    changed: Iterable[bytes], writes: Collection[messages.Write], sent: Collection[str]
 ) -> set[str]:
     """The channels that an entry has concerned, other than those that were notified with it."""
     if EVERYONE in sent:
@@ -130,7 +133,15 @@ def missed_channels(
         if type(command) is messages.Put and command.sequential
     }
     others = (key for key in changed if key[: -messages.SEQUENCE_DIGITS] not in queues)
-    return channels_of_keys(others).difference(sent)
+    quiet = {
+        operation.key
+        for write in writes
+        for command in write.commands
+        if type(command) is messages.QuietTxn
+        for operation in command.success
+        if isinstance(operation, messages.Put | messages.Delete)
+    }
+    return channels_of_keys(key for key in others if key not in quiet).difference(sent)
 
 
 def _directories(key: bytes) -> Iterator[bytes]:

@@ -50,7 +50,9 @@ class MemoryStore:
     async def get(self, key: bytes, timeout: float) -> Item | None:
         return Item(key, self.values[key], 1, self.revision, 1) if key in self.values else None
 
-    async def commit(self, reads: dict[bytes, int], writes: dict[bytes, Any], _: int) -> bool:
+    async def commit(
+        self, reads: dict[bytes, int], writes: dict[bytes, Any], _: int, *, quiet: bool = False
+    ) -> bool:
         self.commits += 1
         is_current = set(reads.values()) == {self.revision}
         if is_current and self.lost_responses[:1] != [False]:

@@ -15,7 +15,7 @@ PERIOD_S = 4.0
 
 
 class Workers:
-    """Starts and stops workers beside one replica.
+    """Starts and stops workers beside one replica, or on the `store` with this address.
 
     Attributes:
         operator: A client that is no worker.
@@ -25,9 +25,11 @@ class Workers:
         work: What a call does.
     """
 
-    def __init__(self, world: World) -> None:
-        start_service(world, ["n1"])
-        self.operator = AsyncClient()
+    def __init__(self, world: World, store: str | None = None) -> None:
+        if store is None:
+            start_service(world, ["n1"])
+        self._store = store
+        self.operator = AsyncClient(store)
         self.clients: dict[str, AsyncClient] = {}
         self.hosts = defaultdict[str, list[str]](list)
         self.lateness = defaultdict[str, list[float]](list)
@@ -58,7 +60,7 @@ class Workers:
         """Start a worker on each host, with the jobs that `define` gives its client."""
 
         async def serve(host: str) -> None:
-            async with AsyncClient() as client:
+            async with AsyncClient(self._store) as client:
                 self.clients[host] = client
                 define(client, host)
                 await client.run(grace=0)
