@@ -235,13 +235,14 @@ def test_the_live_variant_suspects_a_slow_node() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("wait_ms", [10, 40])
-def test_a_stopped_node_is_suspected_within_the_detection_time(wait_ms: int) -> None:
+@pytest.mark.parametrize("count", [4, pytest.param(20, marks=pytest.mark.nightly)])
+def test_a_stopped_node_is_suspected_within_the_detection_time(wait_ms: int, count: int) -> None:
     """Chen, Toueg and Aguilera's detection time, without faults but this one."""
     base = only(world(2, Patience.GROWS, wait_ms), completeness)
     header = Header(protocol="failure_detector", executor="sim")
     faults = Faults(stop_rate=0.5, mid_step=0, survivable=True, unsafe_ms=20_000)
     seen = 0
-    for seed in range(20):
+    for seed in range(count):
         trace = simulate(base, seed=seed, faults=faults, header=header).trace
         assert trace is not None
         gone = [r.at_us for r in trace.records if "crash" in r.line]

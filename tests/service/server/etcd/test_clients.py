@@ -80,6 +80,7 @@ def run_suite(directory: Path, *arguments: str, **variables: str) -> dict[str, i
     return {outcome: int(count) for count, outcome in counts if not outcome.startswith("warning")}
 
 
+@pytest.mark.nightly
 def test_groups_and_locks_of_tooz(cluster: quorate.LocalCluster, tmp_path: Path) -> None:
     names = "test_join_group", "test_watch_leave_group", "test_get_lock_multiple_coords"
     tests = [f"{TOOZ}::TestAPI::{name}" for name in names]
