@@ -8,6 +8,10 @@ requests may arrive very late.
     quorate check examples/specs/decision_counters.py
     quorate check examples/specs/decision_counters.py --mutants
     quorate check examples/specs/decision_counters.py --set transactions=2 --set agents=2
+    quorate check examples/specs/decision_counters.py --set participants=1
+
+A `quorate.sql.Participant` can take the place of either database. A participant has no commit
+marker. It confirms a commit by no longer listing the branch, and the decision is kept until then.
 
 The model leaves out `resolve(adopt=True)`. idempotency_keys.py adds keys and one-phase commits.
 key_per_transaction.py shows why the obvious design does not work.
@@ -37,6 +41,7 @@ class DecisionCounters(Spec):
     agents: int = 1  # processes that run recovery: 1 or 2
     restores: bool = True  # the store may be restored from a backup
     hides: bool = False  # MariaDB may respond OK, and hide the branch until it restarts
+    participants: int = 0  # how many of the databases are replaced by a participant: 0, 1 or 2
 
     # The store. A restore replaces it by an older copy, which has another store id.
     counter: tuple[int, bool] = (0, False)
@@ -111,17 +116,31 @@ class DecisionCounters(Spec):
     def is_done(self, db: str, count: int) -> bool:
         return self.marker[db] >= count
 
+    def has_confirmed(self, participant: str) -> bool:
+        return not any(self.is_listed(n, participant) for n in numbers(self))
+
+    def checks_identity(self) -> bool:
+        return True
+
+    def can_finish(self, n: int, db: str) -> bool:
+        return self.is_listed(n, db)
+
     def may_forget(self, done: frozenset[str]) -> bool:
         return len(done) == len(DBS)
 
     # Helpers
 
+    def is_participant(self, db: str) -> bool:
+        return db in DBS[: self.participants]
+
     def is_listed(self, n: int, db: str) -> bool:
         return self.branch[n, db] == "prepared" and not (db == "maria" and n in self.hidden)
 
     def finished(self, n: int, db: str, how: str) -> "DecisionCounters":
-        if not self.is_listed(n, db):
+        if not self.can_finish(n, db):
             return self  # "does not exist"
+        if self.is_participant(db):
+            return self.replace(branch=self.branch.put((n, db), how))
         marker = self.marker.put(db, n) if how == "commit" else self.marker
         attached = self.attached - {n} if db == "maria" else self.attached
         return self.replace(branch=self.branch.put((n, db), how), marker=marker, attached=attached)
@@ -143,6 +162,9 @@ class DecisionCounters(Spec):
 
     @action(n=numbers, db=DBS)
     def prepare_arrives(self, n: int, db: str) -> States:
+        if (n, db) in self.sent and self.is_participant(db):
+            branch = self.branch.put((n, db), "prepared")
+            return self.replace(branch=branch, sent=self.sent - {(n, db)})
         is_locked = any(
             self.branch[m, db] == "prepared" for m in numbers(self)
         )  # the commit marker
@@ -222,6 +244,8 @@ class DecisionCounters(Spec):
     @action(db=DBS)
     def coordinator_misses_its_branch(self, db: str) -> States:
         """After "does not exist": is it neither prepared nor committed?"""
+        if self.is_participant(db):
+            return None
         if self.at == "commit" and not self.is_listed(self.n, db) and self.marker[db] < self.n:
             return self.replace(at="worried")
 
@@ -289,7 +313,8 @@ class DecisionCounters(Spec):
     def maria_says_ok_and_hides(self, a: int) -> States:
         if self.hides and self.agent[a][0] == "finish" and self.agent[a][2] == "maria":
             n = self.agent[a][1]
-            if self.is_listed(n, "maria") and n not in self.attached:
+            is_detached = n not in self.attached and not self.is_participant("maria")
+            if self.is_listed(n, "maria") and is_detached:
                 return self.replace(hidden=self.hidden | {n}).go(a, *IDLE)
 
     # Forgetting
@@ -302,10 +327,23 @@ class DecisionCounters(Spec):
 
     @action(db=DBS)
     def collector_sees_marker(self, db: str) -> States:
-        if self.collector != IDLE:
+        if self.collector != IDLE and not self.is_participant(db):
             count, seen = self.collector
             if self.is_done(db, count):
                 return self.replace(collector=(count, seen | {db}))
+
+    @action(db=DBS)
+    def participant_confirms(self, db: str) -> States:
+        if self.collector != IDLE and self.is_participant(db) and self.has_confirmed(db):
+            count, seen = self.collector
+            return self.replace(collector=(count, seen | {db}))
+
+    @action(db=DBS)
+    def another_resource_confirms(self, db: str) -> States:
+        """The collector's machine has another directory of the same name, which lists nothing."""
+        if self.collector != IDLE and self.is_participant(db) and not self.checks_identity():
+            count, seen = self.collector
+            return self.replace(collector=(count, seen | {db}))
 
     @action
     def collector_forgets(self) -> States:
@@ -496,3 +534,37 @@ class ForgetOnOneMarker(DecisionCounters):
 
     def may_forget(self, done: frozenset[str]) -> bool:
         return bool(done)
+
+
+@mutant(breaks="the_caller_is_told_the_truth")
+class ForgetWithoutConfirmation(DecisionCounters):
+    """The collector waits for the databases, but not for a participant."""
+
+    participants = 1
+    restores = False
+
+    def has_confirmed(self, participant: str) -> bool:
+        return True
+
+
+@mutant(breaks="the_caller_is_told_the_truth")
+class AnyResourceConfirms(DecisionCounters):
+    """The collector knows a participant by its name, and not by its identity."""
+
+    participants = 1
+    restores = False
+
+    def checks_identity(self) -> bool:
+        return False
+
+
+@mutant(breaks="the_caller_is_told_the_truth")
+class RollbackUndoesCommit(DecisionCounters):
+    """A participant obeys the late rollback of a branch that it has committed."""
+
+    participants = 1
+    restores = False
+
+    def can_finish(self, n: int, db: str) -> bool:
+        is_committed = self.is_participant(db) and self.branch[n, db] == "commit"
+        return self.is_listed(n, db) or is_committed

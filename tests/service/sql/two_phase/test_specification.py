@@ -25,6 +25,9 @@ def violated(spec: Spec, *, keep_going: bool = False) -> set[str]:
     [
         {"hides": True},
         {"transactions": 2, "restores": False},
+        {"participants": 1, "restores": False},
+        {"participants": 2, "restores": False},
+        pytest.param({"participants": 1, "transactions": 2}, marks=pytest.mark.nightly),
         pytest.param({"transactions": 2, "hides": True}, marks=pytest.mark.nightly),
         pytest.param({"transactions": 2, "agents": 2}, marks=pytest.mark.nightly),
     ],
