@@ -205,6 +205,7 @@ def nightly_soak(session: Session) -> None:
 @part
 def nightly_commit(session: Session) -> None:
     """After changing two-phase commit."""
+    python(session, "-m", "campaigns.two_phase.uploads")
     script(session, "mysql")
     python(session, "-m", "campaigns.two_phase", *session.posargs)
 

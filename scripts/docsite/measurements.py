@@ -476,6 +476,7 @@ def _atomic_commit() -> Parts:
         "steps": _for_each_server("steps", _commit_steps),
         "transfers": _for_each_server("transfers", _commit_transfers),
         "guards": _commit_guards(),
+        "uploads": _commit_uploads(),
         "speed": table(("", "threads", "transfers/s", "× two plain commits", "CPU ms"), speeds),
         "profile": table(("", *speed["rows"][0]["cpu_ms_of"]), profile),
     }
@@ -495,6 +496,21 @@ def _for_each_server(campaign: str, tabulate: Callable[[list[dict[str, Any]]], s
         )
         parts += [caption, tabulate(found["rows"])]
     return "\n\n".join(parts)
+
+
+def _commit_uploads() -> str:
+    found = load_result("commit-uploads")
+    rows = []
+    for step in dict.fromkeys(row["step"] for row in found["rows"]):
+        trials = [row for row in found["rows"] if row["step"] == step]
+        before, after = (
+            " or ".join(sorted({trial[when] for trial in trials})) for when in ("before", "after")
+        )
+        times = [trial["recovery_s"] for trial in trials]
+        rows.append((step, before, after, "never" if None in times else f"{max(times):.1f} s"))
+    headings = "killed when", "visible before recovery", "after recovery", "nothing prepared after"
+    summary = f"**{found['failed']} of {len(found['rows'])} trials failed,**"
+    return f"{summary} at a load average of {found['load']}:\n\n{table(headings, rows)}"
 
 
 def _commit_guards() -> str:

@@ -1,7 +1,7 @@
 """Two-phase commit across SQL databases, and the transactional outbox and inbox.
 
 - `Coordinator` commits one transaction in several PostgreSQL, MySQL or MariaDB databases: in
-  all of them, or in none.
+  all of them, or in none. A `Participant`, such as a `FileDirectory`, commits with them.
 - `Outbox` sends a message if and only if your database transaction commits. `record_once` lets
   the receiver skip a message that is delivered twice. A `Task` is a function that such a message
   calls.
@@ -29,9 +29,14 @@ if TYPE_CHECKING:
     from quorate.service.sql.two_phase.errors import DatabaseUnsuitable as DatabaseUnsuitable
     from quorate.service.sql.two_phase.errors import HeuristicMixed as HeuristicMixed
     from quorate.service.sql.two_phase.errors import InDoubt as InDoubt
+    from quorate.service.sql.two_phase.errors import ParticipantError as ParticipantError
+    from quorate.service.sql.two_phase.file_directory import FileDirectory as FileDirectory
+    from quorate.service.sql.two_phase.file_directory import StagedFiles as StagedFiles
     from quorate.service.sql.two_phase.global_transaction import (
         GlobalTransaction as GlobalTransaction,
     )
+    from quorate.service.sql.two_phase.participant import AsyncParticipant as AsyncParticipant
+    from quorate.service.sql.two_phase.participant import Participant as Participant
     from quorate.service.sql.two_phase.recovery import Outcome as Outcome
     from quorate.service.sql.two_phase.recovery import PreparedBranch as PreparedBranch
 
@@ -46,9 +51,12 @@ _EXPORTS = {
         "HeuristicMixed",
         "InDoubt",
         "DatabaseUnsuitable",
+        "ParticipantError",
     ),
     "quorate.service.sql.two_phase.recovery": ("Outcome", "PreparedBranch"),
     "quorate.service.sql.two_phase.global_transaction": ("GlobalTransaction",),
+    "quorate.service.sql.two_phase.participant": ("Participant", "AsyncParticipant"),
+    "quorate.service.sql.two_phase.file_directory": ("FileDirectory", "StagedFiles"),
 }
 
 __all__ = [name for names in _EXPORTS.values() for name in names]

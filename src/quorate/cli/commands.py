@@ -124,6 +124,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "List transactions that are in doubt.",
             [
                 "quorate tx list",
+                "quorate tx list --directory uploads=/srv/uploads",
                 "quorate tx list --database orders=env:ORDERS --database ledger=env:LEDGER",
             ],
         ),

@@ -8,20 +8,25 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Annotated, Any
 
+from click.exceptions import Exit
+
 from quorate._util import terminal
 from quorate._util.escaping import escaped
 from quorate._util.parameters import Argument, Option
 from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
-from quorate.cli.service.failures import fail
+from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.options import Endpoints, Namespace, Timeout
+from quorate.cli.service.participants import NamedDirectories, NamedParticipants, read_participants
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
+from quorate.service.client.blocking.client import loop_of
 from quorate.service.config.files import DEFAULT_FOLDER
 from quorate.service.sql.status import InDoubtStatus, decode_statuses
 from quorate.service.sql.two_phase.coordinator import Coordinator
-from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, ParticipantError
 from quorate.service.sql.two_phase.ids import TransactionId
+from quorate.service.sql.two_phase.participant import AnyParticipant
 from quorate.service.sql.two_phase.recovery import PreparedBranch
 
 CANNOT_RESOLVE = 1
@@ -31,24 +36,27 @@ Id = Annotated[str, Argument(help="The id of the transaction, or the name of a b
 
 def list_command(
     databases: NamedUrls = None,
+    directories: NamedDirectories = None,
+    participants: NamedParticipants = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     namespace: Namespace = None,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """List the prepared transactions that hold locks in databases. This changes nothing.
+    """List the prepared transactions in databases and participants. This changes nothing.
 
-    With --database, the command queries the databases, and shows the outcome of each branch, which
-    is unknown until it is decided. The list includes commits that are in progress. MySQL and
-    MariaDB do not report a branch's age.
+    With --database, --directory or --participant, the command queries those, and shows the outcome
+    of each branch, which is unknown until it is decided. The list includes commits that are in
+    progress. Only PostgreSQL reports a branch's age.
 
-    Without --database, it shows what recovery in running programs last reported to the store.
+    Without these options, it shows what recovery in running programs last reported to the store.
     """
     urls = read_named_urls(databases)
-    if not urls:
+    others = read_participants(directories, participants)
+    if not (urls or others):
         _list_reports(endpoints, namespace, timeout, json)
         return
-    with _coordinator(urls, endpoints, timeout, writes=False) as coordinator:
+    with _coordinator(urls, others, endpoints, timeout, writes=False) as coordinator:
         branches = coordinator.in_doubt()
     if json:
         terminal.print_json([_data(branch) for branch in branches])
@@ -61,6 +69,8 @@ def list_command(
 def show_command(
     id: Id,
     databases: NamedUrls = None,
+    directories: NamedDirectories = None,
+    participants: NamedParticipants = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
@@ -72,7 +82,8 @@ def show_command(
     """
     transaction = TransactionId.parse(id)
     id = str(transaction or id)
-    with _coordinator(_required(databases), endpoints, timeout) as coordinator:
+    others = read_participants(directories, participants)
+    with _coordinator(read_named_urls(databases), others, endpoints, timeout) as coordinator:
         branches = [branch for branch in coordinator.in_doubt() if branch.id == id]
         outcome = branches[0].outcome if branches else coordinator.outcome(id)
     if json:
@@ -81,7 +92,7 @@ def show_command(
     elif branches:
         _print_branches(branches)
     else:
-        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these databases.")
+        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these resources.")
 
 
 def resolve_command(
@@ -92,10 +103,12 @@ def resolve_command(
             "--adopt",
             help="Finish a transaction whose store is permanently lost: commit it if some database "
             "has committed it, and otherwise roll it back. First stop all programs that used that "
-            "store, and pass all of their databases.",
+            "store, and pass all of their databases and participants.",
         ),
     ] = False,
     databases: NamedUrls = None,
+    directories: NamedDirectories = None,
+    participants: NamedParticipants = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: Timeout = 5.0,
     json: terminal.Json = False,
@@ -105,7 +118,8 @@ def resolve_command(
     Any running program with a coordinator does this automatically. Use this command if none is
     running. The exit code is 1 if the transaction cannot be resolved.
     """
-    with _coordinator(_required(databases), endpoints, timeout) as coordinator:
+    others = read_participants(directories, participants)
+    with _coordinator(read_named_urls(databases), others, endpoints, timeout) as coordinator:
         try:
             outcome = coordinator.resolve(id, adopt=adopt)
         except DatabaseUnsuitable as error:
@@ -113,30 +127,39 @@ def resolve_command(
     if json:
         terminal.print_json({"id": id, "outcome": outcome.value})
     else:
-        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these databases.")
+        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these resources.")
     return 0
-
-
-def _required(databases: Sequence[str] | None) -> dict[str, str]:
-    if not databases:
-        raise UsageError("no databases given; pass --database NAME=URL, or set QUORATE_DATABASES")
-    return read_named_urls(databases)
 
 
 @contextlib.contextmanager
 def _coordinator(
-    urls: Mapping[str, str], endpoints: str, timeout: float, *, writes: bool = True
+    urls: Mapping[str, str],
+    participants: Mapping[str, AnyParticipant],
+    endpoints: str,
+    timeout: float,
+    *,
+    writes: bool = True,
 ) -> Iterator[Coordinator]:
+    if not (urls or participants):
+        raise UsageError(
+            "nothing to query; pass --database NAME=URL, --directory or --participant, "
+            "or set QUORATE_DATABASES"
+        )
     with (
         exit_on_database_error(urls.values()),
         connect(endpoints, timeout, writes=writes) as client,
     ):
+
+        async def create() -> Coordinator:  # an AsyncParticipant needs an event loop
+            return Coordinator(client, urls, participants=participants, recover=False)
+
         try:
-            coordinator = Coordinator(client, urls, recover=False)
+            with loop_of(client).call(create()) as coordinator:
+                yield coordinator
         except DatabaseUnsuitable as error:
             raise UsageError(str(error)) from None
-        with coordinator:
-            yield coordinator
+        except ParticipantError as error:
+            raise Exit(fail(str(error), UNAVAILABLE)) from None
 
 
 def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: bool) -> None:
@@ -148,10 +171,10 @@ def _list_reports(endpoints: str, namespace: str | None, timeout: float, json: b
         terminal.print_json(reports)
         return
     if reports:
-        terminal.table(("database", "in doubt", "oldest", "ids"), map(_report_row, reports))
+        terminal.table(("resource", "in doubt", "oldest", "ids"), map(_report_row, reports))
         print()
     subject = "This is what recovery last reported" if reports else "Recovery has reported nothing"
-    terminal.say(f"{subject}. To query the databases, use --database NAME=URL.")
+    terminal.say(f"{subject}. To query a resource, use --database, --directory or --participant.")
 
 
 def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
@@ -161,7 +184,7 @@ def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
 
 def _print_branches(branches: Sequence[PreparedBranch]) -> None:
     rows = [(branch.id, branch.database, _age(branch.age), _outcome(branch)) for branch in branches]
-    terminal.table(("transaction", "database", "age", "outcome"), rows)
+    terminal.table(("transaction", "resource", "age", "outcome"), rows)
     if any(branch.foreign for branch in branches):
         print()
         terminal.say(
@@ -175,7 +198,7 @@ def _outcome(branch: PreparedBranch) -> str:
 
 
 def _age(seconds: float) -> str:
-    """A branch in MySQL or MariaDB has the age 0 when a process first sees it."""
+    """A branch outside PostgreSQL has the age 0 when a process first sees it."""
     return f"{seconds:,.1f}s" if seconds > 0 else ""
 
 

@@ -87,6 +87,15 @@ async def move_async(tx: quorate.sql.GlobalTransaction, connection: psycopg.Asyn
     return 1
 
 
+def upload(
+    tx: quorate.sql.GlobalTransaction, seats: quorate.sql.AsyncParticipant[list[str]]
+) -> None:
+    uploads: quorate.sql.Participant[quorate.sql.StagedFiles] = quorate.sql.FileDirectory("uploads")
+    quorate.sql.Coordinator(client, participants={"uploads": uploads, "seats": seats})
+    assert_type(tx.enlist(uploads), quorate.sql.StagedFiles).write("cat.txt", b"meow")
+    assert_type(tx.enlist(seats), list[str])
+
+
 def order_key(order: int) -> str:
     return f"order {order}"
 

@@ -27,6 +27,9 @@ Why a commit cannot be half done
 5. A counter is deleted only after every database has shown its commit marker, so no branch that
    still has to commit can find its decision missing. (`garbage_collector`)
 
+A *participant* is any other resource that can prepare. It has no commit marker, so in step 5 it
+confirms instead that it no longer lists the branch.
+
 A commit marker also proves a commit, which recovery uses if the store was restored from a backup.
 
 None of these steps depends on a clock. They need linearizable reads, and sessions, so that a resent
@@ -43,6 +46,8 @@ Where to read
 Start with `decision_log` and `commit`, then read `recovery` and `garbage_collector`. The rest:
 
 - `coordinator`, `global_transaction`, `retries` and `errors` are the public API.
+- `participant` is the interface for other resources, which `participant_adapter` calls, and
+  `file_directory` implements.
 - `enlistment` keeps SQLAlchemy and Django in step with a transaction.
 - `branch` tracks the state of one branch, on the application's connection.
 - `databases` has the coordinator's own connections, which `background_threads` use for recovery.

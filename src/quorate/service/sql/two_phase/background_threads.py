@@ -9,6 +9,7 @@ from collections.abc import Callable
 from quorate.service.api.errors import ServiceError
 from quorate.service.health.problems import HealthReason, missing_table_remedy
 from quorate.service.health.registry import STALL_S, HealthIndicator, HealthRegistry
+from quorate.service.sql.two_phase.errors import ParticipantError
 
 STOP_WAIT_S = 2.0
 REMEDY = "check the database with `quorate doctor URL`, and the store with `quorate doctor`"
@@ -36,7 +37,7 @@ class BackgroundThreads:
         def loop() -> None:
             while not self._stopped.wait(interval_s):
                 if is_quick:
-                    cause = "a database or the store does not respond"
+                    cause = "a database, a participant or the store does not respond"
                     progress.expect_progress(
                         HealthReason.STALLED, cause, REMEDY, interval_s + STALL_S
                     )
@@ -67,6 +68,9 @@ class BackgroundThreads:
             cause = f"failed and will be retried: {error}"
             if isinstance(error, ServiceError):
                 failure.report_error(error, "failed and will be retried")
+            elif isinstance(error, ParticipantError):
+                remedy = "repair the participant; `quorate tx list` shows what waits for it"
+                failure.report(HealthReason.RECOVERY_FAILING, cause, remedy)
             elif how_to_create := missing_table_remedy(error):
                 failure.report(HealthReason.MISSING_TABLE, cause, how_to_create)
             else:

@@ -18,10 +18,11 @@ neither commits nor rolls back until it knows what the store has recorded.
 from __future__ import annotations
 
 import contextlib
+import itertools
 import logging
 import secrets
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -38,6 +39,7 @@ from quorate.service.sql.two_phase.errors import (
     InDoubt,
 )
 from quorate.service.sql.two_phase.ids import unique_key_id
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter, ParticipantBranch
 from quorate.service.sql.two_phase.recovery import MARKER_WAIT_S, RETRY_S, Outcome, Recovery
 
 log = logging.getLogger("quorate")
@@ -53,6 +55,12 @@ class Services:
     decisions: DecisionLog
     databases: Databases
     recovery: Recovery
+    participants: Sequence[ParticipantAdapter] = ()
+
+    @property
+    def has_databases(self) -> bool:
+        """Whether the coordinator was given a database, and not only participants."""
+        return any(self.databases)
 
 
 class Repeated(Exception):
@@ -89,8 +97,10 @@ class Commit:
         self._key_id = key_id
         self._offload = offload
         self._branches: list[Branch] = []
+        self._participants: list[ParticipantBranch] = []
+        self._indexes = itertools.count()
         self._unconfirmed: dict[Branch, Database] = {}
-        self._has_prepared = False
+        self._has_used_number = False
         try:
             self._counter = offload(self._decisions.take)
         except ServiceError as error:
@@ -99,17 +109,33 @@ class Commit:
 
     @property
     def pending(self) -> list[str]:
-        """The names of the databases where the commit is decided, but is left to recovery."""
+        """The databases and participants where the commit is decided, but is left to recovery."""
         unconfirmed = self._unconfirmed.items()
-        return [database.name for branch, database in unconfirmed if branch.state != State.ENDED]
+        names = [database.name for branch, database in unconfirmed if branch.state != State.ENDED]
+        if self.outcome is Outcome.COMMITTED:
+            names += [branch.adapter.name for branch in self._participants if not branch.has_ended]
+        return names
 
     # While the block runs.
 
     def add(self, connection: Any) -> Branch:
         """Add a branch for a connection. From now on, the transaction cannot commit without it."""
-        branch = Branch(connection, self._transaction.branch_name(len(self._branches)))
+        branch = Branch(connection, self._transaction.branch_name(next(self._indexes)))
         self._branches.append(branch)
         return branch
+
+    def add_participant(self, adapter: ParticipantAdapter, offload: Offload) -> ParticipantBranch:
+        """Return the branch in a participant, and begin that branch on the first call."""
+        for branch in self._participants:
+            if branch.adapter is adapter:
+                return branch
+        # A participant never sees the same xid for two transactions. What a failed rollback has
+        # left of the first would otherwise be committed with the second.
+        self._has_used_number = True
+        xid = self._transaction.branch_name(next(self._indexes))
+        self._participants.append(ParticipantBranch(adapter, xid, offload))
+        self.id = str(self._transaction)
+        return self._participants[-1]
 
     def begin(self, branch: Branch) -> None:
         """Begin a branch. Raises Repeated if its database has committed the idempotency key."""
@@ -170,17 +196,27 @@ class Commit:
 
     def _commit(self) -> None:
         writers = self._writers()
-        if len(writers) < 2:
+        if len(writers) < 2 and not self._participants:
             self._commit_in_one_phase(writers)
             return
+        if self._key_id is not None and not self.claimed:
+            # Nothing would record the key, so a retry would apply the transaction a second time.
+            raise DatabaseUnsuitable(
+                "an idempotency key is kept in a database; use one in the block, or pass no key"
+            )
+        voter_ids = [database.id for database in writers.values()]
+        voter_ids += [participant.read_id() for participant in self._participants]
         # Begin with the branches that do not wait for their response, so that their databases sync
         # their logs at the same time as the next one.
         branches = sorted(writers, key=lambda branch: not branch.dialect.overlaps)
         self._prepare(branches)
-        self._decide(list(writers.values()))
+        self._decide(voter_ids)
         # The transaction is committed now. From here on, a failure only delays a branch, unless its
         # database has lost it.
         self._unconfirmed = dict(writers)
+        # Participants go first, so that without a failure, whoever sees a row also finds its file.
+        for participant in self._participants:
+            participant.end(commit=True)
         for branch in branches:
             self._commit_branch(branch)
         for branch in branches:
@@ -211,13 +247,15 @@ class Commit:
 
     def _prepare(self, writers: list[Branch]) -> None:
         """Phase one: collect a yes vote from every writer, or raise."""
-        self._has_prepared = True
+        self._has_used_number = True
         if self._transaction.number == 1:
             self._offload(self._decisions.create, self._counter)
         self.id = str(self._transaction)
         # Any error here prevents the decision, even a timeout after which the PREPARE may have
         # succeeded. If the PREPARE was lost instead, the database rolls the branch back, and a
         # decision to commit would take effect in the other databases only.
+        for participant in self._participants:
+            participant.prepare()
         for branch in writers:
             self._prepare_branch(branch)
         for branch in writers:
@@ -229,15 +267,13 @@ class Commit:
     def _wait_for_vote(self, branch: Branch) -> None:
         branch.wait_for_vote()
 
-    def _decide(self, databases: list[Database]) -> None:
+    def _decide(self, voter_ids: list[str]) -> None:
         """Write the decision to commit. Return only if the transaction is committed."""
         # Set this before sending. Should the task be cancelled during the write, `end_branches`
         # must leave the prepared branches alone, because the write may have taken effect.
         self.outcome = Outcome.UNKNOWN
         try:
-            is_committed = self._offload(
-                self._decisions.decide, self._counter, [d.id for d in databases]
-            )
+            is_committed = self._offload(self._decisions.decide, self._counter, voter_ids)
         except RequestFailed:  # the client guarantees that the write has no effect, now or later
             self.outcome = Outcome.ABORTED
             raise
@@ -379,6 +415,10 @@ class Commit:
     def end_branches(self) -> None:
         """End the remaining branches according to the outcome, as far as that is known."""
         with contextlib.ExitStack() as stack:  # a cancellation in one does not skip the others
+            # While the outcome is unknown, a participant stays prepared, like a database.
+            if self.outcome is not Outcome.UNKNOWN:
+                for participant in self._participants:
+                    stack.callback(participant.end, commit=self.outcome is Outcome.COMMITTED)
             for branch in reversed(self._branches):
                 stack.callback(self._end_branch, branch)
 
@@ -398,17 +438,18 @@ class Commit:
         """Return the counter to the pool if that is safe. Otherwise it is left to be collected."""
         if (
             all(branch.state is State.ENDED for branch in self._branches)
+            and all(participant.has_ended for participant in self._participants)
             and self._is_counter_reusable()
         ):
             self._decisions.release(self._counter)
 
     def _is_counter_reusable(self) -> bool:
-        """Return whether this transaction committed, or never sent a PREPARE."""
+        """Return whether this transaction committed, or left no trace of its number anywhere."""
         # Transaction 5 sends PREPARE to A, times out, and is aborted; the count stays at 4. If the
         # counter were reused, the next transaction would be number 5, too, and would advance the
         # count to 5. When the delayed PREPARE finally reached A, recovery would find a branch of
         # "transaction 5" there, and commit this one part of the aborted transaction.
-        return not self._has_prepared or self._counter.record.count == self._transaction.number
+        return not self._has_used_number or self._counter.record.count == self._transaction.number
 
 
 def _log_failure(step: Callable[[], None], branch: Branch) -> None:

@@ -21,13 +21,20 @@ from quorate.service.sql.sources import Source
 from quorate.service.sql.status import StatusPublisher
 from quorate.service.sql.two_phase.background_threads import BackgroundThreads
 from quorate.service.sql.two_phase.commit import Services
-from quorate.service.sql.two_phase.databases import Database, Databases
+from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import DecisionLog
 from quorate.service.sql.two_phase.dialects import Timeouts
 from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
 from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
-from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch, Recovery
+from quorate.service.sql.two_phase.participant import AnyParticipant
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
+from quorate.service.sql.two_phase.recovery import (
+    Outcome,
+    PreparedBranch,
+    Recovery,
+    ResourceManager,
+)
 from quorate.service.sql.two_phase.retries import with_retries
 
 MAINTENANCE_S = 60.0
@@ -67,6 +74,8 @@ class Coordinator:
         databases: The databases, by name. Each is a URL, a Django alias, a SQLAlchemy engine, or a
             function that returns a new psycopg or PyMySQL connection. The coordinator opens one
             connection to each, for recovery.
+        participants: Other resources that transactions may enlist, by name. Each is a
+            `Participant`, such as a `FileDirectory`, or an `AsyncParticipant`.
         idle_timeout: Seconds after which a database rolls back an idle branch that is not prepared.
         lock_timeout: Approximately how many seconds a statement waits for a lock. This breaks
             deadlocks that span databases, which no single database can detect.
@@ -79,8 +88,9 @@ class Coordinator:
 
     Raises:
         DatabaseUnsuitable: If a database is SQLite.
-        InvalidValue: If a duration is not positive, or a URL or alias is not valid.
-        InvalidType: If a database is none of the kinds above.
+        InvalidValue: If a duration is not positive, a URL or alias is not valid, or a participant
+            has the name of a database.
+        InvalidType: If a database or participant is none of the kinds above.
         Unsupported: If the client uses etcd.
 
     Example:
@@ -105,8 +115,9 @@ class Coordinator:
     def __init__(
         self,
         client: Client | AsyncClient,
-        databases: Mapping[str, Source],
+        databases: Mapping[str, Source] | None = None,
         *,
+        participants: Mapping[str, AnyParticipant] | None = None,
         idle_timeout: Duration = 10.0,
         lock_timeout: Duration = 2.0,
         recovery_delay: Duration = 1.0,
@@ -126,7 +137,12 @@ class Coordinator:
         self._recovery_delay_s = _positive("recovery_delay", recovery_delay)
         self._retention_s = _positive("retention", retention)
         self._key_retention_s = _positive("key_retention", key_retention)
-        self._sources = dict(databases)
+        self._sources = dict(databases or {})
+        self._participants = dict(participants or {})
+        if shared := self._sources.keys() & self._participants.keys():
+            raise InvalidValue(
+                f"databases and participants must have different names, got {min(shared)!r} twice"
+            )
         self._recover = recover
         self._owns_client = isinstance(client, AsyncClient)
         self._client = _blocking_twin(client) if isinstance(client, AsyncClient) else client
@@ -152,14 +168,20 @@ class Coordinator:
     def install(self) -> None:
         """Check each database's settings, and create three small tables in it if they are missing.
 
+        Each participant's `install` is called, too.
+
         This blocks, as do `outcome`, `in_doubt` and `resolve`. In a coroutine, call these methods
         with `asyncio.to_thread`.
 
         Raises:
             DatabaseUnsuitable: If a database's version or settings are unsafe for two-phase commit.
                 The message says what to change.
+            ParticipantError: If a participant raises an exception.
         """
-        self._services().databases.install()
+        services = self._services()
+        services.databases.install()
+        for participant in services.participants:
+            participant.call("install")
 
     def start(self) -> None:
         """Start recovery in a forked child now, instead of at the child's first use."""
@@ -293,7 +315,7 @@ class Coordinator:
         return Outcome.UNKNOWN
 
     def in_doubt(self) -> list[PreparedBranch]:
-        """List the branches that Quorate has prepared in the databases, without changing them.
+        """List the branches that Quorate has prepared in databases and participants.
 
         Returns:
             The branches, oldest first. They include those of commits that are still in progress.
@@ -311,7 +333,8 @@ class Coordinator:
             id: The id of the transaction.
             adopt: Finish the transaction even if it began with another store: commit it if some
                 database has committed it, and otherwise roll it back. This is safe only if all
-                programs of that store have stopped, and this coordinator has all their databases.
+                programs of that store have stopped, and this coordinator has all their databases
+                and participants. A coordinator with participants never rolls back in this way.
 
         Returns:
             The outcome.
@@ -356,8 +379,11 @@ class Coordinator:
         # of both, even if the other transaction had prepared in only one of its databases.
         decisions = DecisionLog(self._client, self._retention_s / 2)
         databases = Databases(self._sources)
-        recovery = Recovery(decisions, databases, self._recovery_delay_s, self._health)
-        new = Services(decisions, databases, recovery)
+        participants = [ParticipantAdapter(*named) for named in self._participants.items()]
+        recovery = Recovery(
+            decisions, databases, self._recovery_delay_s, self._health, participants
+        )
+        new = Services(decisions, databases, recovery, participants)
         services = self._per_process.get_or_create(lambda: new)
         if services is new:  # otherwise another thread was first, and starts the threads
             self._background = BackgroundThreads(self._health)
@@ -368,12 +394,15 @@ class Coordinator:
     def _start_recovery(self, services: Services) -> None:
         repeat = self._background.repeat
         maintenance_s = min(MAINTENANCE_S, self._retention_s / 4)
-        for database in services.databases:
-            sweep = functools.partial(services.recovery.sweep, database)
-            repeat(f"recovery of {database.name}", self._recovery_delay_s / 4, sweep, is_quick=True)
-            maintenance = functools.partial(self._maintain, database)
-            repeat(f"maintenance of {database.name}", maintenance_s, maintenance)
-        collector = GarbageCollector(services.decisions, services.databases, self._retention_s)
+        resources: list[ResourceManager] = [*services.databases, *services.participants]
+        for resource in resources:
+            sweep = functools.partial(services.recovery.sweep, resource)
+            repeat(f"recovery of {resource.name}", self._recovery_delay_s / 4, sweep, is_quick=True)
+            maintenance = functools.partial(self._maintain, resource)
+            repeat(f"maintenance of {resource.name}", maintenance_s, maintenance)
+        collector = GarbageCollector(
+            services.decisions, services.databases, self._retention_s, services.participants
+        )
         repeat("garbage collection", self._retention_s / 4, collector.collect)
         publisher = StatusPublisher(core_of(async_client_of(self._client)))
         publish = functools.partial(self._publish, publisher, services.recovery)
@@ -383,9 +412,13 @@ class Coordinator:
         for status in list(recovery.statuses.values()):
             loop_of(self._client).call(publisher.publish(status))
 
-    def _maintain(self, database: Database) -> None:
-        database.inspect()
-        while database.delete_old_keys(self._key_retention_s):
+    def _maintain(self, resource: ResourceManager) -> None:
+        if isinstance(resource, ParticipantAdapter):
+            resource.read_id()  # without an identity, no decision can be deleted
+            resource.call("clean_up")
+            return
+        resource.inspect()
+        while resource.delete_old_keys(self._key_retention_s):
             pass
 
 

@@ -243,11 +243,12 @@ def create_tables(dialect: TwoPhaseDialect) -> None:
 def in_background(function: Callable[..., T], *arguments: object) -> futures.Future[T]:
     """Call a function in a daemon thread. An executor's thread would delay the program's exit."""
     future: futures.Future[T] = futures.Future()
+    future.set_running_or_notify_cancel()  # a thread cannot be cancelled
 
     def run() -> None:
         try:
             future.set_result(function(*arguments))
-        except Exception as error:
+        except BaseException as error:
             future.set_exception(error)
 
     threading.Thread(target=run, name="quorate database", daemon=True).start()

@@ -66,7 +66,8 @@ class CounterRecord(msgspec.Struct, frozen=True):
         owed: For each database id, the number of the last committed transaction that wrote to that
             database. The counter must be kept until each shows the commit marker for that number.
             The last number suffices, because a counter is reused only after all branches of its
-            earlier transactions have committed.
+            earlier transactions have committed. A participant is listed by its identity, and must
+            confirm that it has no branch of the counter left.
     """
 
     count: int = 0
@@ -138,11 +139,11 @@ class DecisionLog:
         key = _key(counter.next_id)
         self._write(key.version == 0, key, counter.record, counter.store_id)
 
-    def decide(self, counter: DecisionCounter, database_ids: Iterable[str]) -> bool:
+    def decide(self, counter: DecisionCounter, voter_ids: Iterable[str]) -> bool:
         """Commit the counter's next transaction. Return False if the counter is closed or gone."""
         id = counter.next_id
         key = _key(id)
-        owed = counter.record.owed | dict.fromkeys(database_ids, id.number)
+        owed = counter.record.owed | dict.fromkeys(voter_ids, id.number)
         record = CounterRecord(id.number, owed=owed)
         if not self._write(self._is_open(key, counter), key, record, counter.store_id):
             return False

@@ -15,9 +15,16 @@ class Aborted(QuorateError):
 
 
 class DatabaseUnsuitable(Aborted):
-    """A database, connection or statement cannot be used in two-phase commit.
+    """A database, participant, connection or statement cannot be used in two-phase commit.
 
     The transaction is aborted, and retrying will not help. The message says what to change.
+    """
+
+
+class ParticipantError(QuorateError):
+    """A method of a `Participant` has raised an exception, which is the `__cause__` of this one.
+
+    `Coordinator.install`, `in_doubt` and `resolve` raise this error. A transaction never does.
     """
 
 

@@ -4,7 +4,8 @@ The steps for one counter must be in this order:
 
 1. Close the counter. Otherwise its owner could commit one more transaction between steps 2 and 3,
    and we would delete a decision that the databases have yet to follow.
-2. Find the commit marker in every database that the counter's transactions wrote to.
+2. Find the commit marker in every database that the counter's transactions wrote to, and get the
+   confirmation of every participant.
 3. Delete the counter. From now on, recovery rolls back any prepared branch that names it.
 4. Delete the markers. If they went first and we crashed, step 2 could never succeed again, and
    would report that the databases had lost their branches.
@@ -14,7 +15,9 @@ from __future__ import annotations
 
 import logging
 import time
+from collections.abc import Sequence
 
+from quorate.errors import QuorateError
 from quorate.service.api.items import Item
 from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import (
@@ -25,6 +28,7 @@ from quorate.service.sql.two_phase.decision_log import (
 )
 from quorate.service.sql.two_phase.errors import HeuristicMixed
 from quorate.service.sql.two_phase.ids import TransactionId
+from quorate.service.sql.two_phase.participant_adapter import ID_PREFIX, ParticipantAdapter
 
 log = logging.getLogger("quorate")
 
@@ -32,7 +36,14 @@ log = logging.getLogger("quorate")
 class GarbageCollector:
     """Closes counters that have been idle for `retention_s`, and deletes them after twice that."""
 
-    def __init__(self, decisions: DecisionLog, databases: Databases, retention_s: float) -> None:
+    def __init__(
+        self,
+        decisions: DecisionLog,
+        databases: Databases,
+        retention_s: float,
+        participants: Sequence[ParticipantAdapter] = (),
+    ) -> None:
+        self._participants = participants
         self._decisions = decisions
         self._databases = databases
         self._retention_s = retention_s
@@ -52,19 +63,36 @@ class GarbageCollector:
                 self._decisions.close(item, transaction_of(item, 0).store_id)
 
     def _forget(self, item: Item) -> None:
-        """Delete a closed counter and its markers, if all of its databases have committed."""
+        """Delete a closed counter and its markers, if all of its branches have committed."""
         owed = CounterRecord.of(item).owed
         last_commits = {
             database: transaction_of(item, owed[database.id])
             for database in self._databases
             if database.id in owed
         }
-        if {database.id for database in last_commits} != owed.keys():
-            return  # leave the counter to a process that knows all of its databases
+        others = owed.keys() - {database.id for database in last_commits}
+        if not all(self._has_confirmed(id, transaction_of(item, owed[id])) for id in others):
+            return  # leave the counter for later, or to a process that knows all of its resources
         if all(self._has_committed(database, id) for database, id in last_commits.items()):
             self._decisions.delete(item, transaction_of(item, 0).store_id)
             for database, id in last_commits.items():
                 database.delete_commit_marker(id)
+
+    def _has_confirmed(self, voter_id: str, id: TransactionId) -> bool:
+        """Return whether `voter_id` is a participant of ours that has committed a transaction."""
+        # The participant listed the branch before the decision, and only a commit can have ended
+        # the branch since. But it must be the very resource that voted. Two machines may each have
+        # a directory "uploads". If the one without the branch could confirm, the decision would be
+        # deleted, and the other machine would roll its file back after a restart.
+        if not voter_id.startswith(ID_PREFIX):
+            return False
+        for participant in self._participants:
+            try:
+                if participant.read_id() == voter_id:
+                    return all(of != id for of, _ in participant.prepared().values())
+            except QuorateError as error:  # recovery and maintenance report the failure
+                log.debug("no confirmation of transaction %s: %s", id, error)
+        return False
 
     def _has_committed(self, database: Database, id: TransactionId) -> bool:
         """Return whether a database has the commit marker of a transaction."""

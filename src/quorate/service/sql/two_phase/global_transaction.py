@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import contextvars
 import logging
 from collections.abc import Callable
 from typing import Any, Protocol, Self, TypeVar, overload
@@ -11,6 +12,7 @@ from typing import Any, Protocol, Self, TypeVar, overload
 from quorate.errors import UsageError
 from quorate.service.sql.connection import Asynchronous, Awaited, wait
 from quorate.service.sql.two_phase.commit import Commit, Offload, Services, aborted_by
+from quorate.service.sql.two_phase.databases import in_background
 from quorate.service.sql.two_phase.dialects import Timeouts, is_conflict
 from quorate.service.sql.two_phase.enlistment import (
     DriverConnection,
@@ -20,6 +22,7 @@ from quorate.service.sql.two_phase.enlistment import (
 )
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, HeuristicMixed, InDoubt
 from quorate.service.sql.two_phase.ids import key_id
+from quorate.service.sql.two_phase.participant import AnyParticipant, AsyncParticipant, Participant
 from quorate.service.sql.two_phase.recovery import Outcome
 
 log = logging.getLogger("quorate")
@@ -53,7 +56,7 @@ class GlobalTransaction:
 
     @property
     def id(self) -> str | None:
-        """The id to pass to `Coordinator.outcome`, or None until the commit begins."""
+        """The id to pass to `Coordinator.outcome`, or None until the transaction needs one."""
         return self._commit.id if self._commit else None
 
     @property
@@ -72,12 +75,14 @@ class GlobalTransaction:
 
     @property
     def pending(self) -> list[str]:
-        """The names of the databases that were unreachable after the decision to commit.
+        """The names of the databases and participants that failed after the decision to commit.
 
         Recovery commits the transaction there once they are reachable again.
         """
         return list(self._commit.pending) if self._commit else []
 
+    @overload
+    def enlist(self, resource: Participant[T] | AsyncParticipant[T]) -> T: ...
     @overload
     def enlist(self, resource: AsyncSqlAlchemy) -> AsyncSqlAlchemy: ...
     @overload
@@ -85,15 +90,16 @@ class GlobalTransaction:
     @overload
     def enlist(self, resource: T) -> T: ...
     def enlist(self, resource: Any) -> Any:
-        """Add a session or connection to the transaction. Call this before its first statement.
+        """Add a session, connection or participant. Call this before its first statement.
 
         Args:
             resource: A SQLAlchemy `Session`, `Connection`, `AsyncSession` or `AsyncConnection`; a
-                connection of psycopg, PyMySQL or aiomysql; or the alias of a Django database.
+                connection of psycopg, PyMySQL or aiomysql; the alias of a Django database; or one
+                of the coordinator's `participants`.
 
         Returns:
             `resource`. If that is a connection of an asynchronous driver, used without SQLAlchemy,
-            the call must be awaited.
+            the call must be awaited. For a participant, the result is that of its `begin`.
 
         Raises:
             DatabaseUnsuitable: If the resource is not supported or is already in a transaction, or
@@ -108,6 +114,13 @@ class GlobalTransaction:
         """
         if self._commit is None or not self._is_open:
             raise DatabaseUnsuitable("enlist() must be called inside the transaction() block")
+        if isinstance(resource, Participant | AsyncParticipant):
+            return self._enlist_participant(self._commit, resource)
+        if not self._services.has_databases:
+            raise DatabaseUnsuitable(
+                "the coordinator has no `databases`, so only a participant can be enlisted, "
+                f"got {type(resource).__name__}"
+            )
         if resource in self._enlisted:
             enlisted = self._resources[self._enlisted.index(resource)]
             return asyncio.sleep(0, resource) if self._is_awaited(enlisted) else resource
@@ -124,11 +137,22 @@ class GlobalTransaction:
         enlisted.join()
         return resource
 
+    def _enlist_participant(self, commit: Commit, participant: AnyParticipant) -> object:
+        is_in_greenlet = self._is_async and self._services.has_databases
+        offload = _wait_for_own_thread if is_in_greenlet else _directly
+        for adapter in self._services.participants:
+            if adapter.participant is participant:
+                return commit.add_participant(adapter, offload).changes
+        raise DatabaseUnsuitable(
+            f"this {type(participant).__name__} is not one of the coordinator's `participants`, so "
+            "it could not be recovered after a crash; add the same object to `participants`"
+        )
+
     def _is_awaited(self, enlisted: Resource) -> bool:
         return self._is_async and isinstance(enlisted, DriverConnection)
 
     def __enter__(self) -> Self:
-        return self._begin(lambda function, *arguments: function(*arguments))
+        return self._begin(_directly)
 
     def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> bool:
         commit = self._commit
@@ -150,11 +174,17 @@ class GlobalTransaction:
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        transaction: Self = await _in_greenlet(self._begin, _in_thread)
-        return transaction
+        # Only the connections of databases are bound to the event loop. Without them, the commit
+        # runs in a thread, and needs neither SQLAlchemy nor greenlet.
+        if self._services.has_databases:
+            await _in_greenlet(self._begin, _in_thread)
+        else:
+            await asyncio.to_thread(self._begin, _directly)
+        return self
 
     async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
-        return bool(await _in_greenlet(self.__exit__, kind, error, traceback))
+        run = _in_greenlet if self._services.has_databases else _in_own_thread
+        return bool(await run(self.__exit__, kind, error, traceback))
 
     def _begin(self, offload: Offload) -> Self:
         if self._commit is not None:
@@ -239,3 +269,18 @@ async def _in_greenlet(function: Callable[..., Any], *arguments: object) -> Any:
 
 def _in_thread(function: Callable[..., Any], *arguments: object) -> Any:
     return wait(asyncio.to_thread(function, *arguments))
+
+
+def _directly(function: Callable[..., Any], *arguments: object) -> Any:
+    return function(*arguments)
+
+
+async def _in_own_thread(function: Callable[..., Any], *arguments: object) -> Any:
+    # The function may wait for an `AsyncParticipant` that needs a thread of the loop's executor. If
+    # such functions occupied all of those threads, no transaction could proceed.
+    context = contextvars.copy_context()
+    return await asyncio.wrap_future(in_background(context.run, function, *arguments))
+
+
+def _wait_for_own_thread(function: Callable[..., Any], *arguments: object) -> Any:
+    return wait(_in_own_thread(function, *arguments))

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import enum
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.service.api.errors import ServiceError
@@ -24,6 +25,10 @@ from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
 from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
+from quorate.service.sql.two_phase.participant_adapter import ParticipantAdapter
+
+ResourceManager = Database | ParticipantAdapter
+"""XA's term for whatever keeps prepared branches."""
 
 RETRY_S = 0.02
 MARKER_WAIT_S = 0.25
@@ -61,10 +66,10 @@ class PreparedBranch:
     Created by `Coordinator.in_doubt`.
 
     Attributes:
-        database: The name of the database.
+        database: The name of the database or participant.
         id: The id of the transaction.
         name: The name of the branch in the database.
-        age: Seconds since the branch was prepared. MySQL and MariaDB do not report this, so there
+        age: Seconds since the branch was prepared. Only PostgreSQL reports this, so elsewhere
             the age counts from when this process first saw the branch.
         outcome: The decision in the store so far.
         foreign: Whether the transaction began with another store, so this store cannot decide it.
@@ -83,22 +88,29 @@ class Recovery:
 
     Attributes:
         delay_s: Seconds for which a prepared branch is left to its own coordinator.
-        statuses: For each database, the overdue branches that the last sweep found.
+        statuses: For each resource, the overdue branches that the last sweep found.
     """
 
     def __init__(
-        self, decisions: DecisionLog, databases: Databases, delay_s: float, health: HealthRegistry
+        self,
+        decisions: DecisionLog,
+        databases: Databases,
+        delay_s: float,
+        health: HealthRegistry,
+        participants: Sequence[ParticipantAdapter] = (),
     ) -> None:
         self.delay_s = delay_s
         self.statuses: dict[str, InDoubtStatus] = {}
         self._decisions = decisions
         self._databases = databases
+        self._participants = participants
+        self._resources: list[ResourceManager] = [*databases, *participants]
         self._first_seen: dict[str, dict[str, float]] = {
-            database.name: {} for database in databases
+            resource.name: {} for resource in self._resources
         }
         self._foreign = {
-            database.name: health.indicator(f"recovery of {database.name}")
-            for database in databases
+            resource.name: health.indicator(f"recovery of {resource.name}")
+            for resource in self._resources
         }
 
     def close(self) -> None:
@@ -106,11 +118,11 @@ class Recovery:
         for indicator in self._foreign.values():
             indicator.close()
 
-    def sweep(self, database: Database) -> None:
-        """Finish the branches in a database that have been prepared for at least `delay_s`."""
-        branches = self._prepared(database)
+    def sweep(self, resource: ResourceManager) -> None:
+        """Finish the branches in a resource that have been prepared for at least `delay_s`."""
+        branches = self._prepared(resource)
         overdue = {name: (id, age) for name, (id, age) in branches.items() if age >= self.delay_s}
-        self._update_status(database, list(overdue.values()))
+        self._update_status(resource, list(overdue.values()))
         commits = {}
         foreign = []
         for name, (id, _) in overdue.items():
@@ -124,9 +136,9 @@ class Recovery:
                 # committed transactions have finished everywhere, so a branch that is still
                 # prepared belongs to an aborted one, whose PREPARE may have arrived very late.
                 commits[name] = decision is Decision.COMMITTED
-        self._report_foreign(database, foreign)
+        self._report_foreign(resource, foreign)
         if commits:
-            database.take_over(commits)
+            resource.take_over(commits)
 
     def settle(self, id: TransactionId) -> Decision:
         """Return the final decision, aborting the transaction if it is undecided.
@@ -151,12 +163,12 @@ class Recovery:
     def in_doubt(self) -> list[PreparedBranch]:
         """Return all prepared branches, oldest first, without deciding or finishing any."""
         found: dict[str, PreparedBranch] = {}
-        for database in self._databases:
-            for name, (id, age) in self._prepared(database).items():
+        for resource in self._resources:
+            for name, (id, age) in self._prepared(resource).items():
                 decision = self._decisions.read(id)
                 outcome = OUTCOMES.get(decision, Outcome.UNKNOWN)
                 foreign = decision is Decision.FOREIGN
-                branch = PreparedBranch(database.name, str(id), name, age, outcome, foreign)
+                branch = PreparedBranch(resource.name, str(id), name, age, outcome, foreign)
                 found.setdefault(name, branch)  # XA RECOVER lists a whole server's branches
         return sorted(found.values(), key=lambda branch: -branch.age)
 
@@ -173,54 +185,64 @@ class Recovery:
             # Without the store, commit markers are the only evidence. Rolling back is safe only if
             # no database has committed, so an unreachable one must raise here, not count as no.
             is_committed = any(database.has_commit_marker(id) for database in self._databases)
+            if self._participants and not is_committed:
+                # A participant keeps no commit marker. The file may have been committed just
+                # before the coordinator died, and a rollback would leave the file without its row.
+                raise DatabaseUnsuitable(
+                    f"no database has committed transaction {id}, but a participant may have. "
+                    "Inspect the participants, and then commit or roll back each branch by hand"
+                )
             decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
         is_committed = decision is Decision.COMMITTED
-        had_branches = [self._finish(database, id, is_committed) for database in self._databases]
+        had_branches = [self._finish(resource, id, is_committed) for resource in self._resources]
         if any(had_branches) and not is_committed:
             return Outcome.ABORTED
         return OUTCOMES.get(decision, Outcome.UNKNOWN)
 
-    def _finish(self, database: Database, id: TransactionId, commit: bool) -> bool:
+    def _finish(self, resource: ResourceManager, id: TransactionId, commit: bool) -> bool:
         deadline = time.monotonic() + NETWORK_TIMEOUT_S
         had_branches = False
-        while names := [name for name, (of, _) in database.prepared().items() if of == id]:
+        while names := [name for name, (of, _) in resource.prepared().items() if of == id]:
             if time.monotonic() > deadline:
+                remedy = "connect as the database user that prepared it"
+                if isinstance(resource, ParticipantAdapter):
+                    remedy = "recover() must not list a branch that has ended"
                 raise DatabaseUnsuitable(
-                    f"could not finish transaction {id} in database {database.name!r} within "
-                    f"{NETWORK_TIMEOUT_S} s; connect as the database user that prepared it"
+                    f"could not finish transaction {id} in {resource.name!r} within "
+                    f"{NETWORK_TIMEOUT_S} s; {remedy}"
                 )
             had_branches = True
-            database.take_over(dict.fromkeys(names, commit))
+            resource.take_over(dict.fromkeys(names, commit))
             time.sleep(RETRY_S)
         return had_branches
 
-    def _prepared(self, database: Database) -> dict[str, tuple[TransactionId, float]]:
-        branches = database.prepared()
+    def _prepared(self, resource: ResourceManager) -> dict[str, tuple[TransactionId, float]]:
+        branches = resource.prepared()
         now = time.monotonic()
-        before = self._first_seen[database.name]
+        before = self._first_seen[resource.name]
         seen = {name: before.get(name, now - (age or 0)) for name, (_, age) in branches.items()}
-        self._first_seen[database.name] = seen
+        self._first_seen[resource.name] = seen
         return {name: (id, now - seen[name]) for name, (id, _) in branches.items()}
 
     def _update_status(
-        self, database: Database, overdue: list[tuple[TransactionId, float]]
+        self, resource: ResourceManager, overdue: list[tuple[TransactionId, float]]
     ) -> None:
         overdue.sort(key=lambda branch: -branch[1])
         ids = tuple(str(id) for id, _ in overdue[:IDS_MAX])
-        before = self.statuses.get(database.name)
+        before = self.statuses.get(resource.name)
         if before is None or (before.count, before.ids) != (len(overdue), ids):
             oldest = time.time() - overdue[0][1] if overdue else None
-            self.statuses[database.name] = InDoubtStatus(database.name, len(overdue), oldest, ids)
+            self.statuses[resource.name] = InDoubtStatus(resource.name, len(overdue), oldest, ids)
 
     def _has_commit_marker(self, id: TransactionId) -> bool:
         return self._databases.any_confirms(
             lambda database: database.has_commit_marker(id), MARKER_WAIT_S
         )
 
-    def _report_foreign(self, database: Database, ids: list[TransactionId]) -> None:
+    def _report_foreign(self, resource: ResourceManager, ids: list[TransactionId]) -> None:
         if not ids:
-            return self._foreign[database.name].recover()
-        self._foreign[database.name].report(
+            return self._foreign[resource.name].recover()
+        self._foreign[resource.name].report(
             HealthReason.WRONG_STORE,
             f"transaction {ids[0]} holds locks, but began with another store, so it cannot be "
             "recovered here",

@@ -1,0 +1,164 @@
+"""The interface through which any resource takes part in two-phase commit, in the terms of XA."""
+
+from __future__ import annotations
+
+import abc
+from collections.abc import Iterable
+from typing import Any, Generic, TypeAlias, TypeVar
+
+Changes = TypeVar("Changes")
+
+
+class Participant(abc.ABC, Generic[Changes]):
+    """The base class of a resource that commits together with databases or other participants.
+
+    This API is provisional. Give an instance to the `Coordinator` of each process, and pass it to
+    `GlobalTransaction.enlist`. `FileDirectory` is a complete participant.
+
+    Any thread of any process may call the methods, also repeatedly and at the same time for one
+    branch. In an `async with` block, all but `begin` run in a thread. The coordinator does not
+    interrupt a method, so give each network request a timeout.
+    """
+
+    @abc.abstractmethod
+    def identity(self) -> str:
+        """Tell this resource from all others, as XA's `isSameRM` does.
+
+        A decision is deleted once a participant with this identity no longer lists the branch. So
+        two participants may have the same identity only if `recover` lists the same branches.
+
+        Returns:
+            A short string that is the same in every process, such as a random id that is stored in
+            the resource. The string is written to the store, so it must not contain a password.
+        """
+
+    @abc.abstractmethod
+    def begin(self, xid: str) -> Changes:
+        """Start a branch. This must not block, because `enlist` may call it on an event loop.
+
+        Args:
+            xid: The unique name of the branch: at most 64 letters, digits and dots.
+
+        Returns:
+            The object in which the application collects its changes. `enlist` returns that object.
+        """
+
+    @abc.abstractmethod
+    def prepare(self, xid: str, changes: Changes) -> None:
+        """Vote. Any exception is a no, and aborts the transaction.
+
+        To return is to promise that the changes are durable, that `recover` lists the branch, and
+        that any process can commit the branch or roll it back, however much later.
+
+        Args:
+            xid: The name of the branch.
+            changes: The result of `begin`.
+        """
+
+    @abc.abstractmethod
+    def commit(self, xid: str) -> None:
+        """Apply a prepared branch durably. After an exception, recovery retries the call.
+
+        Args:
+            xid: The name of the branch. If the branch has already ended, do nothing.
+        """
+
+    @abc.abstractmethod
+    def rollback(self, xid: str) -> None:
+        """Discard a branch, which may not have been prepared.
+
+        Args:
+            xid: The name of the branch. If the branch is unknown or has committed, do nothing.
+        """
+
+    @abc.abstractmethod
+    def recover(self) -> Iterable[str]:
+        """List the prepared branches of all processes. Raise if the resource is unreachable.
+
+        Returns:
+            The `xid` of each branch that is prepared, and whose commit or rollback is not yet
+            complete and durable. To omit a branch confirms that its decision may be deleted.
+        """
+
+    def install(self) -> None:
+        """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
+
+    def clean_up(self) -> None:
+        """Discard what dead processes left unprepared. Recovery calls this about once a minute."""
+
+
+class AsyncParticipant(abc.ABC, Generic[Changes]):
+    """A `Participant` whose methods are coroutines, except for `begin`.
+
+    This API is provisional. Create the `Coordinator` in a coroutine: the methods run on that event
+    loop, also for recovery. They may be called repeatedly and concurrently for one branch.
+    """
+
+    @abc.abstractmethod
+    async def identity(self) -> str:
+        """Tell this resource from all others, as XA's `isSameRM` does.
+
+        A decision is deleted once a participant with this identity no longer lists the branch. So
+        two participants may have the same identity only if `recover` lists the same branches.
+
+        Returns:
+            A short string that is the same in every process, such as a random id that is stored in
+            the resource. The string is written to the store, so it must not contain a password.
+        """
+
+    @abc.abstractmethod
+    def begin(self, xid: str) -> Changes:
+        """Start a branch. This must not block, because `enlist` may call it on an event loop.
+
+        Args:
+            xid: The unique name of the branch: at most 64 letters, digits and dots.
+
+        Returns:
+            The object in which the application collects its changes. `enlist` returns that object.
+        """
+
+    @abc.abstractmethod
+    async def prepare(self, xid: str, changes: Changes) -> None:
+        """Vote. Any exception is a no, and aborts the transaction.
+
+        To return is to promise that the changes are durable, that `recover` lists the branch, and
+        that any process can commit the branch or roll it back, however much later.
+
+        Args:
+            xid: The name of the branch.
+            changes: The result of `begin`.
+        """
+
+    @abc.abstractmethod
+    async def commit(self, xid: str) -> None:
+        """Apply a prepared branch durably. After an exception, recovery retries the call.
+
+        Args:
+            xid: The name of the branch. If the branch has already ended, do nothing.
+        """
+
+    @abc.abstractmethod
+    async def rollback(self, xid: str) -> None:
+        """Discard a branch, which may not have been prepared.
+
+        Args:
+            xid: The name of the branch. If the branch is unknown or has committed, do nothing.
+        """
+
+    @abc.abstractmethod
+    async def recover(self) -> Iterable[str]:
+        """List the prepared branches of all processes. Raise if the resource is unreachable.
+
+        Returns:
+            The `xid` of each branch that is prepared, and whose commit or rollback is not yet
+            complete and durable. To omit a branch confirms that its decision may be deleted.
+        """
+
+    async def install(self) -> None:
+        """Create what the resource needs, if that is missing. `Coordinator.install` calls this."""
+
+    async def clean_up(self) -> None:
+        """Discard what dead processes left unprepared. Recovery calls this about once a minute."""
+
+
+AnyParticipant: TypeAlias = Participant[Any] | AsyncParticipant[Any]

@@ -1,0 +1,154 @@
+"""`FileDirectory` keeps the promises of a participant on every operating system."""
+
+from __future__ import annotations
+
+import io
+import shutil
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+from quorate import UsageError
+from quorate._platform import files
+from quorate.service.sql.two_phase import file_directory
+from quorate.sql import FileDirectory
+
+
+@pytest.fixture
+def directory(tmp_path: Path) -> FileDirectory:
+    directory = FileDirectory(tmp_path / "Zoë's" / "uploads")
+    directory.install()
+    return directory
+
+
+def prepare(directory: FileDirectory, xid: str, *names: str) -> None:
+    changes = directory.begin(xid)
+    for name in names:
+        changes.write(name, io.BytesIO(xid.encode()))
+    directory.prepare(xid, changes)
+
+
+def contents(directory: FileDirectory) -> dict[str, str]:
+    """All files but the identity, including those that are not committed."""
+    paths = [path for path in directory.path.rglob("*") if path.is_file() and path.name != "id"]
+    return {path.relative_to(directory.path).as_posix(): path.read_text() for path in paths}
+
+
+def test_another_instance_ends_branches_and_late_calls_do_nothing(directory: FileDirectory) -> None:
+    prepare(directory, "old", "a", "b/c/d")
+    prepare(directory, "aborted", "b/e")
+    prepare(directory, "empty")
+    other = FileDirectory(directory.path)
+    assert sorted(other.recover()) == ["aborted", "old"]
+    assert not (directory.path / "a").exists()
+    other.commit("old")
+    other.rollback("aborted")
+    prepare(directory, "new", "a")
+    directory.commit("new")
+    directory.commit("old")
+    directory.rollback("old")
+    assert (contents(directory), other.recover()) == ({"a": "new", "b/c/d": "old"}, [])
+
+
+def test_a_paused_commit_does_not_replace_a_newer_file(directory: FileDirectory) -> None:
+    def overtaken(source: Path, target: Path) -> None:
+        patch.undo()
+        directory.commit("old")
+        prepare(directory, "new", "a")
+        directory.commit("new")
+        files.replace(source, target)
+
+    prepare(directory, "old", "a")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(files, "replace", overtaken)
+        directory.commit("old")
+    assert contents(directory) == {"a": "new"}
+
+
+def test_a_vote_and_a_confirmation_wait_for_the_disk(directory: FileDirectory) -> None:
+    with (
+        mock.patch.object(files, "sync_directory") as sync,
+        mock.patch.object(files, "sync_data") as sync_data,
+    ):
+        prepare(directory, "one", "a/b")
+        sync_data.assert_called_once()
+        assert {call.args[0].name for call in sync.mock_calls} >= {"a", "one", "prepared"}
+        sync.side_effect = TimeoutError
+        for _ in range(2):
+            with pytest.raises(TimeoutError):
+                directory.commit("one")
+            assert directory.recover() == ["one"]
+
+
+@pytest.mark.parametrize(("first", "second"), [("a", "a"), ("a", "a/b"), ("a/b", "a")])
+def test_a_prepared_file_reserves_its_name(
+    directory: FileDirectory, first: str, second: str
+) -> None:
+    prepare(directory, "one", first)
+    with pytest.raises(FileExistsError, match="one"):
+        prepare(directory, "two", second)
+
+
+@pytest.mark.parametrize(("first", "second"), [("cat", "cat/b"), ("cat/b", "cat")])
+def test_a_file_that_could_not_be_moved_is_not_promised(
+    directory: FileDirectory, first: str, second: str
+) -> None:
+    prepare(directory, "one", first)
+    directory.commit("one")
+    with pytest.raises(OSError, match="cat"):
+        prepare(directory, "two", second)
+
+
+@pytest.mark.parametrize(
+    "name", ["", "/a", "../a", "a/../../b", "..\\a", "C:a", "a.", ".Quorate-Files/id"]
+)
+def test_a_name_cannot_leave_the_directory(directory: FileDirectory, name: str) -> None:
+    with pytest.raises(ValueError, match="name"):
+        directory.begin("one").write(name, b"")
+
+
+def test_half_a_file_is_never_prepared(directory: FileDirectory) -> None:
+    changes = directory.begin("one")
+    with pytest.raises(ConnectionError):
+        changes.write("a", mock.Mock(read=mock.Mock(side_effect=[b"half", ConnectionError])))
+    with pytest.raises(OSError, match="write"):
+        directory.prepare("one", changes)
+    directory.rollback("one")
+    assert contents(directory) == {}
+
+
+def test_a_write_after_the_end_is_rejected(directory: FileDirectory) -> None:
+    prepared, aborted = directory.begin("one"), directory.begin("two")
+    directory.prepare("one", prepared)
+    directory.rollback("two")
+    for changes in prepared, aborted:
+        with pytest.raises(UsageError):
+            changes.write("a", b"")
+
+
+def test_only_old_unprepared_files_are_deleted_and_cannot_commit(directory: FileDirectory) -> None:
+    prepare(directory, "one", "a")
+    slow = directory.begin("two")
+    slow.write("b", b"two")
+    directory.clean_up()
+    assert len(contents(directory)) == 2
+    with mock.patch.object(file_directory, "ABANDONED_S", -60):
+        directory.clean_up()
+    with pytest.raises(FileNotFoundError):
+        slow.write("c/d", b"two")
+    directory.commit("one")
+    assert contents(directory) == {"a": "one"}
+
+
+def test_a_directory_that_is_gone_confirms_nothing(directory: FileDirectory) -> None:
+    identity = directory.identity()
+    directory.install()
+    assert directory.identity() == identity
+    shutil.rmtree(directory.path)
+    with pytest.raises(UsageError, match="install"):
+        directory.recover()
+    with pytest.raises(FileNotFoundError):
+        directory.commit("one")
+    directory.install()
+    assert directory.identity() != identity
