@@ -18,7 +18,7 @@ from unittest import mock
 import pytest
 
 import quorate
-from quorate.testing import World, run_seed, start_service, temporary_store
+from quorate.testing import World, isolation, run_seed, start_service, temporary_store
 from support.waiting import HANG_S, eventually
 
 
@@ -160,6 +160,13 @@ def test_a_client_is_usable_after_its_lifespan(
     assert asyncio.run(put_after_lifespan()) == 1
 
 
+def test_a_loop_that_stops_by_itself_is_not_waited_for() -> None:
+    loop = mock.Mock(**{"is_closed.return_value": False, "is_running.side_effect": [True, False]})
+    with mock.patch.object(isolation, "core_of", return_value=mock.Mock(loop=loop)):
+        isolation._disconnect(mock.Mock())
+    loop.call_soon_threadsafe.assert_called_once()
+
+
 @pytest.fixture
 def _quorate_processes() -> mock.Mock:
     """Replaces the processes behind `quorate_cluster`."""
@@ -177,6 +184,7 @@ def test_a_cluster_replaces_a_temporary_store_that_no_fixture_created(
 
 APP = """
 import quorate
+from quorate.testing import isolation
 
 client = quorate.Client("{production}", timeout=60)
 limits = client.mirror("limits/", dict[str, int])

@@ -10,6 +10,7 @@ import os
 import subprocess
 import unittest
 from collections.abc import Iterator, Mapping
+from concurrent.futures import CancelledError
 from typing import Any
 
 from quorate._platform.processes import OWN_GROUP
@@ -107,7 +108,13 @@ def _disconnect(client: AsyncClient) -> None:
     if loop is None or loop.is_closed() or loop is own_loop:
         return
     if loop.is_running():
-        asyncio.run_coroutine_threadsafe(close(), loop).result()
+        # A blocking client that has just been garbage-collected is closing itself. Its event loop
+        # may cancel this work, or stop without ever beginning it.
+        with contextlib.closing(close()) as work, contextlib.suppress(RuntimeError):
+            closing = asyncio.run_coroutine_threadsafe(work, loop)
+            while loop.is_running() and not closing.done():
+                with contextlib.suppress(TimeoutError, CancelledError):
+                    closing.result(timeout=0.1)
     elif own_loop is None:
         loop.run_until_complete(close())
 

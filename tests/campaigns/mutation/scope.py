@@ -77,8 +77,14 @@ PARTS = {
 }
 
 
+NOT_MUTATED = ("recipes/core.py", "transports/postgres/target.py", "transports/postgres/url.py")
+"""Files in these folders that only find a store or pass requests on. Their tests are elsewhere."""
+
+
 def part_of(file: str) -> str | None:
     """The name of the part that mutates a file below `src/quorate/service`, if there is one."""
+    if file in NOT_MUTATED:
+        return None
     owners = {source: name for name, part in PARTS.items() for source in part.sources}
     nearest_first = map(str, (file, *PurePosixPath(file).parents))
     return next((owners[path] for path in nearest_first if path in owners), None)

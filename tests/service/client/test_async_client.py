@@ -62,9 +62,11 @@ def test_another_event_loop_cannot_resolve_the_outcome_of_a_write() -> None:
     client = ScriptedClient()
 
     async def put() -> OutcomeUnknown:
-        with pytest.raises(OutcomeUnknown) as caught:
-            await client.put("a", "1", timeout=0.01)
-        return caught.value
+        while True:
+            with pytest.raises((OutcomeUnknown, Unavailable)) as caught:
+                await client.put("a", "1", timeout=0.01)
+            if isinstance(caught.value, OutcomeUnknown):  # a busy machine may not have sent it
+                return caught.value
 
     error = asyncio.run(put())
     with pytest.raises(OutcomeUnknown, match=r"resolve\(\)"):
