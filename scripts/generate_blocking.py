@@ -24,7 +24,7 @@ PACKAGE = "quorate.service.client"
 FOLDER = Path(__file__).parents[1] / "src" / PACKAGE.replace(".", "/")
 FILES = {
     FOLDER / f"blocking/{name}.py": FOLDER / f"async_{name}.py"
-    for name in ("client", "jobs", "lease", "replicated", "users")
+    for name in ("client", "group", "jobs", "lease", "replicated", "users")
 }
 """The file of each blocking class, and the file of its asyncio twin."""
 

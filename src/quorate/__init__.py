@@ -60,12 +60,14 @@ if TYPE_CHECKING:
     from quorate.service.api.users import User as User
     from quorate.service.api.values import Duration as Duration
     from quorate.service.client.async_client import AsyncClient as AsyncClient
+    from quorate.service.client.async_group import AsyncGroup as AsyncGroup
     from quorate.service.client.async_jobs import AsyncJobs as AsyncJobs
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.async_replicated import AsyncReplicated as AsyncReplicated
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
     from quorate.service.client.blocking.client import Client as Client
+    from quorate.service.client.blocking.group import Group as Group
     from quorate.service.client.blocking.jobs import Jobs as Jobs
     from quorate.service.client.blocking.lease import Lease as Lease
     from quorate.service.client.blocking.lock import Lock as Lock
@@ -94,6 +96,10 @@ if TYPE_CHECKING:
     from quorate.service.recipes.locks.lock_queue import Holder as Holder
     from quorate.service.recipes.locks.lock_queue import QueueEntry as QueueEntry
     from quorate.service.recipes.mirror import Mirror as Mirror
+    from quorate.service.recipes.multicast.events import Excluded as Excluded
+    from quorate.service.recipes.multicast.events import GroupMember as GroupMember
+    from quorate.service.recipes.multicast.events import GroupMessage as GroupMessage
+    from quorate.service.recipes.multicast.events import GroupView as GroupView
     from quorate.service.recipes.replicated.commands import command as command
     from quorate.service.recipes.replicated.commands import command_random as command_random
     from quorate.service.recipes.replicated.commands import command_time as command_time
@@ -109,6 +115,14 @@ _EXPORTS = {
     "quorate.service.client.blocking.replicated": ("Replicated",),
     "quorate.service.recipes.replicated.commands": ("command", "command_random", "command_time"),
     "quorate.service.recipes.replicated.tentative_call": ("TentativeCall",),
+    "quorate.service.client.async_group": ("AsyncGroup",),
+    "quorate.service.client.blocking.group": ("Group",),
+    "quorate.service.recipes.multicast.events": (
+        "Excluded",
+        "GroupMember",
+        "GroupMessage",
+        "GroupView",
+    ),
     "quorate.service.sql.fence": ("create_fence", "fence"),
     "quorate.service.recipes.fencing.files": ("fence_file",),
     "quorate.service.recipes.fencing.middleware": ("FenceMiddleware",),

@@ -75,6 +75,30 @@ async def test_rejections_come_at_once_and_leave_the_client_usable(world: World)
 
 
 @simulate(seeds=1)
+async def test_a_user_sends_to_a_group_only_as_its_own_member(world: World) -> None:
+    async with start_secured(world) as root:
+        token = await add_user(root, "shop")
+        await root.users.set_role("shop", lock=["shop"])
+        async with (
+            connect(token.secret) as shop,
+            root.join_group("shop", "root", messages=str) as other,
+            shop.join_group("shop", "me", messages=str) as group,
+        ):
+            await other.send("from root")
+            await group.send("from shop")
+            member, _, foreign, own = await root.range(prefix="quorate/groups/")
+            for key, lease in (
+                (foreign.key, own.lease),
+                (foreign.key, foreign.lease),
+                (member.key, own.lease),
+                (own.key.replace(b"shop", b"bank"), own.lease),
+                (own.key.replace(b"groups", b"locks"), own.lease),
+            ):
+                with pytest.raises(PermissionDenied):
+                    await shop.put(key, "forged", lease=lease)
+
+
+@simulate(seeds=1)
 async def test_the_lock_permission_is_enough_for_recipes_and_limits_lists(world: World) -> None:
     async with start_secured(world) as root:
         token = await add_user(root, "shop")

@@ -50,7 +50,7 @@ PARTS = {
         ("replication/paxos",), ("replication/paxos", "replication/test_memory_limit.py")
     ),
     "pbft": Part(("replication/pbft",), ("replication/pbft", "replication/test_memory_limit.py")),
-    "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks")),
+    "recipes": Part(("recipes",), ("recipes/test_*.py", "recipes/locks", "recipes/multicast")),
     "objects": Part(
         ("recipes/replicated", "recipes/codec.py", "recipes/consensus.py"),
         ("recipes/replicated", "recipes/test_codec.py"),

@@ -18,6 +18,7 @@ DIFFERENCES = {
     "Client": {"start"},
     # `asyncio.timeout` takes the place of `poll`. The rest are the methods of a generator.
     "ChangeStream": {"poll", "close", "aclose", "asend", "athrow"},
+    "Group": set(),
     "Jobs": set(),
     "Lease": set(),
     "Lock": set(),

@@ -68,6 +68,9 @@ LENGTH_BYTES = 4
 RESERVED_PREFIX = b"quorate/"
 """The prefix of the service's own keys."""
 GROUPS_PREFIX = b"quorate/groups/"
+BATCHES_FOLDER = b"sent/"
+"""Follows a group's prefix in the keys of its messages, which thus sort after those of members."""
+_BATCH_END = b"/batch"
 JOBS_PREFIX = b"quorate/jobs/"
 RUNS_PREFIX = b"quorate/runs/"
 """The prefix of the records of runs. They are apart from the jobs, which all workers watch."""
@@ -104,7 +107,19 @@ def is_coordination_key(key: bytes) -> bool:
     These keys can be written even if the store is full: a program that deletes keys to make room
     may need a lock for that. A growing object would use up that reserve, and stop all locks.
     """
-    return key.startswith(RESERVED_PREFIX) and not key.startswith(DATA_PREFIXES)
+    return key.startswith(RESERVED_PREFIX) and not (
+        key.startswith(DATA_PREFIXES) or is_batch_key(key)
+    )
+
+
+def batch_suffix(lease: int) -> bytes:
+    """What follows a group's prefix in the key to which the member with this lease sends."""
+    return b"%s%x%s" % (BATCHES_FOLDER, lease, _BATCH_END)
+
+
+def is_batch_key(key: bytes) -> bool:
+    """Whether a key holds messages to a group."""
+    return key.startswith(GROUPS_PREFIX) and key.endswith(_BATCH_END)
 
 
 def lock_permission_prefixes(name_prefix: str) -> list[bytes]:

@@ -13,6 +13,7 @@ import os
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from datetime import datetime
 from pathlib import Path
+from types import UnionType
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
 
@@ -37,6 +38,7 @@ from quorate.service.api.values import (
     require_callable,
     seconds,
 )
+from quorate.service.client.async_group import AsyncGroup, joined_group, message_codec
 from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_replicated import AsyncReplicated
@@ -58,7 +60,7 @@ from quorate.service.config.files import Members
 from quorate.service.config.location import Where
 from quorate.service.health.problems import Health
 from quorate.service.recipes.core import ClientCore
-from quorate.service.recipes.group import group_prefix, membership
+from quorate.service.recipes.group import group_prefix, members_end
 from quorate.service.recipes.jobs.scheduler import Scheduler
 from quorate.service.recipes.jobs.shutdown import GRACE_S, GracefulShutdown
 from quorate.service.recipes.jobs.status import JobKind
@@ -70,6 +72,7 @@ from quorate.service.recipes.locks.lock_queue import (
     list_queues,
 )
 from quorate.service.recipes.mirror import Mirror, open_mirror
+from quorate.service.recipes.multicast.events import M
 from quorate.service.recipes.transaction import (
     AsyncTransaction,
     Updater,
@@ -1093,24 +1096,33 @@ class AsyncClient:
         return await evict_holders(self._core, name, optional_seconds(timeout))
 
     def join_group(
-        self, group: str, info: Any, *, ttl: Duration = 10.0
-    ) -> contextlib.AbstractAsyncContextManager[None]:
+        self,
+        group: str,
+        info: Any,
+        *,
+        messages: type[M] | UnionType | None = None,
+        ttl: Duration = 10.0,
+    ) -> contextlib.AbstractAsyncContextManager[AsyncGroup[M]]:
         """Be a member of a group for the duration of an `async with` block.
 
-        If the membership expires during an outage, the client rejoins as soon as it can.
+        If the membership expires during an outage, the client rejoins as soon as it can. With
+        `messages`, it first waits until the program has read `Excluded`.
 
         Args:
             group: The name of the group.
             info: What `members` returns for this member. It must be encodable as JSON.
+            messages: The type of the group's messages, such as `str` or a union of dataclasses.
+                With None, the process is only listed, and neither sends nor receives. This
+                argument is provisional.
             ttl: Seconds for which the process remains a member after a crash or a partition.
 
         Returns:
-            The context manager for the block.
+            The context manager for the block, which yields the group.
 
         Raises:
             Unavailable: On entering, if no leader can be reached.
             InvalidValue: If `ttl` is not positive, or the name of the group is too long.
-            InvalidType: If `info` cannot be encoded as JSON.
+            InvalidType: If `info` cannot be encoded as JSON, or `messages` cannot be stored.
 
         Example:
             >>> async with client.join_group("web", {"url": "http://host1:8000"}):
@@ -1119,7 +1131,8 @@ class AsyncClient:
         """
         encode_json(info, "info")  # both fail here, and not only when the block is entered
         group_prefix(group)
-        return membership(self._core, group, info, milliseconds_to_live(ttl) / 1000)
+        ttl_s = milliseconds_to_live(ttl) / 1000
+        return joined_group(self._core, group, info, ttl_s, message_codec(messages))
 
     async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
@@ -1139,7 +1152,8 @@ class AsyncClient:
             ...     print(await client.members("web"))
             ['first', 'second']
         """
-        items = await self.range(prefix=group_prefix(group), timeout=timeout)
+        prefix = group_prefix(group)
+        items = await self.range(start=prefix, end=members_end(prefix), timeout=timeout)
         items.sort(key=lambda item: item.create_revision)
         return decode_valid(((item.key, item.value) for item in items), Any)
 

@@ -35,6 +35,7 @@ class HealthReason(enum.StrEnum):
         SINGLETON_FAILING: A singleton or an outbox relay raised an exception in this process.
         RECOVERY_FAILING: A coordinator cannot finish or clean up the transactions in a database.
         OBJECT_STOPPED: The copy of a replicated object has diverged, or cannot follow its log.
+        EXCLUDED: The process was excluded from a group, and has not rejoined yet.
         STALLED: An event loop is blocked or has ended, or a database does not respond.
         PROCESS_DIED: A worker process has died. Only `quorate health` reports this.
         HEARTBEAT_FAILED: The file for `quorate health` cannot be written.
@@ -69,6 +70,7 @@ class HealthReason(enum.StrEnum):
     SINGLETON_FAILING = enum.auto()
     RECOVERY_FAILING = enum.auto()
     OBJECT_STOPPED = enum.auto()
+    EXCLUDED = enum.auto()
     STALLED = enum.auto()
     PROCESS_DIED = enum.auto()
     HEARTBEAT_FAILED = enum.auto()

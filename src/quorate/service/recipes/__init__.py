@@ -14,6 +14,7 @@ A recipe runs entirely in the client. Recipes use only the keys, transactions, l
 | `jobs` | singletons and scheduled jobs |
 | `fencing` | lets a resource reject a former holder of a lock |
 | `group` | group membership: one leased key for each member |
+| `multicast` | the views and ordered messages of a group |
 | `mirror` | a typed local cache of a key prefix, kept current by a watch |
 | `transaction` | `atomic` and `update`, by optimistic concurrency control |
 | `prefix_snapshot` | reads all keys with a prefix at one revision |

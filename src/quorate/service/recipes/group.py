@@ -12,7 +12,7 @@ import msgspec
 
 from quorate._util import clock
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError, Unavailable
-from quorate.service.api.messages import GROUPS_PREFIX
+from quorate.service.api.messages import BATCHES_FOLDER, GROUPS_PREFIX
 from quorate.service.recipes.core import ClientCore
 from quorate.service.recipes.lease import LeasedKey, key_prefix
 
@@ -21,8 +21,13 @@ UNLISTED = "this process has lost its membership, and cannot rejoin"
 
 
 def group_prefix(group: str) -> bytes:
-    """The prefix of the keys of a group's members."""
+    """The prefix of the keys of a group's members and messages."""
     return key_prefix(GROUPS_PREFIX, group)
+
+
+def members_end(prefix: bytes) -> bytes:
+    """The key after those of a group's members, and before those of their messages."""
+    return prefix + BATCHES_FOLDER
 
 
 @contextlib.asynccontextmanager

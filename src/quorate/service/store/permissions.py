@@ -128,7 +128,7 @@ class Permissions:
     # Keys.
 
     def _put(self, put: messages.Put) -> None:
-        if put.sequential:
+        if put.sequential or _is_own_batch(put):
             self._require_lock(put.key)
         else:
             self._require_write(put.key, None)
@@ -183,6 +183,13 @@ class Permissions:
 
     def _denied(self, action: str) -> PermissionDenied:
         return PermissionDenied(f"user {self.identity.user} is not permitted to {action}")
+
+
+def _is_own_batch(put: messages.Put) -> bool:
+    """Whether a put sends to a group as the member whose lease it uses."""
+    # The key names the lease, and the store checks that the lease is the user's own. If Bob could
+    # write Alice's key with his own lease, the group would take his messages for hers.
+    return messages.is_batch_key(put.key) and put.key.endswith(messages.batch_suffix(put.lease))
 
 
 def _shown(key: bytes) -> str:

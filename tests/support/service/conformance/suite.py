@@ -15,6 +15,7 @@ from support.service.conformance.scenarios import (
     blocking,
     commands,
     databases,
+    groups,
     jobs,
     keys,
     locks,
@@ -41,7 +42,17 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
 def run_suite(backend: Backend, fault: ProcessFault | None, directory: Path) -> None:
     """Run the scenarios through one fault, and then those that need the whole store."""
     together = scenarios_of(
-        keys, watches, locks, jobs, databases, blocking, commands, namespaces, objects, tentative
+        keys,
+        watches,
+        locks,
+        jobs,
+        databases,
+        blocking,
+        commands,
+        namespaces,
+        objects,
+        groups,
+        tentative,
     )
     afterwards = scenarios_of(whole_store)
     assert together or afterwards

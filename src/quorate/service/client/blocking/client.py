@@ -9,6 +9,7 @@ import inspect
 import os
 from collections.abc import AsyncIterator, Callable, Iterable
 from datetime import datetime
+from types import UnionType
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 from weakref import WeakSet
 
@@ -22,6 +23,7 @@ from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, require_callable
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, core_of
 from quorate.service.client.blocking.background_jobs import BackgroundJobs
+from quorate.service.client.blocking.group import Group, joined_group
 from quorate.service.client.blocking.jobs import Jobs
 from quorate.service.client.blocking.lease import Lease
 from quorate.service.client.blocking.lock import Lock
@@ -42,6 +44,7 @@ from quorate.service.health.problems import Health
 from quorate.service.recipes.jobs.shutdown import GRACE_S
 from quorate.service.recipes.locks.lock_queue import LockSpec, QueueEntry
 from quorate.service.recipes.mirror import Mirror, open_mirror
+from quorate.service.recipes.multicast.events import M
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -1110,24 +1113,33 @@ class Client:
         return self._loop.call(self._async.break_lock(name, timeout=timeout))
 
     def join_group(
-        self, group: str, info: Any, *, ttl: Duration = 10.0
-    ) -> contextlib.AbstractContextManager[None]:
+        self,
+        group: str,
+        info: Any,
+        *,
+        messages: type[M] | UnionType | None = None,
+        ttl: Duration = 10.0,
+    ) -> contextlib.AbstractContextManager[Group[M]]:
         """Be a member of a group for the duration of a `with` block.
 
-        If the membership expires during an outage, the client rejoins as soon as it can.
+        If the membership expires during an outage, the client rejoins as soon as it can. With
+        `messages`, it first waits until the program has read `Excluded`.
 
         Args:
             group: The name of the group.
             info: What `members` returns for this member. It must be encodable as JSON.
+            messages: The type of the group's messages, such as `str` or a union of dataclasses.
+                With None, the process is only listed, and neither sends nor receives. This
+                argument is provisional.
             ttl: Seconds for which the process remains a member after a crash or a partition.
 
         Returns:
-            The context manager for the block.
+            The context manager for the block, which yields the group.
 
         Raises:
             Unavailable: On entering, if no leader can be reached.
             InvalidValue: If `ttl` is not positive, or the name of the group is too long.
-            InvalidType: If `info` cannot be encoded as JSON.
+            InvalidType: If `info` cannot be encoded as JSON, or `messages` cannot be stored.
 
         Example:
             >>> with client.join_group("web", {"url": "http://host1:8000"}):
@@ -1135,7 +1147,9 @@ class Client:
             [{'url': 'http://host1:8000'}]
         """
         # Custom body: the result is a context manager.
-        return self._loop.within(self._async.join_group(group, info, ttl=ttl))
+        return joined_group(
+            self._loop, self._async.join_group(group, info, messages=messages, ttl=ttl)
+        )
 
     def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.

@@ -1,0 +1,19 @@
+"""Process groups with virtual synchrony: one stream of views and messages for all members.
+
+The store puts all writes into one order, and a watch delivers that order to every member. That is
+uniform atomic broadcast, so a change of view needs no flush. A member has at most two keys, both on
+its lease, and messages travel through the store's history:
+
+    quorate/groups/chat/000000000000002a    its `info`; creating or deleting this key is a view
+    quorate/groups/chat/sent/LEASE/batch    its latest batch; the key's version numbers the batches
+
+| module | duty |
+| --- | --- |
+| `events` | what a program reads |
+| `incarnation` | one membership, from joining to exclusion: its keys, its watch and its views |
+| `inbox` | the bounded buffer of unread events |
+| `sender` | writes each batch of messages once |
+| `endpoint` | connects these, reports an exclusion, and then rejoins |
+
+Source: Birman and Joseph, Exploiting Virtual Synchrony in Distributed Systems, SOSP 1987.
+"""

@@ -1,0 +1,28 @@
+"""A process group, with both clients."""
+
+from __future__ import annotations
+
+from typing import assert_type
+
+import quorate
+
+
+def blocking(client: quorate.Client) -> None:
+    with client.join_group("chat", "ada", messages=str) as group:
+        assert_type(group, quorate.Group[str])
+        group.send("hello", "all")
+        group.send(1)  # rejected
+        for event in group:
+            if isinstance(event, quorate.GroupMessage):
+                assert_type(event.body, str)
+                assert_type(event.sender, quorate.GroupMember)
+
+
+async def asynchronous(client: quorate.AsyncClient) -> None:
+    group: quorate.AsyncGroup[str | int]
+    async with client.join_group("chat", "ada", messages=str | int) as group:
+        await group.send("hello", 1)
+        await group.send(b"hello")  # rejected
+        assert_type(group.view, quorate.GroupView)
+        if isinstance(event := await group.receive(wait=1), quorate.Excluded):
+            assert_type(event.cause, quorate.ServiceError)
