@@ -3,8 +3,7 @@
 - `Coordinator` commits one transaction in several PostgreSQL, MySQL or MariaDB databases: in
   all of them, or in none. A `Participant`, such as a `FileDirectory`, commits with them.
 - `Outbox` sends a message if and only if your database transaction commits. `record_once` lets
-  the receiver skip a message that is delivered twice. A `Task` is a function that such a message
-  calls.
+  the receiver skip a message that is delivered twice.
 
 `quorate.fence`, which protects a database from a former holder of a lock, belongs with the locks
 and is in `quorate` itself.
@@ -23,7 +22,6 @@ if TYPE_CHECKING:
     from quorate.service.sql.outbox.outbox import Outbox as Outbox
     from quorate.service.sql.outbox.outbox import create_outbox as create_outbox
     from quorate.service.sql.outbox.outbox import prune_outbox as prune_outbox
-    from quorate.service.sql.outbox.tasks import Task as Task
     from quorate.service.sql.two_phase.coordinator import Coordinator as Coordinator
     from quorate.service.sql.two_phase.errors import Aborted as Aborted
     from quorate.service.sql.two_phase.errors import DatabaseUnsuitable as DatabaseUnsuitable
@@ -44,7 +42,6 @@ _EXPORTS = {
     "quorate.service.sql.outbox.inbox": ("create_inbox", "record_once", "prune_inbox"),
     "quorate.service.sql.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
     "quorate.service.sql.outbox.message": ("OutboxMessage",),
-    "quorate.service.sql.outbox.tasks": ("Task",),
     "quorate.service.sql.two_phase.coordinator": ("Coordinator",),
     "quorate.service.sql.two_phase.errors": (
         "Aborted",

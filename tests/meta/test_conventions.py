@@ -34,7 +34,7 @@ def problems(function: str, parameter: inspect.Parameter) -> Iterator[str]:
         yield "is not keyword-only"
     if name == "timeout" and "None" in kind and parameter.default not in (None, parameter.empty):
         yield "does not default to the client's timeout"
-    is_of_a_database = re.search(r"Outbox|Task|Coordinator", function)
+    is_of_a_database = re.search(r"Outbox|Coordinator", function)
     if name in ("key", "prefix", "start", "end") and not (
         is_of_a_database or "str | bytes" in kind
     ):

@@ -218,24 +218,6 @@ MATRIX = [
 
 
 @pytest.mark.nightly
-def test_the_backend_for_tasks_works_on_django_6(
-    wheel: Path, find_python: Callable[[str], str], tmp_path: Path
-) -> None:
-    python = install(find_python(NEWEST), tmp_path, wheel, "django>=6", "pytest")
-    tests = ROOT / "tests"
-    options = (
-        "-c",
-        os.devnull,
-        "--noconftest",
-        "-o",
-        f"pythonpath={tests}",
-        "-p",
-        "no:cacheprovider",
-    )
-    run(python, "-m", "pytest", *options, tests / "contrib" / "django" / "test_django_tasks.py")
-
-
-@pytest.mark.nightly
 @pytest.mark.parametrize(("extra", "version", "resolution"), MATRIX)
 def test_each_extra_works_alone(
     extra: str,

@@ -100,7 +100,6 @@ NOT_FUZZED = {
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
     "service/transports/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
     "service/sql/drivers.py": "it passes the program's own URL on to a database driver",
-    "service/sql/outbox/tasks.py": "it decodes what it has just encoded",
     "service/transports/postgres/link.py": "it decodes what it has just encoded",
     "service/transports/postgres/sql_table.py": "decodes only what our own SQL function has built",
     "service/transports/postgres/snapshots.py": "the parts are those of the snapshots fuzzed below",

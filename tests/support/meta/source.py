@@ -15,7 +15,7 @@ from support.paths import ROOT
 PACKAGE = ROOT / "src" / "quorate"
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 """A code block in Markdown: its language, the rest of its first line, and its text."""
-NEED_A_PROJECT = {f"quorate.contrib.django.{name}" for name in ("admin", "models", "task_backend")}
+NEED_A_PROJECT = {f"quorate.contrib.django.{name}" for name in ("admin", "models")}
 """The modules that only a configured Django project can import, as those of tests/contrib do."""
 
 

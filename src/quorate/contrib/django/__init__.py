@@ -3,8 +3,7 @@
 The app provides `client` and `coordinator`, imports the `jobs` module of each installed app, has
 a migration for Quorate's tables, and adds the admin's pages of jobs and the commands
 `manage.py quorate_worker` and `manage.py quorate`. It holds locks until the end of a transaction
-(`locks`), has a backend for `django.tasks` (`task_backend`), and gives each test of
-`manage.py test` an empty store.
+(`locks`), and gives each test of `manage.py test` an empty store.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ from django.utils.module_loading import autodiscover_modules
 from quorate.contrib.django.conf import reconfigure, store_is_in_database
 from quorate.contrib.django.locks import hold_locks_until_commit
 from quorate.service.client.async_client import scheduler_of
-from quorate.service.client.blocking.client import Client, async_client_of
+from quorate.service.client.blocking.client import async_client_of
 from quorate.service.config.location import set_project_directory
 
 
@@ -57,21 +57,6 @@ class QuorateConfig(AppConfig):
         scheduler_of(async_client_of(client)).hooks.thread_wrappers.append(_closing_connections)
         setting_changed.connect(_on_setting_changed)
         autodiscover_modules("jobs")
-        if settings.is_overridden("TASKS"):
-            _serve_tasks(client)
-
-
-def _serve_tasks(client: Client) -> None:
-    """Add a job for each queue of `django.tasks` that has Quorate's backend."""
-    try:
-        from django.tasks import task_backends
-    except ModuleNotFoundError:  # before Django 6, the setting belongs to another package
-        return
-    from quorate.contrib.django.task_backend import TaskBackend
-
-    for backend in task_backends.all():
-        if isinstance(backend, TaskBackend):
-            backend.serve(client)
 
 
 def _on_setting_changed(setting: str, **_: Any) -> None:

@@ -23,7 +23,6 @@ from quorate.service.sql.outbox import relay as relay_module
 from quorate.service.sql.outbox.relay import CRASHED, STOP_CHECK_S, Relay, RelaySpec
 from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.table import NEVER, Claim
-from quorate.service.sql.outbox.tasks import UnknownTask
 from quorate.service.sql.outbox.worker_pool import BATCH_MAX
 from quorate.service.sql.status import OutboxStatus, StatusPublisher
 from quorate.sql import OutboxMessage, create_outbox
@@ -370,22 +369,3 @@ async def test_the_status_counts_a_message_whose_delivery_hangs(site: Site) -> N
     site.send(FOREVER_S)
     await asyncio.sleep(relay_module.STATUS_INTERVAL_S - 0.1)
     assert [status.backlog for status in site.published] == [1]
-
-
-@in_virtual_time
-async def test_a_call_of_an_unknown_task_is_reported_and_left_for_a_newer_worker(
-    site: Site,
-) -> None:
-    async def knows_nothing(_: OutboxMessage) -> None:
-        raise UnknownTask("this worker has no task 'survey'")
-
-    id = site.send()
-    old = site.start(function=knows_nothing, attempts=1)
-    await asyncio.sleep(3 * relay_module.UNKNOWN_TASK_RETRY_S)
-    assert site.rows("failures") == [0]
-    assert "no task 'survey'" in site.problems()[HealthReason.DELIVERY_FAILING]
-    site.run.should_stop = True
-    await old
-    site.start(token=2)
-    await asyncio.sleep(2 * relay_module.UNKNOWN_TASK_RETRY_S)
-    assert (site.calls, site.rows()) == ([id], [])

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import functools
 import inspect
 from collections.abc import Callable, Mapping
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, overload
+from typing import TYPE_CHECKING, Any, TypeVar, overload
 
 from quorate.errors import InvalidType, InvalidValue
-from quorate.service.api.values import Duration, require_callable, seconds
+from quorate.service.api.values import Duration, seconds
 from quorate.service.sql.connection import (
     Asynchronous,
     Awaited,
@@ -30,7 +29,6 @@ from quorate.service.sql.outbox.schema import (
     now_ms,
 )
 from quorate.service.sql.outbox.table import MessageTable
-from quorate.service.sql.outbox.tasks import Task, TaskRegistry
 from quorate.service.sql.outbox.timing import MessageTiming, check_name
 from quorate.service.sql.sources import Source, check_source, connector
 
@@ -39,8 +37,6 @@ if TYPE_CHECKING:
     from quorate.service.client.blocking.client import Client
     from quorate.service.recipes.jobs.context import SingletonRun
 
-P = ParamSpec("P")
-R = TypeVar("R")
 Handler = TypeVar("Handler", bound=Callable[[OutboxMessage], object])
 
 
@@ -75,7 +71,6 @@ class Outbox:
     def __init__(self, name: str) -> None:
         check_name(name)
         self.name = name
-        self._tasks = TaskRegistry()
 
     @overload
     def send(
@@ -337,57 +332,6 @@ class Outbox:
             return function
 
         return decorate
-
-    @overload
-    def task(self, function: Callable[P, R], /) -> Task[P, R]: ...
-    @overload
-    def task(self, /, *, name: str) -> Callable[[Callable[P, R]], Task[P, R]]: ...
-    def task(self, function: Any = None, /, *, name: str | None = None) -> Any:
-        """Decorate a function, so that `Task.later` can have it called by a worker.
-
-        The arguments of a call are stored as JSON, and are converted back to the types of their
-        annotations. Like any message, a call is made at least once.
-
-        Args:
-            function: A plain function, or a coroutine function. All tasks of an outbox must be of
-                one kind.
-            name: The name by which stored calls refer to the function. The default is the
-                function's name. Give the former name if you rename a function.
-
-        Returns:
-            The `Task`, or a decorator that returns it.
-
-        Raises:
-            InvalidType: If the function has `*args`, `**kwargs` or positional-only parameters, or
-                is not of the kind of the other tasks.
-            InvalidValue: If the outbox has a task with this name.
-        """
-        if function is None:
-            return functools.partial(self.task, name=name)
-        require_callable(function, "function")
-        name = getattr(function, "__name__", "") if name is None else name
-        check_name(name)
-        task = Task(self.send, function, name)
-        self._tasks.add(task)
-        return task
-
-    def serve(self, client: Client | AsyncClient, database: Source, **options: Any) -> None:
-        """Let the workers of a client call this outbox's tasks. This takes the place of `relay`.
-
-        A call of a task that a worker does not have, as during a deployment, is reported and
-        waits for a worker that has it. That uses up no attempt.
-
-        Args:
-            client: The client whose `run`, `start` or `lifespan` makes the calls.
-            database: The database, as for `relay`.
-            **options: `concurrency`, `attempts`, `backoff`, `poll` and `ttl`, as for `relay`.
-
-        Raises:
-            InvalidType: If `database` is not supported.
-            InvalidValue: If an option is out of range, or the outbox is served already.
-            UsageError: If the client's jobs are already running, or the URL's driver is missing.
-        """
-        self.relay(client, database, **options)(self._tasks.handler())
 
     @overload
     def dead(self, connection: Blocking, *, limit: int = 1000) -> list[OutboxMessage]: ...

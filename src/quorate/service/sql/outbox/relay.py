@@ -36,7 +36,6 @@ from quorate.service.sql.outbox.relay_connection import RelayConnection
 from quorate.service.sql.outbox.scheduled import ScheduledTable
 from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.outbox.table import NEVER, Claim, MessageRow, MessageTable
-from quorate.service.sql.outbox.tasks import UnknownTask
 from quorate.service.sql.outbox.worker_pool import (
     BATCH_MAX,
     Results,
@@ -49,7 +48,6 @@ from quorate.service.sql.status import OutboxStatus, StatusPublisher
 log = logging.getLogger("quorate")
 
 BACKOFF_MAX_S = 300.0
-UNKNOWN_TASK_RETRY_S = 10.0
 STATUS_INTERVAL_S = 1.0
 STOP_CHECK_S = 0.2
 ERROR_LENGTH_MAX = 1000
@@ -330,12 +328,6 @@ class Relay:
         # PostgreSQL rejects text that contains NUL or lone surrogates.
         text = text.replace("\0", "").encode(errors="replace").decode()[:ERROR_LENGTH_MAX]
         self._retrying.pop(message.id, None)
-        if isinstance(error, UnknownTask):
-            # During a deployment, a new web server may call a task while an old worker still
-            # relays. If that counted as failing, the call could be dead before a new worker starts.
-            self._retrying[message.id] = text
-            due = now_ms() + int(UNKNOWN_TASK_RETRY_S * 1000)
-            return await self._table.postpone(message.id, text, due, failures=0)
         if message.failures + 1 >= self._spec.attempts:
             template = "outbox %r: message %s is dead after its last attempt: %s"
             log.error(template, name, message.id, text, exc_info=error)

@@ -161,11 +161,9 @@ class MessageTable:
         """Remove messages that have been delivered."""
         await self._change(f"DELETE FROM {MESSAGES}", ids)
 
-    async def postpone(
-        self, id: str, error: str, due: int, *, crashes: int = 0, failures: int = 1
-    ) -> None:
-        """Count so many more failures, and set the time of the next attempt."""
-        changes = f"failures = failures + {failures:d}, error = ?, due = ?, crashes = ?"
+    async def postpone(self, id: str, error: str, due: int, *, crashes: int = 0) -> None:
+        """Count a failure, and set the time of the next attempt."""
+        changes = "failures = failures + 1, error = ?, due = ?, crashes = ?"
         update = f"UPDATE {MESSAGES} SET {changes} WHERE id = ?"
         await self._sql.execute(update, error, due, crashes, id)
 
