@@ -135,3 +135,12 @@ async def test_a_forked_child_does_not_touch_the_follower_of_its_parent(world: W
     link._process = mock.Mock(is_current=False)
     link.close()
     setup.host.release.assert_not_called()
+
+
+@simulate(seeds=1)
+async def test_the_wait_for_admission_does_not_count_as_silence(world: World) -> None:
+    setup = Setup()
+    connecting = asyncio.create_task(setup.connect(None))
+    await asyncio.sleep(2)
+    setup.follower.attach.call_args.args[0].admit(TERMS)
+    assert (await connecting).heard_at > asyncio.get_running_loop().time() - 0.1

@@ -91,6 +91,7 @@ class PostgresConnection:
         endpoint: The address of the server.
         is_pooled: Whether a pooler or a proxy is in between, which may change the server's session
             between two requests.
+        extra_silence_s: By how much a request may exceed SILENCE_S, because commits are slow.
         on_notification: Called with the channel and the payload of each notification.
         on_lost: Called if the connection is lost between requests.
     """
@@ -98,6 +99,7 @@ class PostgresConnection:
     def __init__(self, pgconn: PGconn, address: str, abandoned: AbandonedSessions) -> None:
         self.endpoint = address
         self.is_pooled = False
+        self.extra_silence_s = 0.0
         self.on_notification: Callable[[str, str], None] = lambda *_: None
         self.on_lost: Callable[[], None] = lambda: None
         self._pgconn = pgconn
@@ -268,12 +270,13 @@ class PostgresConnection:
         self._timer = None
         if self._response is None:
             return
-        remaining_s = self._progress_at + self._silence_s - self._loop.time()
+        limit_s = self._silence_s + self.extra_silence_s
+        remaining_s = self._progress_at + limit_s - self._loop.time()
         if remaining_s > 0:
             self._timer = self._loop.call_later(min(remaining_s, SILENCE_S), self._check_silence)
         else:
             self._abandoned.add(self._socket, self._session)
-            self._fail(f"no response for {self._silence_s:g} s")
+            self._fail(f"no response for {limit_s:g} s")
 
     def _fail(self, why: str) -> None:
         if self._failure is not None:

@@ -176,6 +176,10 @@ class DatabaseLink(Link, FollowerClient):
             self._receiver(self, message)
 
     def _on_admitted(self, admission: LinkTerms) -> None:
+        # Admission waits for the round in progress. If that wait counted as silence, the dispatcher
+        # would resend its writes and then close the link. The next link would wait for the round
+        # with those writes, and so on for as long as commits are slow.
+        self.heard_at = self._loop.time()
         if not self.admission.done():
             self.admission.set_result(admission)
 

@@ -208,7 +208,7 @@ END $$;
 
 -- Waits until this session has the lock for flushes (true), or the head has reached a slot (false).
 -- A writer may need two flushes, the one in progress and the next, so a plain lock timeout would
--- fail on a server that is only slow. This fails once the head has not moved for 2.5 lock timeouts.
+-- fail on a server that is only slow. This fails once the head has not moved for 4.5 lock timeouts.
 -- Its messages show the client that the connection is alive.
 CREATE OR REPLACE FUNCTION {schema}.quorate_await_flush(_store text, _slot bigint) RETURNS boolean
 LANGUAGE plpgsql AS $$
@@ -238,7 +238,7 @@ BEGIN
         ELSIF flushed IS DISTINCT FROM seen THEN
             seen := flushed;
             moved_ms := {schema}.quorate_clock();
-        ELSIF abs({schema}.quorate_clock() - moved_ms) > 2.5 * timeout_ms THEN
+        ELSIF abs({schema}.quorate_clock() - moved_ms) > 4.5 * timeout_ms THEN
             RAISE lock_not_available USING MESSAGE = 'timed out waiting for another commit';
         END IF;
         polls := polls + 1;

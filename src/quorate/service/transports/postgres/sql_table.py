@@ -29,6 +29,7 @@ from quorate.service.transports.postgres.connection import (
     read_only_server,
     rows_of,
 )
+from quorate.service.transports.postgres.flush_pace import FlushPace
 from quorate.service.transports.postgres.notifications import POLL_MAX_S, POLL_S
 from quorate.service.transports.postgres.publications import explain_publications, publications_sql
 from quorate.service.transports.postgres.table import (
@@ -53,11 +54,6 @@ has left. So without a limit, each retry would add a session, until the applicat
 log in. Locking a row takes up to two waits, which together are less than `connection.SILENCE_S`."""
 SHORT_READ_BYTES = 32 << 10
 """The most entries for a plain query. Their text fits the buffers of any socket."""
-SLOW_FLUSH_S = 0.4
-FLUSH_DELAY_MS = 80
-"""After a request that took SLOW_FLUSH_S, a flush begins this much later, so that the processes
-which the previous flush has served can append again. Otherwise each request would just miss a flush
-and take two, and a call that is queued behind another request of its process would take four."""
 NOTIFY_RETRY_S = 10.0
 """For how long after a failed notification a process polls, and notifies apart from its appends."""
 
@@ -107,7 +103,7 @@ class SqlTable(LogTable):
         self._store = url.store
         self._channels = frozenset[str]()
         self._notify_failed_at = -math.inf
-        self._flush_delay_ms = 0
+        self._pace = FlushPace()
         # The database's default may be a stricter level, at which concurrent appends would fail.
         self._begin = (
             "BEGIN ISOLATION LEVEL READ COMMITTED",
@@ -127,18 +123,14 @@ class SqlTable(LogTable):
         # The read has a transaction of its own. In that of the flush, its result would have to be
         # sent while other sessions wait for the lock, and before the entries are durable.
         later = (
-            [f"SELECT {self._function('flush', self._store, self._flush_delay_ms)}"]
-            if flush
-            else []
+            [f"SELECT {self._function('flush', self._store, self._pace.delay_ms)}"] if flush else []
         )
         read = self._function("read", self._store, after, SHORT_READ_BYTES)
         later.append(f"SELECT encode({read}, 'hex')")
+        self.connection.extra_silence_s = self._pace.extra_silence_s
         sent_at = clock.now()
         appended, results = await self._request(append, listen, later)
-        if clock.now() - sent_at > SLOW_FLUSH_S:
-            self._flush_delay_ms = FLUSH_DELAY_MS
-        elif appended:  # any other request may have had nothing to flush
-            self._flush_delay_ms = 0
+        self._pace.observe(clock.now() - sent_at, has_appended=appended > 0)
         text = results[-2].get_value(0, 0)
         found = None if text is None else binascii.unhexlify(text)
         if found == b"":
