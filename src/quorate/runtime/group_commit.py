@@ -41,8 +41,14 @@ class GroupCommit:
         self._syncing: list[Outgoing] | None = None  # waits for the running sync; None: none runs
         self._held: list[Outgoing] = []  # waits for the next sync
         self._average_s = 0.0  # the duration of recent syncs
+        self._began: float | None = None  # of the running sync
         self._pausing = False
         self._closed = False
+
+    @property
+    def running_s(self) -> float:
+        """For how long the present sync has been running; 0 if none is."""
+        return 0.0 if self._began is None else time.perf_counter() - self._began
 
     def hold(self, role: NodeId, effect: Send | Emit) -> bool:
         """Queue an effect if it must wait for a sync. Returns whether it was queued."""
@@ -66,7 +72,7 @@ class GroupCommit:
         self._syncing = self._held
         self._held = []
         self.unsynced = False
-        began = time.perf_counter()
+        began = self._began = time.perf_counter()
         try:
             work = self._prepare()
             if self._average_s > SLOW_S:
@@ -81,6 +87,7 @@ class GroupCommit:
 
     def _ended(self, began: float, error: BaseException | None) -> None:
         took_s = time.perf_counter() - began
+        self._began = None
         self._average_s += (took_s - self._average_s) / 8
         self._on_timed(took_s)
         if error is None:

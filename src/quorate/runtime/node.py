@@ -331,6 +331,20 @@ class Node:
         """How many more bytes fit into the log on a full disk."""
         return self._wal.room_bytes
 
+    @property
+    def running_sync_s(self) -> float:
+        """For how many seconds the present sync of the log has been running; 0 if none is."""
+        return self._commit.running_s
+
+    def extend_timer(self, timer: Timer, extension_s: Callable[[], float]) -> None:
+        """From now on, let a timer of the actor expire later, for a cause that only the host sees.
+
+        Args:
+            timer: The name of the timer.
+            extension_s: Returns the seconds to add. It is called whenever the timer is due.
+        """
+        self._timers.extensions[timer] = extension_s
+
     def recheck_free_space(self) -> None:
         """Let the log check whether a full disk has room again."""
         self._commit.unsynced = True  # each sync tries to reserve space

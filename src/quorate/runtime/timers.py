@@ -21,9 +21,14 @@ class _Armed(msgspec.Struct):
 
 
 class Timers:
-    """Calls `fire(role, timer)` when a timer expires."""
+    """Calls `fire(role, timer)` when a timer expires.
+
+    Attributes:
+        extensions: For some timers, a function that returns by how many seconds to extend them.
+    """
 
     def __init__(self, fire: Callable[[NodeId, Timer], None]) -> None:
+        self.extensions: dict[Timer, Callable[[], float]] = {}
         self._fire = fire
         self._armed: dict[Name, _Armed] = {}
 
@@ -40,7 +45,7 @@ class Timers:
             return  # `_wake` will see the later deadline
         if armed.handle is not None:
             armed.handle.cancel()
-        self._schedule(name, armed)
+        self._schedule(name, armed, deadline_s)
 
     def cancel(self, role: NodeId, timer: Timer) -> None:
         """Cancel a timer, if it is set."""
@@ -53,14 +58,16 @@ class Timers:
         for role, timer in list(self._armed):
             self.cancel(role, timer)
 
-    def _schedule(self, name: Name, armed: _Armed) -> None:
+    def _schedule(self, name: Name, armed: _Armed, due_s: float) -> None:
         loop = asyncio.get_running_loop()
-        armed.handle = loop.call_at(armed.deadline_s, self._wake, name, armed)
-        armed.handle_s = armed.deadline_s
+        armed.handle = loop.call_at(due_s, self._wake, name, armed)
+        armed.handle_s = due_s
 
     def _wake(self, name: Name, armed: _Armed) -> None:
-        if asyncio.get_running_loop().time() + CLOCK_S < armed.deadline_s:
-            self._schedule(name, armed)
+        extension = self.extensions.get(name[1])
+        due_s = armed.deadline_s + (0.0 if extension is None else extension())
+        if asyncio.get_running_loop().time() + CLOCK_S < due_s:
+            self._schedule(name, armed, due_s)
             return
         del self._armed[name]
         self._fire(*name)

@@ -32,6 +32,8 @@ class FakeNode:
         self.told: list[tuple[NodeId, Message]] = []
         self.compact = mock.Mock()
         self.recheck_free_space = mock.Mock()
+        self.extend_timer = mock.Mock()
+        self.running_sync_s = 0.0
         self.fail = mock.Mock()
 
     def submit(self, src: NodeId, message: Message) -> None:

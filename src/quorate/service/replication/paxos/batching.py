@@ -66,9 +66,9 @@ class Batcher:
         longest_s = max(STALLED_S_MIN, STALLED_FACTOR * self._usual_s)
         self.stalled = self._began is not None and now - self._began > longest_s
 
-    def report_stuck(self, now: float) -> bool:
-        """Return True once for every STUCK_S that the round has lasted."""
-        if self._began is None or now - max(self._began, self._reported_stuck) < STUCK_S:
+    def report_stuck(self, now: float, disk_s: float = 0.0) -> bool:
+        """Return True once for every STUCK_S that the round has lasted beyond `disk_s`."""
+        if self._began is None or now - max(self._began + disk_s, self._reported_stuck) < STUCK_S:
             return False
         self._reported_stuck = now
         return True

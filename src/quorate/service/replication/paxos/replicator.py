@@ -29,6 +29,7 @@ from quorate.service.replication.disk_space import DiskQuota
 from quorate.service.replication.log_compaction import Compactor
 from quorate.service.replication.memory_limit import MemoryAnnouncement
 from quorate.service.replication.paxos.batching import Batcher
+from quorate.service.replication.paxos.disk_delay import DiskDelay
 from quorate.service.replication.paxos.divergence_check import CorruptionDetector, Digest
 from quorate.service.replication.paxos.format_gate import FormatGate
 from quorate.service.replication.paxos.lease_clock import LeaseClock
@@ -105,6 +106,8 @@ class PaxosReplicator(Replicator, RequestServer):
         self._watchers = Watchers(machine, self.memory)
         self._watchers.on_queue_checked = self._on_queue_checked
         self._read_charges = Charges(self.memory)  # until the read index is confirmed
+        self._disk_delay = DiskDelay(lambda: self.node.running_sync_s)
+        self.node.extend_timer("election", self._election_extension_s)
 
         self._disk_is_copy = False
         self._flush_scheduled = False
@@ -434,7 +437,7 @@ class PaxosReplicator(Replicator, RequestServer):
         stuck = False
         for batcher in (self._proposals.batcher, self._reads.batcher):
             batcher.check(now)
-            stuck |= batcher.report_stuck(now)
+            stuck |= batcher.report_stuck(now, self._disk_delay.round_s())
         serves = self.serves
         if not serves:  # there may be a new leader, of which a slow disk keeps us from learning
             self._abort_requests()
@@ -443,6 +446,15 @@ class PaxosReplicator(Replicator, RequestServer):
         if self.leads and (self._proposals.in_flight or self._reads.in_flight or not serves):
             loop = asyncio.get_running_loop()
             self._stall_check = loop.call_later(STALL_CHECK_S, self._check_for_stall)
+
+    def on_sync(self, duration_s: float) -> None:
+        super().on_sync(duration_s)
+        self._disk_delay.on_sync(duration_s)
+
+    def _election_extension_s(self) -> float:
+        # A follower waits only for the leader's two fsyncs, and its timer runs twice for that.
+        is_following = self.replica.leader not in ("", self.config.node)
+        return self._disk_delay.sync_s() if is_following else self._disk_delay.round_s()
 
     def _abort_requests(self) -> None:
         leader = self.leader_address()

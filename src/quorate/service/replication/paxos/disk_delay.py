@@ -1,0 +1,51 @@
+"""Lets a replica whose own disk is slow allow for that before it suspects the others.
+
+Heartbeats and their responses wait for the fsyncs of their senders. If all disks become slow at
+once, as on shared storage, each new leader would be deposed before its first heartbeat was
+acknowledged, until the protocol's backoff had grown enough. With fsyncs of a second, no lease would
+be renewed for half a minute. Replicas with fast disks add nothing, and still replace a slow leader.
+"""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Callable
+
+SLOW_SYNC_S = 0.1
+"""The default timeouts allow for faster fsyncs than this."""
+SYNCS_PER_ROUND = 4
+"""A request and its response may each wait for the fsync in progress, and for the next."""
+SYNC_MAX_S = 2.0
+"""No more is allowed for, so that a leader whose disk hangs still steps down."""
+DECAY = 0.8
+MEMORY_S = 10.0
+"""For how long a slow fsync counts, unless fast ones follow."""
+
+
+class DiskDelay:
+    """Estimates by how much fsyncs like this replica's delay a round of the protocol.
+
+    Args:
+        running_s: Returns for how long the present fsync has been running.
+    """
+
+    def __init__(self, running_s: Callable[[], float]) -> None:
+        self._running_s = running_s
+        self._sync_s = 0.0
+        self._synced_at = -math.inf
+
+    def on_sync(self, duration_s: float) -> None:
+        """Record an fsync. The estimate rises at once, and falls gradually."""
+        self._sync_s = max(duration_s, DECAY * self._sync_s)
+        self._synced_at = time.monotonic()
+
+    def sync_s(self) -> float:
+        """The seconds to allow for one fsync; 0 for a healthy disk."""
+        is_recent = time.monotonic() < self._synced_at + MEMORY_S
+        sync_s = max(self._running_s(), self._sync_s if is_recent else 0.0)
+        return 0.0 if sync_s < SLOW_SYNC_S else min(sync_s, SYNC_MAX_S)
+
+    def round_s(self) -> float:
+        """The seconds to allow for a request and its response."""
+        return SYNCS_PER_ROUND * self.sync_s()
