@@ -256,6 +256,12 @@ def nightly_postgres_faults(session: Session) -> None:
 
 
 @part
+def nightly_recovery(session: Session) -> None:
+    """After changing timeouts or how clients reconnect. Needs strace. ARGS: a store."""
+    record(session, "recovery", "-m", "campaigns.recovery.live", *session.posargs)
+
+
+@part
 def nightly_floods(session: Session) -> None:
     """After changing a listener or its limits. ARGS: seconds."""
     python(session, "-m", "campaigns.hostile.flood", *sized(session, "120"))

@@ -598,7 +598,7 @@ def _faults() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
         ),
         "machine": found["machine"],
-    } | (_liars() | _jobs() | _postgres_faults() | _containers() | _power_loss())
+    } | (_liars() | _jobs() | _postgres_faults() | _recovery() | _containers() | _power_loss())
 
 
 def _containers() -> Parts:
@@ -657,6 +657,20 @@ def _postgres_faults() -> Parts:
         "postgres_promotions": with_standby["promotion"],
         "postgres_crashes": with_standby["server kill"],
         "postgres_soak": table((*headings, *times), soak),
+    }
+
+
+def _recovery() -> Parts:
+    rows = load_result("recovery")["rows"]
+    stores = {"folder": "folder", "postgres": "PostgreSQL", "pgbouncer": "PgBouncer"}
+    stores |= {"paxos": "Paxos", "pbft": "PBFT", "etcd": "etcd"}
+    cells: dict[str, dict[str, str]] = {}
+    for row in rows:
+        cells.setdefault(row["fault"], {})[row["store"]] = f"{row['calls_s']} / {row['jobs_s']}"
+    lines = [(fault, *(times.get(store, "") for store in stores)) for fault, times in cells.items()]
+    return {
+        "recovery": table(("", *stores.values()), lines),
+        "recovery_locks": f"{sum(row['is_lock_kept'] for row in rows)} of {len(rows)}",
     }
 
 
